@@ -110,7 +110,9 @@ const waited = (): number => (existsSync(schedule) ? Number(readFileSync(schedul
 /** The longest time the event loop was blocked while something ran. */
 async function longestHoldUp(work: () => Promise<unknown>): Promise<number> {
   const now = () => performance.now() - waited()
-  let [longest, last, running] = [0, now(), true]
+  let longest = 0
+  let last = now()
+  let running = true
   const turn = () => {
     const at = now()
     longest = Math.max(longest, at - last)

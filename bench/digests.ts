@@ -34,7 +34,8 @@ const client = await signedIn(deps, await serve(t, deps), 'hr-officer')
 
 /** The mean, since a page that waits behind the digests is what people feel. */
 async function pagesWhile(goesOn: (opened: number) => boolean | Promise<boolean>): Promise<number> {
-  let [opened, sum] = [0, 0]
+  let opened = 0
+  let sum = 0
   for (; await goesOn(opened); opened++) {
     const start = performance.now()
     await client.get(opened % 2 ? '/' : '/personnel/officials')

@@ -12,7 +12,8 @@ import {type Colleague, docketOffice} from '../test/support/dockets.ts'
 import {countQueries} from '../test/support/queries.ts'
 import {median, report} from './ratio.ts'
 
-const [complaints, cases] = [20_000, 3000]
+const complaints = 20_000
+const cases = 3000
 const rounds = 9
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof docketOffice>[0]
@@ -26,7 +27,8 @@ const subjects = ['เรียกรับเงินจากผู้รั�
 /** Ten years of them; those of the last half year are open, and one in a hundred concerns the head of HR. */
 const dockets = Array.from({length: count}, (_, nth) => {
   const age = Math.floor(((count - nth) * 3650) / count)
-  const [receivedOn, isCase] = [addDays(today, -age), nth % 23 < 3]
+  const receivedOn = addDays(today, -age)
+  const isCase = nth % 23 < 3
   return {
     ...recorded,
     ...({kind: 'complaint', channel: 'letter', category: 'duty', anonymous: 0, version: 1} as const),

@@ -176,7 +176,8 @@ async function compareAll(): Promise<void> {
   const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
   const server = await privateServer()
   try {
-    const [file, many] = [join(folder, 'small.xlsx'), join(folder, 'large.xlsx')]
+    const file = join(folder, 'small.xlsx')
+    const many = join(folder, 'large.xlsx')
     writeFileSync(file, await officialsWorkbook(small))
     writeFileSync(many, await officialsWorkbook(large))
     await compare(await embedded(folder), file, many)

@@ -30,7 +30,8 @@ const pick = <T>(list: readonly T[], nth: number) => list[nth % list.length] as 
 /** Ten years of them; those of the last two months are open. */
 const rows = Array.from({length: count}, (_, nth) => {
   const age = Math.floor(((count - nth) * 3650) / count)
-  const [receivedOn, {district, subdistricts}] = [addDays(today, -age), pick(places, nth)]
+  const receivedOn = addDays(today, -age)
+  const {district, subdistricts} = pick(places, nth)
   const text = {title: `${pick(titles, nth)} ${nth}`, what: 'ผู้ร้องเล่าความเดือดร้อนและสิ่งที่ขอให้ช่วย '.repeat(6).trim()}
   return {
     ...{id: newId(), unitId: province, fiscalYear: fiscalYearOf(receivedOn), number: nth + 1, receivedOn, ...text},

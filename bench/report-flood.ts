@@ -31,14 +31,16 @@ function flooding(port: number, ticket: string) {
   )
   let sent = 0
   function send() {
-    const [body, from] = [String(letterOf(++sent, ticket)), `198.18.${sent % 4}.${Math.floor(sent / 4) % 250}`]
+    const body = String(letterOf(++sent, ticket))
+    const from = `198.18.${sent % 4}.${Math.floor(sent / 4) % 250}`
     sockets[sent % sockets.length]?.write(
       `POST /report HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nSec-Fetch-Site: same-origin\r\nX-Forwarded-For: ${from}\r\n` +
         `Content-Type: application/x-www-form-urlencoded\r\nContent-Length: ${body.length}\r\n\r\n${body}`,
     )
   }
   async function during<T>(act: () => Promise<T>): Promise<T> {
-    const [began, before] = [performance.now(), sent]
+    const began = performance.now()
+    const before = sent
     const timer = setInterval(() => {
       while (sent - before < ((performance.now() - began) * perSecond) / 1000) send()
     }, 5)
@@ -57,10 +59,12 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
     const url = `http://127.0.0.1:${port}/report`
     const headers = {accept: 'application/json', 'sec-fetch-site': 'same-origin', 'x-forwarded-for': '198.18.0.1'}
     const ticket = async () => ((await (await fetch(url, {headers})).json()) as {ticket: string}).ticket
-    const [own, flood] = [await ticket(), flooding(port, await ticket())]
+    const own = await ticket()
+    const flood = flooding(port, await ticket())
     const pageMs = async (ms = roundMs) => 1000 / (await load(port, inside, cookies.slice(0, 1), ms)).perSecond
     await pageMs(3000)
-    const [before, first] = [await pageMs(), await flood.during(pageMs)]
+    const before = await pageMs()
+    const first = await flood.during(pageMs)
     await flood.during(() => pageMs(6000))
     const pairs: [number, number][] = []
     for (let round = 0; round < rounds; round++) {

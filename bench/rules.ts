@@ -62,7 +62,9 @@ async function timed(work: () => unknown): Promise<number> {
 
 /** The longest time the event loop was blocked while something ran. */
 async function longestWait(work: () => Promise<unknown>): Promise<number> {
-  let [longest, last, running] = [0, performance.now(), true]
+  let longest = 0
+  let last = performance.now()
+  let running = true
   const turn = () => {
     const now = performance.now()
     longest = Math.max(longest, now - last)

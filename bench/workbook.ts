@@ -47,7 +47,8 @@ async function compare(): Promise<void> {
     writeFileSync(many, await officialsWorkbook(large))
     const runs = Array.from({length: rounds}, () => ({plain: measure('plain', file), full: measure('full', file)}))
     const of = (pick: (run: (typeof runs)[number]) => number) => median(runs.map(pick))
-    const [plain, full] = [of((run) => run.plain.ms), of((run) => run.full.ms)]
+    const plain = of((run) => run.plain.ms)
+    const full = of((run) => run.full.ms)
     const most = measure('full', many)
     const detail = `${full.toFixed(0)} ms, ${plain.toFixed(0)} ms`
     report({

@@ -163,6 +163,11 @@ test('no file is longer than 250 lines', (t) => {
   t.is(list(long.map(({path}) => path)), '')
 })
 
+test('each declaration has a line of its own', (t) => {
+  const packed = sources.filter(({text}) => /\b(const|let) \[[\w, ]+\] = \[[^\]\n.]*,[^\n]*\]$/m.test(text))
+  t.is(list(packed.map(({path}) => path)), '')
+})
+
 test('nothing unescaped, nothing inline in the views', (t) => {
   const wrong = readdirSync('views', {recursive: true, encoding: 'utf8'})
     .filter((name) => name.endsWith('.hbs'))

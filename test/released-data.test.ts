@@ -76,7 +76,8 @@ onceOf(test)('its report on the way is still signed, and its engagement that awa
   const deps = depsOn(db, {keys})
   const nobody = await serve(t, deps)
   const as = async (account: string) => ({client: await signedIn(deps, nobody, account)}) as Parameters<typeof send>[1]
-  const [chief, governor] = [await as('chief-auditor'), await as('governor')]
+  const chief = await as('chief-auditor')
+  const governor = await as('governor')
   const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
   const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
   t.regex(await textOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)

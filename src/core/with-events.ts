@@ -96,7 +96,8 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     )
 
   function changed(row: object, changes: object): Required<Pick<More, 'before' | 'after'>> {
-    const [was, is] = [row as Fields, {...row, ...changes}]
+    const was = row as Fields
+    const is = {...row, ...changes}
     const columns = changedIn(was, changes as Fields)
     const told = fieldsOf(
       was,

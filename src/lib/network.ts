@@ -5,7 +5,8 @@ export const networkOf = (address: string): string =>
 function expanded(address: string): string[] {
   const [head = '', tail] = address.split('::')
   const groups = (part: string | undefined) => (part ? part.split(':') : [])
-  const [first, last] = [groups(head), groups(tail)]
+  const first = groups(head)
+  const last = groups(tail)
   const between = tail === undefined ? [] : Array<string>(Math.max(0, 8 - first.length - last.length)).fill('0')
   return [...first, ...between, ...last].map((group) => group.toLowerCase().replace(/^0+(?=.)/, ''))
 }

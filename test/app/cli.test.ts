@@ -91,7 +91,8 @@ once(
   async (t) => {
     const {run, folder} = await commandLine(t)
     await run('seed')
-    const [file, answers] = [join(folder, 'people.xlsx'), join(folder, 'answers.json')]
+    const file = join(folder, 'people.xlsx')
+    const answers = join(folder, 'answers.json')
     writeFileSync(file, await fileOf([person(1, {unit: 'สสจ.'}), person(2, {unit: 'สสจ.'})]))
     const bring = (...more: string[]) => run('import', 'officials', file, '--json', ...more)
     const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
@@ -185,7 +186,8 @@ once('the command line speaks Thai, and English where the settings beside it say
 
 once('units wait for the answer to an unknown word, which is given in a file and remembered', async (t) => {
   const {run, folder} = await commandLine(t)
-  const [units, answers] = [join(folder, 'units.csv'), join(folder, 'answers.json')]
+  const units = join(folder, 'units.csv')
+  const answers = join(folder, 'answers.json')
   writeFileSync(units, 'ชื่อหน่วยงาน,สังกัด,กระทรวง,ประเภท\nจังหวัดก,,มท,จังหวัด\nคลังก,จังหวัดก,กค,ภูมิภาค\n')
   const params = await run('seed', units, '--json')
   t.is(params.code, 1)

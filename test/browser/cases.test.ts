@@ -38,12 +38,15 @@ async function submit(page: Page, typed: Typed): Promise<void> {
 /** Those who work on dockets, each at his own screen. */
 async function office(t: ExecutionContext) {
   const {as, deps, url} = house()
-  const [officer, chief, governor] = [await as('hr-officer'), await as('head-of-office'), await as('governor')]
+  const officer = await as('hr-officer')
+  const chief = await as('head-of-office')
+  const governor = await as('governor')
   const signers = [
     [chief, 'agree', /^เห็นชอบ/],
     [governor, 'approve', /^อนุมัติ/],
   ] as const
-  let [docket, hasClicked] = ['', false]
+  let docket = ''
+  let hasClicked = false
 
   /** The first paper is found among those that wait and signed on the page; the others are signed without looking. */
   async function sign(): Promise<void> {
@@ -209,7 +212,8 @@ test.serial('a finding of ป.ป.ช. leads to dismissal without an inquiry', a
 test.serial('an anonymous letter leads to dismissal; the appeal is won, and he is back in service', async (t) => {
   const {as, visitor, deps} = house()
   const {take, takeOther, opened, fileOf, isFinal} = await office(t)
-  const [accused, title] = ['ปิยะ จันทร์คำดี', 'หักเงินอุดหนุนของกลุ่มอาชีพ']
+  const accused = 'ปิยะ จันทร์คำดี'
+  const title = 'หักเงินอุดหนุนของกลุ่มอาชีพ'
   const writer = await visitor({viewport: {width: 375, height: 700}})
   await writer.goto('/report')
   await submit(writer, {title, category: 'corruption', what: 'ถูกหักร้อยละสิบทุกงวด', evidence: 'สมุดบัญชี', signed: 'no'})

@@ -7,7 +7,8 @@ const house = houseFor({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
 test.serial('an official reports a gift on his phone, and returns it when the governor has decided', async (t) => {
-  const [page, governor] = [await house().as('official', {viewport}), await house().as('governor', {viewport})]
+  const page = await house().as('official', {viewport})
+  const governor = await house().as('governor', {viewport})
   const fill = async (fields: Record<string, string>) => {
     for (const [name, value] of Object.entries(fields)) await page.locator(`#f-${name}`).fill(value)
   }

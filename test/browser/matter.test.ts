@@ -34,7 +34,8 @@ async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
 /** Takes a matter in the village, sorts it, and sends it to the district with the Chief's signature. */
 async function sentOn(t: ExecutionContext, what: string) {
   const office = await linkOffice(t)
-  const [centre, chief] = [await phoneOf(t, office.officer), await phoneOf(t, office.chief)]
+  const centre = await phoneOf(t, office.officer)
+  const chief = await phoneOf(t, office.chief)
   await centre.page.goto('/damrongtham/matters/new')
   await centre.page.selectOption('select[name=place]', 'ดอนตาล ป่าไร่', {force: true})
   await centre.send({name: 'นางบัวลา ผาสุข', phone: '081-000-0012', what})

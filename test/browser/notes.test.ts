@@ -64,7 +64,8 @@ test.serial('a line that breaks is told, and the words are saved when it is back
 
 test.serial('of two windows the second is shown what the first saved, and decides', async (t) => {
   const {first, windowOf, savedOf} = await roomOfTwo(t)
-  const [one, other] = [await windowOf(), await windowOf()]
+  const one = await windowOf()
+  const other = await windowOf()
   await notes(one).fill('จากหน้าต่างแรก')
   await said(one, 'เก็บไว้แล้ว')
   await notes(other).fill('จากหน้าต่างที่สอง')

@@ -15,7 +15,8 @@ async function decided(page: Page, outcome: string): Promise<void> {
 }
 
 test.serial('a working group takes PMQA from profile to score and plan', async (t) => {
-  const [hr, owner] = [await house().as('hr-officer'), await house().as('unit-head')]
+  const hr = await house().as('hr-officer')
+  const owner = await house().as('unit-head')
   const accounts = house().deps.db.selectFrom('account').select('id')
   const {id: ownerId} = await accounts.where('accountName', '=', 'unit-head').executeTakeFirstOrThrow()
   await hr.goto('/duties/years/new')

@@ -26,7 +26,8 @@ test.serial('two auditors score 13 subjects at once, each with one key for a sco
   const unitId = await unit()
   await actingOn(deps, deps.clock.today())('auditor', (tx) => copyFromLastYear(tx, unitId, 2571))
   await manyThings(deps, unitId, 1, () => ({}))
-  const [chief, auditor] = [await as('chief-auditor'), await as('auditor')]
+  const chief = await as('chief-auditor')
+  const auditor = await as('auditor')
   const score = async (page: Page, keys: string) => {
     await page.goto(grid)
     await page.locator('.scoring-score:focus').waitFor()
@@ -56,7 +57,8 @@ test.serial('two auditors score 13 subjects at once, each with one key for a sco
 
 test.serial('arrows and Enter move, Space takes the suggestion, and a second tab is told', async (t) => {
   const {as} = house()
-  const [page, other] = [await as('auditor'), await as('auditor', {refusals: 'expected'})]
+  const page = await as('auditor')
+  const other = await as('auditor', {refusals: 'expected'})
   for (const each of [page, other]) {
     await each.goto(grid)
     await each.locator('.scoring-score').first().focus()

@@ -4,17 +4,17 @@ import {houseFor} from './support.ts'
 
 const house = houseFor()
 
-const [home, decisions, officials, units, own, compliance, agreements, trail] = [
-  'งานของฉัน',
-  'เรื่องเสนอพิจารณา',
-  'บุคลากร',
-  'หน่วยงาน',
-  'ประวัติของฉัน',
-  'ตรวจตามเกณฑ์',
-  'คำรับรอง',
-  'ประวัติการดำเนินการ',
-] as const
-const [plans, engagements, audited] = ['แผนการตรวจสอบ', 'งานตรวจสอบ', 'การตรวจสอบหน่วยงาน'] as const
+const home = 'งานของฉัน'
+const decisions = 'เรื่องเสนอพิจารณา'
+const officials = 'บุคลากร'
+const units = 'หน่วยงาน'
+const own = 'ประวัติของฉัน'
+const compliance = 'ตรวจตามเกณฑ์'
+const agreements = 'คำรับรอง'
+const trail = 'ประวัติการดำเนินการ'
+const plans = 'แผนการตรวจสอบ'
+const engagements = 'งานตรวจสอบ'
+const audited = 'การตรวจสอบหน่วยงาน'
 
 test.serial('an agency clerk sees the people of his agency alone', async (t) => {
   const {as, deps} = house()

@@ -71,7 +71,8 @@ export function seeker({checker}: Project, {takes, skips}: Sought) {
   }
 
   function look(root: ts.Node) {
-    const [found, names]: [ts.Node[], ts.Node[]] = [[], []]
+    const found: ts.Node[] = []
+    const names: ts.Node[] = []
     function visit(node: ts.Node): void {
       if (ts.isTypeNode(node)) return
       if (ts.isObjectLiteralExpression(node.parent) && (node as ts.PropertyAssignment).name?.getText() === skips) return

@@ -19,7 +19,8 @@ const api = new API({cwd: process.cwd()})
 const [project] = api.updateSnapshot({openProjects: [resolve('tsconfig.json')]}).getProjects()
 if (!project) throw new Error('no project')
 const {schemaOf, formOf} = schemasBy(project.checker)
-const [pages, forms] = [seeker(project, shown), seeker(project, read)]
+const pages = seeker(project, shown)
+const forms = seeker(project, read)
 const typesAt = (nodes: Node[]) => project.checker.getTypeAtLocation(nodes).filter((type) => type !== undefined)
 const saysSomething = (schema: Schema) => Object.keys(schema).length > 0
 

@@ -6,7 +6,8 @@ test('what is made for an object and a key is made once, and anew for another', 
   const cache = cacheFor<object, string>(2)
   let made = 0
   const make = () => `${++made}`
-  const [one, other] = [{}, {}]
+  const one = {}
+  const other = {}
   const found = [cache(one, 'a', make), cache(one, 'a', make), cache(one, 'b', make), cache(other, 'a', make)]
   t.deepEqual(found, ['1', '1', '2', '3'])
   t.is(cache(one, 'c', make), '4', 'more than may be kept: begun anew')

@@ -31,16 +31,15 @@ const usual = {
 export async function centreOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
-  const [province, district] = [named('จังหวัดมุกดาหาร').id, named('ที่ทำการปกครองอำเภอดอนตาล').id]
+  const province = named('จังหวัดมุกดาหาร').id
+  const district = named('ที่ทำการปกครองอำเภอดอนตาล').id
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
   const as = async (role: Role, unitId = province) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
-  const [head, officer, chief, governor] = [
-    await as('centre-head'),
-    await as('centre-officer'),
-    await as('head-of-office'),
-    await as('governor'),
-  ]
+  const head = await as('centre-head')
+  const officer = await as('centre-officer')
+  const chief = await as('head-of-office')
+  const governor = await as('governor')
   const contact = await as('centre-contact', district)
 
   /** Registers a matter without its form. */

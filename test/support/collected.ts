@@ -35,7 +35,9 @@ function recorded(file: string, title: string, exec: Exec): Exec {
  * process; hooks run around the tests of their own file.
  */
 export function testOf(file: string) {
-  const [before, afterEach, after]: [Exec[], Exec[], Exec[]] = [[], [], []]
+  const before: Exec[] = []
+  const afterEach: Exec[] = []
+  const after: Exec[] = []
   let begun: Promise<void> | undefined
   let left = 0
 

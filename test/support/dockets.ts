@@ -26,7 +26,8 @@ export const refusedAt = (answer: Answer): string[] => Object.keys(answer.json()
 export async function docketOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
-  const [province, treasury] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
+  const province = named('จังหวัดมุกดาหาร').id
+  const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
 
@@ -56,7 +57,8 @@ export async function docketOffice(t: ExecutionContext) {
       return begun
     })
     const {id, reference} = docket
-    const [path, accusedIds] = [docketPath(id), ids.map((of) => rows.find((row) => row.officialId === of)?.id ?? '')]
+    const path = docketPath(id)
+    const accusedIds = ids.map((of) => rows.find((row) => row.officialId === of)?.id ?? '')
     const page = async (who: Client = head) => (await who.getJson(path)).json()
 
     /** Writes a step as done, without its form and without what follows from it. */

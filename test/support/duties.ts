@@ -18,7 +18,8 @@ export async function dutyOffice(t: ExecutionContext) {
   t.teardown(() => rmSync(dataDir, {recursive: true}))
   deps.config = {...deps.config, dataDir}
   const {named} = await seededUnits(deps)
-  const [province, agency] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
+  const province = named('จังหวัดมุกดาหาร').id
+  const agency = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
   async function as(role: Role, unitId = province) {
@@ -42,6 +43,7 @@ export async function dutyOffice(t: ExecutionContext) {
     }
     return {id, address: dutyPath(id), item}
   }
-  const [hr, head] = [await as('hr-officer'), await as('unit-head', agency)]
+  const hr = await as('hr-officer')
+  const head = await as('unit-head', agency)
   return {deps, named, province, agency, nobody, bySystem, as, hr, head, list, year}
 }

@@ -46,7 +46,8 @@ export const foundInExample = async (): Promise<Found> => (await imageOf('exampl
 
 /** Fills the empty tables of a server with what stands in a file. */
 export async function copyInto(url: string, image: string): Promise<void> {
-  const [from, to] = [openDatabase(`sqlite:${image}`), openDatabase(url)]
+  const from = openDatabase(`sqlite:${image}`)
+  const to = openDatabase(url)
   const {rows: tables} = await sql<{name: string}>`select name from sqlite_schema where type = 'table'
     and name not like 'sqlite%' and name not like 'kysely%' and name <> 'migration_lease'`.execute(from)
   await to.connection().execute(async (held) => {

@@ -22,7 +22,8 @@ export const recordedPaper = {
 export async function hrDesk(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
-  const [province, treasury] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
+  const province = named('จังหวัดมุกดาหาร').id
+  const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const served = await serve(t, deps)
   const as = async (who: Parameters<typeof person>[1]) =>
     served.as((await person(deps, {unitId: province, ...who})).cookie)

@@ -18,7 +18,8 @@ export const panelOf = async (client: Client, path: string) =>
 export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
   const office = await dutyOffice(t)
   const {deps, hr, bySystem} = office
-  const [year, governor] = [await office.year('pmqa', fiscalYear), await office.as('governor')]
+  const year = await office.year('pmqa', fiscalYear)
+  const governor = await office.as('governor')
 
   /** Sends a form with the version that it shows now. */
   const post = async (client: Client, path: string, fields: Fields = {}) =>

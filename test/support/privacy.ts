@@ -3,7 +3,8 @@ import type {Answer} from './app.ts'
 import {docketOffice} from './dockets.ts'
 import {person} from './people.ts'
 
-export const [requestsAt, breachesAt] = ['/duties/privacy/requests', '/duties/privacy/breaches']
+export const requestsAt = '/duties/privacy/requests'
+export const breachesAt = '/duties/privacy/breaches'
 
 export const pathOf = (answer: Answer): string => answer.headers.get('location') ?? ''
 export const sheetOf = ({text}: Answer): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''

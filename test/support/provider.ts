@@ -129,7 +129,8 @@ export function visitor(url: string, cookie = '') {
       if (value) jar.set(name, value)
       else jar.delete(name)
     }
-    const [text, next] = [await answer.text(), answer.headers.get('location')]
+    const text = await answer.text()
+    const next = answer.headers.get('location')
     return next ? go(new URL(next, at).href, undefined, stop) : {at, status: answer.status, text}
   }
   return {

@@ -20,7 +20,8 @@ export async function toPlace(t: ExecutionContext, options: {today?: string} = {
   const office = await opened(t, options)
   const {chief, auditor, engagement} = office
   const own = async (who: typeof chief) => who.caller.actor.officialId ?? ''
-  const [first, second] = [await own(chief), await own(auditor)]
+  const first = await own(chief)
+  const second = await own(auditor)
   const what = `engagement.${idIn(engagement)}`
   const place = (officialId: string, more: Record<string, string | string[]> = {}) =>
     send(t, chief, '/audit/schedule/slots', placing(what, officialId, more))

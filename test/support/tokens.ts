@@ -6,7 +6,8 @@ export const usualToken = {name: 'รายงานใน Excel', areas: areasO
 
 /** Asks as a program does: with a token, and without a cookie or an origin. */
 export function programWith(client: Client, secret: string) {
-  const [headers, nobody] = [{authorization: `Bearer ${secret}`, origin: '', accept: '*/*'}, client.as(null)]
+  const headers = {authorization: `Bearer ${secret}`, origin: '', accept: '*/*'}
+  const nobody = client.as(null)
   return {
     secret,
     get: (path: string) => nobody.get(path, headers),

@@ -52,7 +52,8 @@ const unsteady = /^\/(health|account|jobs)$/
 /** With its cells as its text. */
 async function workbook({url, cookie}: Client, path: string): Promise<Answer> {
   const answer = await fetch(url + path, {redirect: 'manual', headers: {cookie: cookie ?? ''}})
-  const [{status, headers}, bytes] = [answer, await answer.bytes()]
+  const {status, headers} = answer
+  const bytes = await answer.bytes()
   const sheets = status === 200 ? Object.values(read(bytes).Sheets) : []
   const text = sheets.map((sheet) => utils.sheet_to_csv(sheet).replace(/\d\d:\d\d/g, 'TIME')).join()
   return {status, headers, text, json: () => null, location: null}
@@ -82,7 +83,8 @@ export async function pagesOf(outsiders: Outsiders, more: string[], earlier?: Pa
 
 export const changedPages = (before: Pages, after: Pages): string[] =>
   [...after].flatMap(([key, answer]) => {
-    const [was, is] = [plain(before.get(key) as Answer), plain(answer)]
+    const was = plain(before.get(key) as Answer)
+    const is = plain(answer)
     return was === is || unsteady.test(key.split(' ')[0] ?? '') ? [] : `${key}: ${difference(was, is)}`
   })
 

@@ -13,13 +13,15 @@ export const token: Command = {
     const [verb, account, ...more] = positionals
     if (verb !== 'add' || !account || !values.name) throw new WrongUse('incomplete', {command: 'token'})
     if (more.length > 0) throw new WrongUse('tooMany', {said: more.join(' ')})
-    const [known, areas] = [areasOf(modules), (values.areas ?? '').split(',').map((area) => area.trim())]
+    const known = areasOf(modules)
+    const areas = (values.areas ?? '').split(',').map((area) => area.trim())
     if (areas.some((area) => !known.includes(area)))
       throw new WrongUse('oneOf', {option: '--areas', choices: known.join(', ')})
     const params = {name: values.name, areas, access: values.write ? 'write' : 'read'}
     const until = readDay('until', values.until)
     return withDeps<Exit>(async (deps, caller) => {
-      const [accountId, today] = [await accountIdOf(deps.db, account), deps.clock.today()]
+      const accountId = await accountIdOf(deps.db, account)
+      const today = deps.clock.today()
       if (!accountId) throw new WrongUse('noAccount', {name: account})
       const input = readForm(tokenInput(known, today), {...params, lastDay: until ?? usualLastDay(today)})
       const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, input))

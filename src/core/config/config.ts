@@ -97,7 +97,8 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
   }
   const dataDir = resolve(read('DATA_DIR') ?? '.')
   const backups = read('BACKUP_DIR')
-  const [cert, key] = [read('TLS_CERT'), read('TLS_KEY')]
+  const cert = read('TLS_CERT')
+  const key = read('TLS_KEY')
   const config: Config = {
     port: read('PORT'),
     host: read('HOST'),

@@ -6,7 +6,8 @@ import type {DatabaseSync} from 'node:sqlite'
  * the log can be carried over.
  */
 export function sharedView(db: DatabaseSync) {
-  const [begin, end] = [db.prepare('begin'), db.prepare('commit')]
+  const begin = db.prepare('begin')
+  const end = db.prepare('commit')
   let isOpen = false
   function close(): void {
     if (!isOpen) return

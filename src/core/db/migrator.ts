@@ -42,7 +42,8 @@ export async function pendingMigrations(
   db: Kysely<Database>,
   wanted: readonly string[] = migrationNames(),
 ): Promise<string[]> {
-  const [seen, names] = [await seenMigrations(db), migrationNames()]
+  const seen = await seenMigrations(db)
+  const names = migrationNames()
   const unknown = [...seen, ...wanted].find((name) => !names.includes(name))
   if (unknown)
     throw new LaterVersion(

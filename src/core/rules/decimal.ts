@@ -13,7 +13,8 @@ export function sumOf(numbers: readonly number[]): number {
 
 /** A percentage of an amount, less what does not fill a whole `step`: 4 % of 28,455 in steps of 10 are 1,130. */
 export function percentRoundedDown(amount: number, percent: number, step: number): number {
-  const [whole, part] = [decimalOf(amount), decimalOf(percent)]
+  const whole = decimalOf(amount)
+  const part = decimalOf(percent)
   return Number((whole.units * part.units) / (BigInt(step) * 10n ** BigInt(whole.scale + part.scale + 2))) * step
 }
 

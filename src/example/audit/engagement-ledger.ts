@@ -50,8 +50,10 @@ function ordersOf(year: number): Order[] {
 async function ledgerOf(tx: Tx, told: Telling): Promise<LedgerTable> {
   const year = told.story.year - 1
   const {id: engagementId, unitId} = await standing(tx, told)
-  const [id, orders] = [newId(), ordersOf(year)]
-  const [title, fileName] = [`ใบสั่งซื้อยา ปีงบประมาณ ${year}`, 'ทะเบียนใบสั่งซื้อยา.xlsx']
+  const id = newId()
+  const orders = ordersOf(year)
+  const title = `ใบสั่งซื้อยา ปีงบประมาณ ${year}`
+  const fileName = 'ทะเบียนใบสั่งซื้อยา.xlsx'
   const bytes = await writeWorkbook({
     sheet: 'ทะเบียน',
     headings: ['เลขที่ใบสั่งซื้อ', 'วันที่', 'ผู้ขาย', 'รายการ', 'จำนวนเงิน'],

@@ -7,7 +7,8 @@ import type {Telling} from './engagement-deeds.ts'
 
 /** Keeps a slot within the year of its plan, even if today is early or late in the year. */
 function withinYear(day: Day, year: number): Day {
-  const [first, last] = [fiscalYearStart(year), addDays(fiscalYearStart(year + 1), -1)]
+  const first = fiscalYearStart(year)
+  const last = addDays(fiscalYearStart(year + 1), -1)
   if (day < first) return first
   return day > last ? last : day
 }

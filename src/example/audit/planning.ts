@@ -66,7 +66,8 @@ async function longTerm(deps: Deps, year: number): Promise<void> {
   const day = addDays(fiscalYearStart(year - 2), -40)
   const act = actingOn(deps, day)
   const paper = await act('chief-auditor', async (tx, then) => {
-    const [fromYear, toYear] = [year - 2, year + 1]
+    const fromYear = year - 2
+    const toYear = year + 1
     const strategy = 'ตรวจสอบโครงการวงเงินสูงและเงินนอกงบประมาณให้ครบทุกหน่วยรับตรวจภายในสี่ปี'
     const id = await draftLongTermPlan(tx, await unitOf(tx), {fromYear, toYear, strategy})
     const known = await agencies(tx.db, tx.ability)

@@ -26,7 +26,8 @@ export async function offerDemo(deps: Deps): Promise<void> {
 
 /** The secretary deals with the secret matter that waits: it is resolved today, or goes on the next agenda. */
 export async function secretMatterDemo(deps: Deps, resolution: string | null): Promise<void> {
-  const [actor, today] = [await actorNamed(deps, 'secretary'), deps.clock.today()]
+  const actor = await actorNamed(deps, 'secretary')
+  const today = deps.clock.today()
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   const waiting = deps.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
   const offer = await waiting.executeTakeFirstOrThrow()

@@ -61,7 +61,8 @@ const decide = (deps: Deps, day: string, id: string, outcome: 'approve' | 'note'
 const versionOf = async (row: Promise<{version: number} | undefined>) => (await row)?.version ?? 0
 
 async function plan(deps: Deps, unitId: string, year: number, isOver: boolean): Promise<void> {
-  const [before, end] = [addDays(fiscalYearStart(year), -10), addDays(fiscalYearEnd(year), -12)]
+  const before = addDays(fiscalYearStart(year), -10)
+  const end = addDays(fiscalYearEnd(year), -12)
   const [id, paper] = await actingOn(deps, before)(secretary, async (tx, then) => {
     const id = await beginPlan(tx, unitId, year, true)
     const usual = {response: 'reduce', owner: 'สำนักงานจังหวัด', dueOn: end} as const
@@ -125,7 +126,8 @@ export async function demo(deps: Deps): Promise<void> {
   await plan(deps, unitId, fiscalYear - 1, true)
   await plan(deps, unitId, fiscalYear, false)
   await report(deps, unitId, agencies.slice(0, 2), fiscalYear - 1)
-  const [now, dueOn] = [actingOn(deps, today), addDays(fiscalYearEnd(fiscalYear), 61)]
+  const now = actingOn(deps, today)
+  const dueOn = addDays(fiscalYearEnd(fiscalYear), 61)
   const id = await now(secretary, (tx) => callAgencies(tx, unitId, {fiscalYear, dueOn, agencies}))
   const treasury = (await assessmentsOf(deps.db, id)).find((each) => each.unitId === agencies[0])
   await now('unit-head', (tx) => copyEarlier(tx, treasury?.id ?? ''))

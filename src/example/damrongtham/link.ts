@@ -46,11 +46,9 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
     const actor = await actorNamed(deps, account)
     return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   }
-  const [officer, chief, contact] = [
-    await named('centre-officer'),
-    await named('head-of-office'),
-    await named('district-contact'),
-  ]
+  const officer = await named('centre-officer')
+  const chief = await named('head-of-office')
+  const contact = await named('district-contact')
   const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) =>
     transact({...deps, clock: clockOn(day)}, who, act)
   const agencies = await agenciesOf(deps.db, stories[0]?.matter.unitId ?? '', today)

@@ -49,7 +49,8 @@ function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text
 }
 
 async function say({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
-  const [way, text] = [wayOf(matter), matter.state === 'closed' ? await usualText({...deps, db: tx.db}, matter) : usual]
+  const way = wayOf(matter)
+  const text = matter.state === 'closed' ? await usualText({...deps, db: tx.db}, matter) : usual
   if (way)
     await tell(tx, deps, matter.id, {what, way, words: text, onDay: tx.today, letter: null, version: matter.version})
 }

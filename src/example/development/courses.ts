@@ -33,7 +33,8 @@ const courses = [
 
 export async function developmentDemo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const [year, unitId] = [fiscalYearOf(today), (await unitNamed(deps.db, 'จ.มห'))?.id ?? '']
+  const year = fiscalYearOf(today)
+  const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
   const hr = await actorNamed(deps, 'hr-officer')
   const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => actorNamed(deps, it)))
   const ids = people.map(({officialId}) => officialId ?? '')
@@ -51,7 +52,8 @@ export async function developmentDemo(deps: Deps): Promise<void> {
       planYear(tx, {unitId, fiscalYear}, {aims, budget: '180,000', staffBudget: '6,400,000'}),
     )
     for (const {after, cost, ...course} of courses) {
-      const [startsOn, endsOn] = [addDays(start, after), addDays(start, after + 2)]
+      const startsOn = addDays(start, after)
+      const endsOn = addDays(start, after + 2)
       const days = {startsOn: typed(startsOn), endsOn: typed(endsOn), hours: '18'}
       const id = await by(hr, addDays(start, 35), async (tx) => {
         const more = {trainingKind: 'course', places: '20', audience: 'ข้าราชการประเภทวิชาการและประเภททั่วไป'}

@@ -20,7 +20,8 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
       await advance(tx, {year, view: 'reach'}, {ids})
       return ids
     }
-    const [year, [refused = '', ...ids]] = [now - 1, await proposed(now - 1, 7)]
+    const year = now - 1
+    const [refused = '', ...ids] = await proposed(now - 1, 7)
     const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
     await advance(tx, {year, view: 'proposed'}, {ids: [refused, ...ids], ...sent})
     await advance(tx, {year, view: 'sent'}, {ids: refused, step: 'drop', whyDropped: 'กรมต้นสังกัดเสนอขอเองแล้ว'})

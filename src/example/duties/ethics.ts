@@ -16,10 +16,13 @@ const held = [
 ] as const
 
 export async function ethicsDemo(all: Deps): Promise<void> {
-  const [hr, official, today] = [actingOn(all, 'hr-officer'), actingOn(all, 'official'), all.clock.today()]
+  const hr = actingOn(all, 'hr-officer')
+  const official = actingOn(all, 'official')
+  const today = all.clock.today()
   const {officialId} = await actorNamed(all, 'unit-contact')
   await exampleYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
-    const [start, sentOn] = [fiscalYearStart(fiscalYear), addDays(fiscalYearEnd(fiscalYear), 22)]
+    const start = fiscalYearStart(fiscalYear)
+    const sentOn = addDays(fiscalYearEnd(fiscalYear), 22)
     const over = sentOn < today
     const question = await official(over ? addDays(start, 80) : addDays(today, -2), (tx) =>
       ask(

@@ -13,7 +13,8 @@ import {unitNamed} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import {actingOn} from './years.ts'
 
-const [hr, strategy] = ['กลุ่มงานบริหารทรัพยากรบุคคล', 'กลุ่มงานยุทธศาสตร์และข้อมูลเพื่อการพัฒนาจังหวัด']
+const hr = 'กลุ่มงานบริหารทรัพยากรบุคคล'
+const strategy = 'กลุ่มงานยุทธศาสตร์และข้อมูลเพื่อการพัฒนาจังหวัด'
 
 const planned = [
   [
@@ -58,21 +59,25 @@ async function publish(tx: Tx, deps: Deps, item: ItemTable, year: number): Promi
 
 async function plan(tx: Tx, unitId: string, fiscalYear: number, today: string): Promise<void> {
   for (const [plan, title, goal, owner, due, baht, result] of planned) {
-    const [dueOn, budget] = [dueIn(fiscalYear, due), baht * 100]
+    const dueOn = dueIn(fiscalYear, due)
+    const budget = baht * 100
     const done = dueOn < today && {result, spent: budget * 0.9, doneOn: dueOn}
     await measures.add(tx, 'edit', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
   }
 }
 
 export async function opennessDemo(all: Deps): Promise<void> {
-  const [on, today] = [actingOn(all, 'hr-officer'), all.clock.today()]
-  const [now, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
+  const on = actingOn(all, 'hr-officer')
+  const today = all.clock.today()
+  const now = fiscalYearOf(today)
+  const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
   const last = now - 1
   const analysis = 'คะแนนต่ำที่สุดในด้านการใช้ทรัพย์สินของราชการ และการรับรู้แผนการใช้จ่ายงบประมาณ'
 
   async function begin(tx: Tx, deps: Deps, fiscalYear: number, iit: number) {
     await plan(tx, unitId, fiscalYear, tx.today)
-    const [eit, oit] = [iit - 310, 9524]
+    const eit = iit - 310
+    const oit = 9524
     const total = Math.round(0.3 * iit + 0.3 * eit + 0.4 * oit)
     await recordResult(tx, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
     const id = await openDuty(tx, deps, {unitId, kind: 'openness', fiscalYear, copy: true})

@@ -57,8 +57,10 @@ async function answer(tx: Tx, deps: Deps, id: string, most: number, met: (at: nu
 }
 
 export async function pmqaDemo(all: Deps): Promise<void> {
-  const [hr, today] = [actingOn(all, 'hr-officer'), all.clock.today()]
-  const [year, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
+  const hr = actingOn(all, 'hr-officer')
+  const today = all.clock.today()
+  const year = fiscalYearOf(today)
+  const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
   const day = (days: number) => [addDays(fiscalYearStart(year), days), today].sort()[0] ?? today
   const ownerId = (await actorNamed(all, 'head-of-office')).accountId ?? ''
   const last = await hr(day(-330), async (tx, deps) => {

@@ -16,7 +16,8 @@ import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 export const actingOn =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
-    const [deps, actor] = [{...all, clock: clockOn(day)}, await actorNamed(all, account)]
+    const deps = {...all, clock: clockOn(day)}
+    const actor = await actorNamed(all, account)
     const caller = {actor, ability: await all.abilityOf(actor), address: null, requestId: null}
     return transact(deps, caller, (tx) => act(tx, deps))
   }
@@ -36,8 +37,10 @@ export async function exampleYears(
   account: string,
   fill?: (duty: DutyTable) => Promise<unknown>,
 ): Promise<{last: string; now: string}> {
-  const [on, today] = [actingOn(all, account), all.clock.today()]
-  const [year, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
+  const on = actingOn(all, account)
+  const today = all.clock.today()
+  const year = fiscalYearOf(today)
+  const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
   const open = (fiscalYear: number) =>
     on(addDays(fiscalYearStart(fiscalYear), 5), async (tx, deps) => {
       const id = await openDuty(tx, deps, {unitId, kind, fiscalYear, copy: true})
@@ -49,7 +52,8 @@ export async function exampleYears(
   await fill?.(await dutyById(all.db, last))
   const now = await open(year)
   await fill?.(await dutyById(all.db, now))
-  const [done, begun] = [await itemsOf(all.db, last), await itemsOf(all.db, now)]
+  const done = await itemsOf(all.db, last)
+  const begun = await itemsOf(all.db, now)
   const due = [
     ...done.map((item) => ({item, of: year - 1})),
     ...begun.filter(({dueOn}) => dueOn < today).map((item) => ({item, of: year})),

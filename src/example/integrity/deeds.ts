@@ -66,7 +66,8 @@ export const reported =
     await as(scene, null, (tx) => sendLetter(tx, deps, letter))
     const sent = deps.db.selectFrom('docket').select('id').where('title', '=', letter.title)
     scene.docketId = (await sent.executeTakeFirstOrThrow()).id
-    const [accused, officer] = [await official(scene, against), await actorNamed(deps, 'hr-officer')]
+    const accused = await official(scene, against)
+    const officer = await actorNamed(deps, 'hr-officer')
     await as(scene, 'hr-head', async (tx) => {
       const dossier = await addAccused(tx, await lockDocketFor(tx, scene.docketId, 'assign'), accused)
       await giveDuty(tx, dossier, officer, 'officer')
@@ -85,7 +86,8 @@ export const step =
   (name: StepName, typed: Typed = {}, by = 'hr-officer'): Deed =>
   (scene) =>
     as(scene, by, async (tx) => {
-      const [{deps, docketId}, kind] = [scene, kindOf(name) as StepKind]
+      const {deps, docketId} = scene
+      const kind = kindOf(name) as StepKind
       const dossier = await lockDocket(tx, docketId)
       const at = atWork(tx, deps, dossier, whoOf(kind, dossier, null)?.id)
       const {first} = await formOf(kind, at, String)

@@ -20,7 +20,8 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
 
   /** With the roles that the account has today. */
   async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
-    const [actor, then] = [await actorNamed(deps, account), {...deps, clock: clockOn(day)}]
+    const actor = await actorNamed(deps, account)
+    const then = {...deps, clock: clockOn(day)}
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     return transact(then, caller, (tx) => act(tx, then))
   }
@@ -36,7 +37,8 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
     })
 
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
-    const [day, body] = [fiscalYearStart(year), {fiscalYear: String(year), words: usualText, route: 'governor'}]
+    const day = fiscalYearStart(year)
+    const body = {fiscalYear: String(year), words: usualText, route: 'governor'}
     const paper = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, body))
     await as('governor', day, (tx, then) =>
       sign(tx, then, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),

@@ -16,7 +16,8 @@ const onDay = (deps: Deps, day: Day, minutes = 0): Deps => ({
 })
 
 export async function demo(deps: Deps): Promise<void> {
-  const [today, calendar] = [deps.clock.today(), await holidayCalendar(deps.db)]
+  const today = deps.clock.today()
+  const calendar = await holidayCalendar(deps.db)
   const province = await deps.db
     .selectFrom('unit')
     .select('id')

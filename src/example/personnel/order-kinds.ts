@@ -203,7 +203,8 @@ async function actingForOthers(house: House): Promise<void> {
     .where('account.accountName', 'in', ['head-of-office', 'hr-officer'])
     .execute()
   const idOf = (account: string) => people.find(({accountName}) => accountName === account)
-  const [head, officer] = [idOf('head-of-office'), idOf('hr-officer')]
+  const head = idOf('head-of-office')
+  const officer = idOf('hr-officer')
   if (!head || !officer) throw new Error('the example people are others')
   const power = {
     officialId: officer.id,

@@ -42,7 +42,8 @@ async function appliedOrders(house: House): Promise<void> {
   const {today, next, province} = house
   // after the last pay round, so that nobody's pay changes twice on one day
   const paid = (back: number): Day => {
-    const [day, least] = [addDays(today, -back), addDays(rounds(today).at(-1) ?? today, 1)]
+    const day = addDays(today, -back)
+    const least = addDays(rounds(today).at(-1) ?? today, 1)
     return day > least ? day : least
   }
   await recorded(house, paperOf('promote', addDays(today, -20)), [risen(next(canRise)), risen(next(canRise))])

@@ -18,7 +18,8 @@ const columnNumber = (letters: string): number =>
 export function withoutHidden(rows: Row[], merges: readonly Merge[]): Row[] {
   if (merges.length === 0) return rows
   const cellsOf = new Map(rows.map(({row, cells}) => [row, cells as Cell[]]))
-  const [first, last] = [rows[0]?.row ?? 0, rows.at(-1)?.row ?? 0]
+  const first = rows[0]?.row ?? 0
+  const last = rows.at(-1)?.row ?? 0
   let steps = 0
   for (const {top, left, bottom, right} of merges) {
     for (let row = Math.max(top, first); row <= Math.min(bottom, last); row += 1) {

@@ -120,7 +120,8 @@ function oddRows({cells}: DayColumn): Record<Oddity, number[]> {
 }
 
 function likelierEra(suits: (era: string) => number): string | null {
-  const [buddhist, christian] = [suits('buddhist'), suits('christian')]
+  const buddhist = suits('buddhist')
+  const christian = suits('christian')
   if (Math.max(buddhist, christian) < most || Math.min(buddhist, christian) >= most) return null
   return buddhist > christian ? 'buddhist' : 'christian'
 }
@@ -128,7 +129,8 @@ function likelierEra(suits: (era: string) => number): string | null {
 /** The share of these rows in which all days are likely, read in this way. */
 function fitting(rows: readonly number[], all: readonly Settling[], way: Partial<DayForm>, today: Day): number {
   const forms = all.map(({form}) => ({...form, order: form.order ?? 'dayFirst', serial: 'days', ...way}))
-  const [earliest, latest] = [addYears(today, -30), addYears(today, 10)]
+  const earliest = addYears(today, -30)
+  const latest = addYears(today, 10)
   const some = rows.slice(0, weighed)
   const likely = some.filter((row) => {
     const days = all

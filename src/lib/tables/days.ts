@@ -17,7 +17,8 @@ export type DayForm = {
 export function orderShown(cell: Cell): 'dayFirst' | 'monthFirst' | 'either' | null {
   const found = typeof cell === 'string' && /^\D*(\d\d?)[^\p{L}\d]+(\d\d?)[^\p{L}\d]\D*\d/u.exec(arabicDigits(cell))
   if (!found || /^\W*[a-z]/i.test(cell)) return null
-  const [first, second] = [Number(found[1]), Number(found[2])]
+  const first = Number(found[1])
+  const second = Number(found[2])
   if (first === second || Math.min(first, second) > 12 || Math.max(first, second) > 31) return null
   return first > 12 ? 'dayFirst' : second > 12 ? 'monthFirst' : 'either'
 }

@@ -116,7 +116,8 @@ function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted:
 }
 
 function tableOf(sheet: Sheet, begins: number, {from, to, score}: Head, end: number, reader: HeadingReader): Found {
-  const [head, rows] = [sheet.rows.slice(from, to), sheet.rows.slice(to, end)]
+  const head = sheet.rows.slice(from, to)
+  const rows = sheet.rows.slice(to, end)
   const width = rows.reduce((widest, {cells}) => Math.max(widest, cells.length), 0)
   const titles = sheet.rows.slice(begins, from).map(lineOf)
   return {sheet, titles, head, headings: reader.read(head, sheet.merges ?? [], width), rows, score}

@@ -81,7 +81,8 @@ function boundsOf({sheet, head, rows}: Part): [number, number] {
 /** A year has few days, so equal cells are kept once. */
 function cellsIn(rows: Iterable<Row>, columns: readonly (readonly number[])[]): Cell[][] {
   const all = columns.map((): Cell[] => [])
-  const [dates, others] = [new Map<Cell, Cell>(), new Map<Cell, Cell>()]
+  const dates = new Map<Cell, Cell>()
+  const others = new Map<Cell, Cell>()
   for (const {cells} of columns.length > 0 ? rows : [])
     for (const [at, places] of columns.entries()) {
       const cell = cellAt(cells, places)

@@ -94,7 +94,9 @@ export function daysOf(
 /** One remark for each kind of row that was left out, or read although people do not see it as one. */
 export function rowMarks() {
   const byKind = new Map<string, number[]>()
-  const [hidden, struck, answered]: [number[], number[], number[]] = [[], [], []]
+  const hidden: number[] = []
+  const struck: number[] = []
+  const answered: number[] = []
   return {
     add: (kind: string, {sheetAt}: Part, row: number) => byKind.getOrInsert(kind, []).push(placeOf(sheetAt, row)),
     addRecord({sheetAt}: Part, {row}: TableRecord): void {

@@ -18,7 +18,9 @@ export const sameText = (a: unknown, b: unknown): boolean =>
 const lineBreak = /\r\n|[\n\v\f\r\u0085\u2028\u2029]/
 const invisible = /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g
 const marksOfLetter = /[\u0e31\u0e33-\u0e3a\u0e47-\u0e4e]{2,}\u0e32?|\u0e4d\u0e32/g
-const [nikhahit, saraAa, saraAm] = ['\u0e4d', '\u0e32', '\u0e33']
+const nikhahit = '\u0e4d'
+const saraAa = '\u0e32'
+const saraAm = '\u0e33'
 
 function cleaned(text: string): string {
   const next = text

@@ -14,12 +14,11 @@ export type Standing = {
 /** The standing of each auditor on `day`, by id. */
 export function standings(ids: readonly string[], records: AuditorRecords, day: Day): Map<string, Standing> {
   const year = fiscalYearOf(day)
-  const [from, to] = [fiscalYearStart(year), fiscalYearEnd(year)]
-  const [duties, trainings, acknowledgements] = [
-    Map.groupBy(records.duties, ({officialId}) => officialId),
-    Map.groupBy(records.trainings, ({officialId}) => officialId),
-    Map.groupBy(records.acknowledgements, ({officialId}) => officialId),
-  ]
+  const from = fiscalYearStart(year)
+  const to = fiscalYearEnd(year)
+  const duties = Map.groupBy(records.duties, ({officialId}) => officialId)
+  const trainings = Map.groupBy(records.trainings, ({officialId}) => officialId)
+  const acknowledgements = Map.groupBy(records.acknowledgements, ({officialId}) => officialId)
   const standingOf = (id: string): Standing => {
     const held = (duties.get(id) ?? []).filter((duty) => isHeldOn(duty, day)).map(({kind}) => kind as DutyKind)
     const trained = (trainings.get(id) ?? []).filter(({heldOn}) => from <= heldOn && heldOn <= to && heldOn <= day)

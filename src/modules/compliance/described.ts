@@ -5,7 +5,8 @@ import {type DescribedList, day, href, id, maybeText, text} from '#services/api'
 import {paths} from './addresses.ts'
 import {missedAnswers} from './result-list.ts'
 
-const [outcome, severity] = [z.enum(outcomes), z.enum(severities)]
+const outcome = z.enum(outcomes)
+const severity = z.enum(severities)
 
 export const lists: Record<string, DescribedList> = {
   [paths.results]: {

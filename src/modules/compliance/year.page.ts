@@ -22,7 +22,8 @@ export const yearLines = 10
 export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, breaches, begun, mended}: YearRead) {
   const {t} = reading
   const {year, asOf, source} = of
-  const [from, to] = [fiscalYearStart(year), fiscalYearEnd(year)]
+  const from = fiscalYearStart(year)
+  const to = fiscalYearEnd(year)
   const title = t('compliance.year.title', {year})
   const {previous, next} = neighboursOf(year, reach)
   const current = source === 'standing'
@@ -93,7 +94,9 @@ function rulesOf(
   const {catalogue, lang, t} = reading
   const of = (all: readonly YearCount[], {id}: Rule) => all.filter(({ruleId}) => ruleId === id)
   return [...catalogue.rules.values()].flatMap((rule) => {
-    const [stood, came, went] = [of(counts, rule), sum(of(begun, rule)), sum(of(mended, rule))]
+    const stood = of(counts, rule)
+    const came = sum(of(begun, rule))
+    const went = sum(of(mended, rule))
     if (stood.length === 0 && came === 0 && went === 0) return []
     return {
       id: rule.id,

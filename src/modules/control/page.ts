@@ -92,7 +92,9 @@ export async function showRecord(
   record: {id: string; version: number},
   view: View,
 ) {
-  const [{caller, lang}, t, {id, version}] = [ctx.state, translatorFor(ctx), record]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const {id, version} = record
   const [panels, history, {papers, cameBack}] = await Promise.all([
     panelsOf(deps, caller, {subject, id}, lang),
     timelineFor(deps, caller, subject, id, lang, 8),

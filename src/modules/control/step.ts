@@ -74,7 +74,8 @@ export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, for
       show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
     },
     async submit(ctx) {
-      const [it, {body}] = [await find(ctx), ctx.state]
+      const it = await find(ctx)
+      const {body} = ctx.state
       const location = await transact(deps, callerOf(ctx), (tx) => act(tx, it, body, versionIn.parse(body.version)))
       return {location, flash: {key: key('said')}, ...(created && {created})}
     },

@@ -17,7 +17,8 @@ const ofDuty: PanelsFor = async ({db}, {ability}, {id}) => {
 }
 
 const ofAppraisal: PanelsFor = async ({db, clock}, {ability}, {id}, lang) => {
-  const [t, today] = [translator(lang), clock.today()]
+  const t = translator(lang)
+  const today = clock.today()
   const form = await appraisalWithGaps(db, ability, 'id', id, today)
   if (!form) return []
   const {officialId, needs} = form

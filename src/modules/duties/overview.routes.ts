@@ -15,7 +15,10 @@ export function overviewRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t, {db}, today] = [ctx.state.caller, translatorFor(ctx), deps, deps.clock.today()]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const {db} = deps
+  const today = deps.clock.today()
   const unitId = await provinceFor(db, ability)
   if (!unitId) throw notFound()
   const year = requestedYear(ctx, today)
@@ -49,7 +52,9 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showLate(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
   if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
   const found = await lagging(deps.db, caller.ability, 'read', today)
   const all = [...found.filter((item) => isLate(item, today)), ...found.filter((item) => !isLate(item, today))]

@@ -66,7 +66,9 @@ const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): s
 /** Papers of a docket pass no front office: its keepers record what was signed with a pen. */
 function paperAbilities(define: Abilities): void {
   const {allow, forbid, has, tied} = define
-  const [matter, kept, barred] = [disciplineMatter, tied(keptPapers), tied(barredPapers)]
+  const matter = disciplineMatter
+  const kept = tied(keptPapers)
+  const barred = tied(barredPapers)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: kept}})
   allow('recall', 'Decision', {id: {$in: kept}})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: kept}})

@@ -90,7 +90,8 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
     formRoute(router, {
       path: `${of.address(':id')}/${name}`,
       async show(ctx, formState) {
-        const [row, t] = [await requestedRow(of, ctx, deps), translatorFor(ctx)]
+        const row = await requestedRow(of, ctx, deps)
+        const t = translatorFor(ctx)
         if (!can(ctx.state.caller.ability, form.action, of.subject, row)) throw forbidden()
         if (formState.values === null && !form.isOpen(row)) throw conflict('gift.problem.movedOn')
         const place = {

@@ -57,7 +57,8 @@ export function timesOver(a: number, b: number, c: number): number {
     const rest = ((product % c) + c) % c
     return (product - rest) / c + (rest * 2 >= c ? 1 : 0)
   }
-  const [large, over] = [BigInt(a) * BigInt(b), BigInt(c)]
+  const large = BigInt(a) * BigInt(b)
+  const over = BigInt(c)
   const rest = ((large % over) + over) % over
   return Number((large - rest) / over + (rest * 2n >= over ? 1n : 0n))
 }

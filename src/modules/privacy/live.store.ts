@@ -17,7 +17,8 @@ const counted = <Row>(rows: readonly Row[], ...tests: ((row: Row) => unknown)[])
   [rows, ...tests.map((test) => rows.filter(test))].map(({length}) => length.toLocaleString('en'))
 
 export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
-  const [from, until] = [fiscalYearStart(fiscalYear), fiscalYearStart(fiscalYear + 1)]
+  const from = fiscalYearStart(fiscalYear)
+  const until = fiscalYearStart(fiscalYear + 1)
   if (on < from) return null
   const [law, requests, corrections, breaches] = await Promise.all([
     lawOf(deps, db),

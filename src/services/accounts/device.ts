@@ -24,7 +24,8 @@ const named = (agent: string, among: [RegExp, string][]) => among.find(([pattern
 
 /** `Chrome บน Windows`; anything that is not a known browser is called a program. */
 export function deviceOf(agent: string | null): Message {
-  const [browser, system] = [named(agent ?? '', browsers), named(agent ?? '', systems)]
+  const browser = named(agent ?? '', browsers)
+  const system = named(agent ?? '', systems)
   if (browser && system) return {key: 'identity.device.on', values: {browser, system}}
   if (browser) return {key: 'identity.device.only', values: {name: browser}}
   return {key: 'identity.device.unknown'}

@@ -52,7 +52,8 @@ function leave(ctx: Ctx, deps: Deps, flash: Message): Done | null {
 async function sessionsPage(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const {id, sessionId} = ownerOf(ctx)
-  const [now, today] = [deps.clock.now(), deps.clock.today()]
+  const now = deps.clock.now()
+  const today = deps.clock.today()
   const sessions = await sessionsOf(deps.db, id, {now, today})
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
   const items = sessions.map(({agent, ...session}) => {

@@ -21,7 +21,8 @@ export function whoAsks(deps: Deps): Middleware {
   return async function findCaller(ctx, next) {
     const token = cookieOf(ctx, sessionCookie)
     if (!token) return next()
-    const [now, today] = [deps.clock.now(), deps.clock.today()]
+    const now = deps.clock.now()
+    const today = deps.clock.today()
     const session = await sessionOf(token, now)
     if (!session) return next()
     if (session.awaitsSecond) {

@@ -9,7 +9,8 @@ import {areasIn, type TokenTable} from './token.ts'
 
 /** @throws Refusal unauthenticated, the same for every token that does not work; forbidden: outside its scope */
 export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void> {
-  const [now, today] = [deps.clock.now(), deps.clock.today()]
+  const now = deps.clock.now()
+  const today = deps.clock.today()
   const token = await usableToken(deps.db, secret, today)
   if (!token) {
     ctx.set('WWW-Authenticate', 'Bearer error="invalid_token"')

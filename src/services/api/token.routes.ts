@@ -67,7 +67,10 @@ function examplesFor(ctx: Ctx, {config}: Deps) {
 
 /** The reader's own tokens; with `accountId` null everybody's, for the administrator. */
 async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promise<void> {
-  const [{ability}, t, today, own] = [ctx.state.caller, translatorFor(ctx), deps.clock.today(), accountId !== null]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
+  const own = accountId !== null
   if (!own && !can(ability, 'oversee', 'Token', {})) throw notFound()
   const rows = await listedTokens(deps.db, ability, accountId, today)
   const owners = await accountNames(deps.db, own ? [] : rows.map((row) => row.accountId))
@@ -93,7 +96,8 @@ const unknownOf = ({id, name, recordedAt: at, recordedByName}: TokenTable, t: Tr
 
 function itemOf(row: TokenTable, today: Day, t: Translate) {
   const {id, name, access, lastDay, lastUsedAt} = row
-  const [state, areas] = [tokenState(row, today), areasIn(row)]
+  const state = tokenState(row, today)
+  const areas = areasIn(row)
   const button = {action: `${tokensPath}/${id}/revocation`, label: t('token.revoke'), danger: true} as const
   return {
     ...{id, name, areas, access, lastDay, lastUsedAt, state},

@@ -17,7 +17,8 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
 async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
   const tasks = (await Promise.all(deps.modules.map((module) => module.tasks?.(deps, caller) ?? []))).flat()
   const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())
-  const [list, href] = ['monday.list.own', '/#overdue']
+  const list = 'monday.list.own'
+  const href = '/#overdue'
   const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
   return [{part: 'late', count, list, href, lines: [line]}]
 }

@@ -9,7 +9,8 @@ import {wishPanel} from './briefing.mail.ts'
 import {briefingPage} from './briefing.page.ts'
 import {keepWish} from './briefing.store.ts'
 
-const [back, print] = ['/monday', '/monday/print']
+const back = '/monday'
+const print = '/monday/print'
 const wishInput = z.object({monday: choice(['on', 'off'])})
 
 /** The id of his account. */

@@ -57,7 +57,8 @@ const widthOf = (text: string): number => lengthOf(text) + 0.9 * (text.match(/[A
 /** At most two lines, with room for a word that is carried over. */
 function clipped(text: string): string {
   const letters = [...text.replace(/\s+/g, ' ').matchAll(/.\p{Mn}*/gu)].map(([letter]) => letter)
-  let [taken, width] = [0, 0]
+  let taken = 0
+  let width = 0
   for (const letter of letters) {
     width += widthOf(letter)
     if (width > 2 * lineLetters - 8) return `${letters.slice(0, taken).join('')}…`

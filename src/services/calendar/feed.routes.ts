@@ -51,7 +51,8 @@ async function showPage(ctx: Ctx, deps: Deps, formState: FormState, link: string
   const feed = await feedOf(deps.db, ownerOf(ctx).id)
   const version = feed?.version ?? 0
   const button = (name: string, action: string) => {
-    const [label, what] = [t(`calendar.${name}.label`), t(`calendar.${name}.what`)]
+    const label = t(`calendar.${name}.label`)
+    const what = t(`calendar.${name}.what`)
     return confirmButton({action, label, what, version, ...(name === 'revoke' && {danger: true})}, t)
   }
   const fact = (name: string, at: string | null) => ({

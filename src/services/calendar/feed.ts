@@ -13,7 +13,9 @@ export const daysAhead = 400
 
 /** @throws Refusal not-found, alike for an address that never was, was revoked, or is of a closed account */
 export async function feedFor(deps: Deps, token: string, site: string): Promise<string> {
-  const [db, now, today] = [gathered(deps.db), deps.clock.now(), deps.clock.today()]
+  const db = gathered(deps.db)
+  const now = deps.clock.now()
+  const today = deps.clock.today()
   const feed = await feedByToken(db, hashToken(token))
   const account = feed && (await accountById(db, feed.accountId))
   if (!feed || !account || account.closedAt) throw notFound()

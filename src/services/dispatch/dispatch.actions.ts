@@ -84,7 +84,8 @@ async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: 
   const known = await addressesOf(deps.db, ticked)
   const found: Addressee[] = []
   for (const accountId of ticked) {
-    const [name = '', address] = [offered.get(accountId), known.get(accountId)]
+    const name = offered.get(accountId) ?? ''
+    const address = known.get(accountId)
     const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
     const content = actor && mailable(await paper.contentFor(await deps.abilityOf(actor, deps.db)))
     if (content && address) found.push({name, address, accountId, content})

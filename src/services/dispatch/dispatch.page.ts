@@ -56,7 +56,8 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
   return [{view: 'dispatch/_panel', model: {papers: rows}}]
 }
 
-const [toldForMs, patienceMs] = [14 * 86_400_000, 3_600_000]
+const toldForMs = 14 * 86_400_000
+const patienceMs = 3_600_000
 
 /** A mail that failed, or has waited for an hour. */
 export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock}, {actor}) => {

@@ -47,7 +47,8 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [[of, name], t] = [readRequest(ctx), translatorFor(ctx)]
+  const [of, name] = readRequest(ctx)
+  const t = translatorFor(ctx)
   const paper = await paperToSend(deps, ctx.state.caller, of, name)
   const [recipients, links] = await Promise.all([paper.recipients(), linksOf(deps.db, of)])
   const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])

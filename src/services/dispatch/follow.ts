@@ -6,7 +6,8 @@ import {settle, stateOf, unsettled} from './dispatch.store.ts'
 import {followJob} from './dispatch.ts'
 import {dispatchingOf} from './outgoing.ts'
 
-const [soonestMs, latestMs] = [5000, 15 * 60_000]
+const soonestMs = 5000
+const latestMs = 15 * 60_000
 
 export const followDispatches: JobRunner = async (deps, {caller}) => {
   const links = await unsettled(deps.db)

@@ -83,7 +83,8 @@ function squeezed(needs: readonly {number: number; least: number}[], width: numb
   const sum = (widths: number[]) => widths.reduce((all, each) => all + each, 0)
   const upTo = (most: number) => needs.map(({number, least}) => Math.max(number, Math.min(least, most)))
   if (sum(upTo(0)) > width) return needs.map(() => width / needs.length)
-  let [fits, over] = [0, width]
+  let fits = 0
+  let over = width
   while (over - fits > 0.01) {
     const middle = (fits + over) / 2
     if (sum(upTo(middle)) > width) over = middle

@@ -110,7 +110,8 @@ async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Transla
     if (renamed.length === 0) continue
     const since = await record?.namedSince?.(deps.db, ids, deps.clock.today())
     for (const {id, name} of renamed) {
-      const [now, day] = [names?.get(id) ?? '', since?.get(id)]
+      const now = names?.get(id) ?? ''
+      const day = since?.get(id)
       notes.push({text: day ? t('print.renamedOn', {name, now, day}) : t('print.renamed', {name, now}), href: null})
     }
   }

@@ -2,7 +2,9 @@
 import {translator} from '#core'
 
 /** Characters that nobody can type into a form, around the name of what may be read and the passage. */
-const [begin, of, end] = ['\u0001', '\u0002', '\u0003']
+const begin = '\u0001'
+const of = '\u0002'
+const end = '\u0003'
 const passage = new RegExp(`${begin}([^${of}]*)${of}([^${end}]*)${end}`, 'g')
 
 export const withheld = (what: string, text: string): string => `${begin}${what}${of}${text}${end}`

@@ -12,7 +12,8 @@ import {connections, type Line, openLine, type Trouble} from './smtp.ts'
 export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
 
 /** An attempt is broken off well before another program may take the mail over. */
-const [attemptMs, leaseMs] = [3 * minute, 5 * minute]
+const attemptMs = 3 * minute
+const leaseMs = 5 * minute
 
 /** When the program closes, a mail on its way may still arrive. */
 const graceMs = 5000

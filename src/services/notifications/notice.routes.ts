@@ -21,8 +21,8 @@ import {
 import {choice, readForm} from '#web/fields'
 import {choices, choicesOf} from './notice.store.ts'
 import {kinds, type Line, linesPath, noticesPath, occasions, paces, usual} from './notice.ts'
-import {waitingFor} from './waiting.ts'
 import {linesOf} from './text.ts'
+import {waitingFor} from './waiting.ts'
 
 export function noticeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
@@ -40,7 +40,8 @@ const chosen = z.object({
 })
 
 async function showChoices(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [t, {id}] = [translatorFor(ctx), ownerOf(ctx)]
+  const t = translatorFor(ctx)
+  const {id} = ownerOf(ctx)
   const [[row], addresses] = await Promise.all([choicesOf(deps.db, [id]), addressesOf(deps.db, [id])])
   const address = hasMail(deps) ? (addresses.get(id) ?? null) : null
   const options = paces.map((value) => ({value, label: t(`notice.pace.${value}`)}))
@@ -92,7 +93,9 @@ function requestedLine(query: Record<string, string>): Line {
 const mostLines = 30
 
 async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
-  const [t, query, {caller, lang}] = [translatorFor(ctx), queryOf(ctx), ctx.state]
+  const t = translatorFor(ctx)
+  const query = queryOf(ctx)
+  const {caller, lang} = ctx.state
   const own = query.for === undefined
   const lines = linesOf(own ? await waitingFor(deps, caller) : [requestedLine(query)], lang)
   const site = deps.config.publicUrl ?? `${deps.config.tls ? 'https' : 'http'}://${ctx.host}`

@@ -9,8 +9,8 @@ import {changesMade, concernedBy, forgetChanges} from './concerned.store.ts'
 import {type Addressee, choicesOf, lockNotified, reachableOf, saveNotified, withoutDigest} from './notice.store.ts'
 import {type Known, type Pace, toTell, usual, type Waiting} from './notice.ts'
 import {planDigests} from './planning.ts'
-import {waitingFor} from './waiting.ts'
 import {letterOf} from './text.ts'
+import {waitingFor} from './waiting.ts'
 
 /** So many people are told in one transaction. */
 const atOnce = 10
@@ -34,7 +34,8 @@ const turnMs = 3000
 export const sendDigests: JobRunner = async (deps, run) => {
   if (!hasMail(deps)) return {}
   await planDigests(deps)
-  const [today, until] = [deps.clock.today(), performance.now() + turnMs]
+  const today = deps.clock.today()
+  const until = performance.now() + turnMs
   while (!run.signal.aborted && performance.now() < until) {
     const people = await withoutDigest(deps.db, today, atOnce)
     if (people.length === 0) return {}
@@ -60,7 +61,8 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
   await transact(deps, caller, async (tx) => {
     const rows = await lockNotified(tx.db, ids)
     for (const {id, lang} of people) {
-      const [row, waiting] = [rows.find(({accountId}) => accountId === id), found.get(id)]
+      const row = rows.find(({accountId}) => accountId === id)
+      const waiting = found.get(id)
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? usual
       const told =

@@ -33,7 +33,8 @@ const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
 /** A day that is near, and again one that has passed, is something to tell by itself. */
 function stripped({keys, clock}: Deps, module: Module, it: Task | Tile, near: Day): Waiting[] {
   if (it.notice === 'none') return []
-  const [day, today] = [it.dueOn ?? null, clock.today()]
+  const day = it.dueOn ?? null
+  const today = clock.today()
   const count = 'count' in it ? it.count : null
   // where a count leads changes with what is counted
   const which = count === null ? [it.href, day] : it.label.values

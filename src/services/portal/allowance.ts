@@ -31,7 +31,8 @@ export type Limit = ReturnType<typeof limit>
 
 /** An allowance for each sender, and one for all of them together. */
 export function limit(each: Rate, together: Rate) {
-  const [own, all] = [allowance(each), allowance(together)]
+  const own = allowance(each)
+  const all = allowance(together)
   return {
     wait: (key: string, now: number, cost = 1) => Math.max(own.wait(key, now, cost), all.wait('', now, cost)),
     take(key: string, now: number, cost = 1): void {

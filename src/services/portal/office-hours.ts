@@ -14,7 +14,8 @@ export function dayOfReceipt(day: Day, time: string, closesAt: string, calendar:
 
 /** The day of receipt of what arrives now. */
 export async function receivedNow(db: Reader, clock: Clock): Promise<Day> {
-  const [now, today] = [clock.now(), clock.today()]
+  const now = clock.now()
+  const today = clock.today()
   const time = new Date(Date.parse(now) - Date.parse(dayBegan(now))).toISOString().slice(11, 16)
   const setting = await readSettings(db, ['office.closesAt'], today)
   return dayOfReceipt(today, time, setting('office.closesAt'), await holidayCalendar(db))

@@ -20,8 +20,8 @@ import {
 } from '#web'
 import {readForm, requiredText} from '#web/fields'
 import {allowance, limit} from './allowance.ts'
-import {asSender, codePage, type Following, type Sender, type Sent} from './portal.ts'
 import {gateOf, refuseFor} from './gate.ts'
+import {asSender, codePage, type Following, type Sender, type Sent} from './portal.ts'
 import {receiptHash} from './receipt-code.ts'
 import {strangersFiles} from './strangers-files.ts'
 import {type Visit, visitsAt} from './visit.ts'
@@ -45,7 +45,8 @@ export type Counter<S extends Sender> = {
 
 export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>): void {
   const path = `/${counter.door.under}`
-  const [gate, visiting] = [gateOf(deps), visitsOf(deps, counter)]
+  const gate = gateOf(deps)
+  const visiting = visitsOf(deps, counter)
   router.use(async (context, next) => {
     const ctx = context as Ctx
     const wait = ctx.method === 'POST' && ctx.path === path ? gate.turnsAway(ctx) : 0
@@ -79,7 +80,8 @@ type Visiting<S extends Sender> = ReturnType<typeof visitsOf<S>>
 function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
   const {db, keys, clock} = deps
   const path = `/${counter.door.under}`
-  const [visits, pagePath] = [visitsAt(deps, path), `${path}/follow`]
+  const visits = visitsAt(deps, path)
+  const pagePath = `${path}/follow`
 
   async function following(visit: Visit | null): Promise<Following<S> | null> {
     const sender = visit && (await counter.senderOf(db, receiptHash(keys, visit.code)))
@@ -88,7 +90,8 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
 
   /** The progress, or else the question for the code. */
   async function showVisit(ctx: Ctx, visit: Visit | null, sent: Sent): Promise<void> {
-    const [found, {formState}] = [await following(visit), sent]
+    const found = await following(visit)
+    const {formState} = sent
     if (!found)
       return show(
         ctx,
@@ -122,7 +125,8 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: V
     path,
     show: (ctx, formState) => showVisit(ctx, formState.values ? null : visits.of(ctx), {form: null, formState}),
     async submit(ctx) {
-      const [visit, now] = [{code: readForm(codeInput, ctx.state.body).code, isNew: false}, Date.parse(clock.now())]
+      const visit = {code: readForm(codeInput, ctx.state.body).code, isNew: false}
+      const now = Date.parse(clock.now())
       refuseFor(ctx, guesses.wait(ctx.state.address, now))
       guesses.take(ctx.state.address, now)
       if (!(await following(visit))) throw invalidField('code', 'door.problem.code')
@@ -147,7 +151,8 @@ function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Cou
       path: `${path}/${form}`,
       show: (ctx, formState) => showVisit(ctx, visits.of(ctx), {form, formState}),
       async submit(ctx) {
-        const [found, now] = [await following(visits.of(ctx)), Date.parse(deps.clock.now())]
+        const found = await following(visits.of(ctx))
+        const now = Date.parse(deps.clock.now())
         if (!found) throw conflict('door.problem.left')
         refuseFor(ctx, additions.wait(found.sender.id, now))
         additions.take(found.sender.id, now)

@@ -15,7 +15,8 @@ export function searchRoutes(router: Routes, deps: Deps): void {
 
 async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const [typed, t] = [queryOf(ctx), translatorFor(ctx)]
+  const typed = queryOf(ctx)
+  const t = translatorFor(ctx)
   const read = searchForm.safeParse({...typed})
   const sources = await sourcesOf(deps)
   const offered = kinds.filter((kind) => sources.some((source) => source.kind === kind && source.may(caller.ability)))

@@ -51,7 +51,8 @@ export type SearchQuery = z.output<typeof searchForm>
 
 /** For records with the latest first: all that are wanted come before this day and id. */
 export function startOf({after, to}: Pick<Question, 'after' | 'to'>): {day: Day; id: string} {
-  const [day, last] = [after?.slice(0, 10) ?? '', to ?? endOfTime]
+  const day = after?.slice(0, 10) ?? ''
+  const last = to ?? endOfTime
   return after && isDay(day) && day <= last ? {day, id: after.slice(10)} : {day: last, id: '~'}
 }
 
@@ -67,7 +68,8 @@ export function excerptOf({title, under, texts = []}: Hit, words: readonly strin
   for (const text of texts.map((each) => cleanText(each ?? ''))) {
     const found = sought.exec(arabicDigits(text))
     if (!found) continue
-    const [from, to] = [Math.max(0, found.index - around), found.index + found[0].length + around]
+    const from = Math.max(0, found.index - around)
+    const to = found.index + found[0].length + around
     return `${from > 0 ? '…' : ''}${text.slice(from, to).replace(/^\p{M}+/u, '')}${to < text.length ? '…' : ''}`
   }
   return null

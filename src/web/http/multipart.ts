@@ -37,7 +37,8 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
   return new Promise((resolve, reject) => {
     const fields: State['body'] = Object.create(null)
     const uploads: Upload[] = []
-    const [beyond, large]: [Named[], Named[]] = [[], []]
+    const beyond: Named[] = []
+    const large: Named[] = []
     let files = 0
     const stop = (refusal: unknown) => {
       ctx.req.unpipe(parser)

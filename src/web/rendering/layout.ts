@@ -88,7 +88,8 @@ export function entriesFor({modules}: Pick<Deps, 'modules'>, {ability, actor}: P
 
 /** The entry that matches a path best, by its own address or by one of those under it. */
 function placeOf(path: string, entries: readonly Entry[]): string | null {
-  let [place, longest]: [string | null, number] = [null, 0]
+  let place: string | null = null
+  let longest: number = 0
   for (const {href, addresses} of entries)
     for (const address of addresses)
       if (address.length > longest && isUnder(path, address)) [place, longest] = [href, address.length]

@@ -19,7 +19,8 @@ const write = (db: Pick<Database, 'insertInto'>, id: string) =>
 
 async function opened(t: ExecutionContext, input?: string) {
   const url = input ?? (await freshDatabaseUrl())
-  const [db, other] = [openDatabase(url), openDatabase(url)]
+  const db = openDatabase(url)
+  const other = openDatabase(url)
   t.teardown(() => Promise.all([db.destroy(), other.destroy()]))
   const names = async () => {
     // another program would learn of a commit no sooner

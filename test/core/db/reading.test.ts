@@ -7,7 +7,8 @@ test('what is committed can be read while a long transaction is open, and what i
   const db = await freshDatabase(t)
   const submission = (id: string) => ({id, accountId: null, at: '2027-01-15T00:00:00.000Z', location: null})
   const known = () => db.selectFrom('submission').select('id').execute()
-  const [before, inside] = [newId(), newId()]
+  const before = newId()
+  const inside = newId()
   await db.insertInto('submission').values(submission(before)).execute()
   await db.transaction().execute(async (transaction) => {
     await transaction.insertInto('submission').values(submission(inside)).execute()

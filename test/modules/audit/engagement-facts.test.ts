@@ -219,11 +219,9 @@ test('advice given is the conclusion of a consulting engagement', async (t) => {
 
 test('a paper, a finding, a plan and an auditor name the engagements they bear on', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const [one, two, over] = [
-    await engagementIn(deps, place),
-    await engagementIn(deps, place),
-    await engagementIn(deps, place, reported),
-  ]
+  const one = await engagementIn(deps, place)
+  const two = await engagementIn(deps, place)
+  const over = await engagementIn(deps, place, reported)
   const paper = await paperIn(deps, place, one)
   const finding = await findingIn(deps, place, {engagementId: two})
   const of = (subject: string, subjectId: string) =>

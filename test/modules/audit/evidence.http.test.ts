@@ -8,7 +8,8 @@ const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})
 
 test('evidence is kept with its hash, and the same content is refused where it lies already', async (t) => {
   const {auditor, paper, read} = await fieldwork(t)
-  const [first, second] = [await paper(), await paper()]
+  const first = await paper()
+  const second = await paper()
   const bytes = pdf('ใบสำคัญ')
   t.is((await auditor.client.upload(`${first}/evidence`, {}, file('ใบสำคัญ.pdf', bytes))).status, 303)
   const [kept] = (await read(auditor, first)).evidence

@@ -67,7 +67,8 @@ test('a result is judged again when its finding is withdrawn, and the report say
   const office = await engagementOffice(t)
   const {engagement, people, made} = office
   const {auditor, chief, governor} = people
-  const [matrix, report] = [`${engagement}/matrix`, `${engagement}/report`]
+  const matrix = `${engagement}/matrix`
+  const report = `${engagement}/report`
   const record = async (at: number, result: string, resultNote: string) =>
     fill(t, auditor, (await rowsOf(auditor, matrix))[at]?.record ?? null, {result, resultNote})
   for (const {state, come} of stages.slice(0, 6)) {

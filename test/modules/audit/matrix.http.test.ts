@@ -50,7 +50,8 @@ test('two who edit one row at once both find their words', async (t) => {
 
 test('procedures hang on rows, seen from both sides, and either can go without the other', async (t) => {
   const {aide, base, add, rows, programme} = await withMatrix(t)
-  const [one, other] = [await add(), await add({risk: 'ราคาสูง'})]
+  const one = await add()
+  const other = await add({risk: 'ราคาสูง'})
   await programme()
   const [made, ...more] = (await read(aide, base)).items
   t.deepEqual(more, [], 'the same test makes one procedure')
@@ -128,7 +129,8 @@ test('who wrote a row does not approve the programme; a peer does, and learns no
   await bring(inFieldwork)
   await fill(t, aide, `${one}/findings/new`, {title: 'เรื่องลับ', severity: 'สูง'})
   for (const page of [matrix, one, `${matrix}/print`, address]) {
-    const [theirs, ours] = [await peer.client.get(page), await head.client.get(page)]
+    const theirs = await peer.client.get(page)
+    const ours = await head.client.get(page)
     t.is(theirs.status, 200, page)
     t.notRegex(theirs.text + JSON.stringify(await read(peer, page)), /เรื่องลับ|ข้อตรวจพบที่ 1/, page)
     if (page !== address) t.regex(ours.text, /ข้อตรวจพบที่ 1/, page)
@@ -140,7 +142,8 @@ test('who wrote a row does not approve the programme; a peer does, and learns no
 
 test('a result is recorded in fieldwork, by the team and unimpaired, and holds for the control that was tested', async (t) => {
   const {deps, staff, unit, head, aide, address: path, add, rows, bring} = await withMatrix(t)
-  const [one, bare] = [await add(), await add({risk: 'ราคาสูง', ...uncontrolled})]
+  const one = await add()
+  const bare = await add({risk: 'ราคาสูง', ...uncontrolled})
   const record = async (who: typeof aide, at = one) =>
     (await who.client.post(`${at}/result`, {...failed, version: '1'})).status
   t.is(await record(aide), 409)
@@ -169,7 +172,8 @@ test('a result is recorded in fieldwork, by the team and unimpaired, and holds f
 
 test('findings hang on rows, seen from both sides, and only those of the same engagement', async (t) => {
   const {deps, head, aide, unit, agency, matrix, add, rows, bring} = await withMatrix(t)
-  const [one, other] = [await add(), await add({risk: 'ราคาสูง'})]
+  const one = await add()
+  const other = await add({risk: 'ราคาสูง'})
   await bring(inFieldwork)
   await fill(t, aide, `${one}/result`, failed)
   t.regex(JSON.stringify((await read(aide, matrix)).notices), /ยังไม่มีข้อตรวจพบ/)
@@ -208,7 +212,8 @@ test('last time is copied with its procedures and new days, without its results,
   const [{href: chosen}] = (await read(head, `${apart}/matrix/earlier`)).choices
   await fill(t, head, chosen, {ids: [idIn(one)]})
   t.deepEqual([await offeredAt(chosen), (await read(head, `${apart}/programme`)).total], [1, 0])
-  const [next, last] = [await open(agency, 'ครั้งต่อไป'), await open(agency, 'ครั้งสุดท้าย')]
+  const next = await open(agency, 'ครั้งต่อไป')
+  const last = await open(agency, 'ครั้งสุดท้าย')
   await send(t, head, `${next}/matrix/earlier`, {ids: [idIn(one)], withProcedures: 'yes'})
   const copied = await rowsOf(head, `${next}/matrix`)
   t.is(copied.length, 1)
@@ -229,7 +234,8 @@ test('last time is copied with its procedures and new days, without its results,
 
 test('the library has starting rows by subject, which the unit adapts and adds to', async (t) => {
   const {head, aide, staff, matrix, add, rows} = await withMatrix(t)
-  const [library, subject] = ['/audit/matrix-library', 'เงินยืมราชการ']
+  const library = '/audit/matrix-library'
+  const subject = 'เงินยืมราชการ'
   const asked = `?subject=${encodeURIComponent(subject)}`
   const offered = async (): Promise<{value: string; label: string; help: string}[]> =>
     (await read(aide, `${matrix}/library${asked}`)).form.fields.ids.options

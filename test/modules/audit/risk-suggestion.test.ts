@@ -37,7 +37,8 @@ test('one more finding never lowers a suggestion, which stays on the scale', (t)
     const worse = [{openFindings: openFindings + 1}, {othersAtAgency: found}, {others: found, othersAtAgency: found}]
     return worse.every((more) =>
       (['finance', 'compliance'] as const).every((key) => {
-        const [was, is] = [of({})[key] ?? 0, of(more)[key] ?? 0]
+        const was = of({})[key] ?? 0
+        const is = of(more)[key] ?? 0
         return is >= was && is <= rest.scale
       }),
     )

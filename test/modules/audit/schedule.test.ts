@@ -141,7 +141,8 @@ test('whatever is placed, moved, split and removed: no two slots of an auditor l
     )
     return null
   }
-  let [done, over] = [0, 0]
+  let done = 0
+  let over = 0
   await fc.assert(
     fc.asyncProperty(fc.array(step, {minLength: 10, maxLength: 16, size: 'max'}), async (steps) => {
       for (const {id, version} of await slots()) await transact(deps, chief.caller, (tx) => removeSlot(tx, id, version))

@@ -11,7 +11,8 @@ import {answerAt, mixtures} from '../../support/table-answers.ts'
 import {cleanTable, formFile, type Layout, laidOut, layouts, workbookOf} from '../../support/table-forms.ts'
 
 const once = onceOf(test)
-const [treasury, health] = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร']
+const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))
 
 async function desk(t: ExecutionContext) {
@@ -33,7 +34,9 @@ async function desk(t: ExecutionContext) {
 
 once('the universes that offices keep give their right results', async (t) => {
   const {send, rowsAt} = await desk(t)
-  const [good, name, budget] = [['', '', '', '', ''], 'ชื่อโครงการ/กิจกรรม', 'งบประมาณ (บาท)']
+  const good = ['', '', '', '', '']
+  const name = 'ชื่อโครงการ/กิจกรรม'
+  const budget = 'งบประมาณ (บาท)'
   for (const [file, wrong] of Object.entries({
     '71-universe-control': good,
     '72-universe-title-and-total': good,

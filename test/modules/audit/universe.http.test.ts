@@ -95,7 +95,8 @@ test('everything that is wrong is told at once, each at its field', async (t) =>
 test('the same form sent twice adds one thing', async (t) => {
   const {auditor, agency} = await universe(t)
   const form = {...thing(agency), submission: newId()}
-  const [first, second] = [await auditor.client.post(list, form), await auditor.client.post(list, form)]
+  const first = await auditor.client.post(list, form)
+  const second = await auditor.client.post(list, form)
   t.is(second.location, first.location)
   t.is((await read(auditor, `${list}?year=2571`)).total, 1)
 })

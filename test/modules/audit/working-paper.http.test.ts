@@ -250,7 +250,8 @@ test('an auditor who is alone looks again after the days the office set, by a ch
 
 test('papers and findings point to one another, shown at both ends', async (t) => {
   const {auditor, engagementId, paper, read} = await fieldwork(t)
-  const [first, second] = [await paper(), await paper()]
+  const first = await paper()
+  const second = await paper()
   const idOf = (address: string) => address.split('/').at(-1) ?? ''
   const all = `/audit/engagements/${engagementId}/references/${idOf(first)}`
   t.is((await auditor.client.get(`${all}/new`)).status, 200)
@@ -301,7 +302,8 @@ test('the papers stand in the order of the file, are filtered and paged, in the 
 
 test('a paper with much on it asks as often as one with nothing', async (t) => {
   const {deps, auditor, chief, engagementId, paper, read} = await fieldwork(t)
-  const [bare, full] = [await paper(), await paper()]
+  const bare = await paper()
+  const full = await paper()
   const idOf = (address: string) => address.split('/').at(-1) ?? ''
   for (const note of ['ก', 'ข', 'ค']) await chief.client.post(`${full}/notes`, {note})
   const more = [await paper(), await paper()]

@@ -8,7 +8,8 @@ test('an agenda confirms the minutes that wait when its meeting comes, also when
   const plan = (heldOn: string) =>
     send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '13:30', place: 'ห้องเดิม'})
   const second = await plan('15/1/2570')
-  const [third, sent] = [await plan('26/2/2570'), await plan('26/3/2570')]
+  const third = await plan('26/2/2570')
+  const sent = await plan('26/3/2570')
   const titles = async (of: string) =>
     (await secretary.getJson(of)).json().agenda[1].items.map(({title}: {title: string}) => title)
   t.deepEqual(await titles(third), [], 'no meeting was held before')

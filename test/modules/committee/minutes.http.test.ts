@@ -39,7 +39,8 @@ test('minutes write themselves from the room, are remarked on, and stand once a 
   t.is((await chair.get(minutes)).status, 404, 'a draft is the secretary’s')
   await send(t, secretary, `${minutes}/sending`)
   t.is((await recused.getJson(minutes)).json().document.parts[3].items.length, 1)
-  const [whole, less] = [await secretary.get(`${minutes}/print`), await recused.get(`${minutes}/print`)]
+  const whole = await secretary.get(`${minutes}/print`)
+  const less = await recused.get(`${minutes}/print`)
   t.regex(whole.text, /เรื่องของนายปิติ/)
   t.regex(less.text, /แนวทางการพัฒนา/)
   t.notRegex(less.text, /เรื่องของนายปิติ/)

@@ -24,7 +24,8 @@ test('whoever left the room for an item is told that it is withheld, not that th
   t.false(sheet.includes(title))
   t.true((await chair.client.get(`${meeting}/print`)).text.includes(title))
   for (const path of [meeting, `${meeting}/minutes`, `${meeting}/minutes/print`]) {
-    const [his, hers] = [await concerned.client.get(path), await chair.client.get(path)]
+    const his = await concerned.client.get(path)
+    const hers = await chair.client.get(path)
     t.true(his.text.includes(text), path)
     t.false(his.text.includes(title), path)
     t.false(hers.text.includes('ไม่แสดงให้ท่าน'), path)

@@ -68,11 +68,9 @@ test('the day by which the results stand is checked where they stand, whatever t
 test('another day is judged by who was in service then, in his unit of then', async (t) => {
   const {deps, root, unit} = await office(t)
   const other = await unitIn(deps, 'สำนักงานเกษตรจังหวัดมุกดาหาร', root)
-  const [moved, left, newcomer] = [
-    await officialIn(deps, other),
-    await officialIn(deps, unit, {status: 'พ้นจากราชการ'}),
-    await officialIn(deps, unit, {enteredOn: '2026-11-02'}),
-  ]
+  const moved = await officialIn(deps, other)
+  const left = await officialIn(deps, unit, {status: 'พ้นจากราชการ'})
+  const newcomer = await officialIn(deps, unit, {enteredOn: '2026-11-02'})
   const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   const post = {positionNumber: null, positionTitle: null, positionType: null, positionLevel: null, positionSince: null}
   await deps.db

@@ -113,10 +113,8 @@ test('an official knows the results of his own record, and of nobody else', asyn
 test('who may not see a birth date knows that a retirement day is wrong, and neither sentence, day nor reason', async (t) => {
   const {deps, province, misdated} = await office(t)
   const client = await serve(t, deps)
-  const [governor, hr] = [
-    await person(deps, {roles: ['governor'], unitId: province}),
-    await person(deps, {roles: ['hr-head'], unitId: province}),
-  ]
+  const governor = await person(deps, {roles: ['governor'], unitId: province})
+  const hr = await person(deps, {roles: ['hr-head'], unitId: province})
   const find = (items: Item[]) => items.find(({record, rule}) => record.id === misdated && rule.id === rules.retirement)
   const seen = find(await everyItem(client.as(governor.cookie)))
   t.like(seen, {outcome: 'breached', sentence: null})

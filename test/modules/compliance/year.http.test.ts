@@ -121,7 +121,8 @@ test('a clerk learns of the year what became of his own units, and nobody withou
   const clerks = [await reader(t, deps, 'agency-hr-clerk', treasury), await reader(t, deps, 'agency-hr-clerk', health)]
   for (const asked of [2569, 2570]) {
     const all = await whole.year(asked)
-    const [ours, theirs] = [await clerks[0]?.year(asked), await clerks[1]?.year(asked)]
+    const ours = await clerks[0]?.year(asked)
+    const theirs = await clerks[1]?.year(asked)
     const sum = (page: {totals: {count: number}[]}) => page.totals.map(({count}) => count)
     t.deepEqual(
       sum(ours).map((count, place) => count + (sum(theirs)[place] ?? 0)),

@@ -64,7 +64,8 @@ test('his contact is corrected without being shown, and only the head ends a sec
 
 test('a lost code is replaced, but not for somebody of whom nothing is known', async (t) => {
   const {deps, officer, matter} = await centreOffice(t)
-  const [known, unnamed] = [await matter(), await matter({petitionerKind: 'unnamed'}, null)]
+  const known = await matter()
+  const unnamed = await matter({petitionerKind: 'unnamed'}, null)
   const {code} = (await officer.postJson(`${known.address}/code`, {reason})).json()
   t.not(code, known.code)
   t.is((await petitionerOf(deps.db, known.id)).receiptHash, receiptHash(deps.keys, code))
@@ -73,7 +74,8 @@ test('a lost code is replaced, but not for somebody of whom nothing is known', a
 
 test('forty letters of one person are offered ticked and joined at once, and one is parted again', async (t) => {
   const {officer, matter} = await centreOffice(t)
-  const [main, second] = [await matter(), await matter()]
+  const main = await matter()
+  const second = await matter()
   for (let nth = 3; nth <= 40; nth++) await matter()
   await matter({title: 'ขอกู้เงิน', what: 'ขอกู้เงินกองทุนหมู่บ้าน', topic: 'หนี้สิน'})
   await matter({petitionerKind: 'secret'})
@@ -91,7 +93,10 @@ test('forty letters of one person are offered ticked and joined at once, and one
 
 test('joining makes no chain and no circle, and takes all or none', async (t) => {
   const {officer, head, matter} = await centreOffice(t)
-  const [a, b, c, sent] = [await matter(), await matter(), await matter(), await matter()]
+  const a = await matter()
+  const b = await matter()
+  const c = await matter()
+  const sent = await matter()
   await sent.put({state: 'sent'})
   const join = async ({address: path}: typeof a, numbers: string, who = officer) =>
     (await who.post(`${path}/joining`, {numbers})).status
@@ -123,7 +128,8 @@ test('a matter about a matter shows on both, and of one handed over only the num
 test("the head hides a third person's data in text, notes, joined letters and search, and removes a file", async (t) => {
   const {deps, officer, head, matter, bySystem} = await centreOffice(t)
   const what = 'นายคำมี ใจเย็น โทร ๐๘๖-๑๑๑-๒๒๒๒ ป่วยติดเตียง'
-  const [main, joined] = [await matter({title: 'คำมี ใจเย็น', what}), await matter({what})]
+  const main = await matter({title: 'คำมี ใจเย็น', what})
+  const joined = await matter({what})
   await joined.put({state: 'joined', joinedToId: main.id})
   const uploads = [{field: 'files', name: 'ใบรับรองแพทย์.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
   await bySystem(async (tx) =>

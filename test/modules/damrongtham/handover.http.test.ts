@@ -34,7 +34,8 @@ async function bothGroups(t: ExecutionContext) {
 
 test('a matter that is handed over is a docket, and the centre keeps number, day and when he was told', async (t) => {
   const {deps, send, take, follow, clerk, head, chief, governor, lastDocket, matters, names} = await bothGroups(t)
-  const [one, again] = [await send(accusation), await send(accusation)]
+  const one = await send(accusation)
+  const again = await send(accusation)
   await clerk.upload(
     `${one.address}/noting`,
     {words: 'มีใบโอนเงิน'},
@@ -81,7 +82,8 @@ test("'told on' comes back from the docket, and goes when the step is withdrawn"
   const {deps, send, take, follow, clerk, head, lastDocket} = await bothGroups(t)
   const one = await send(accusation)
   await take(one, 'handover', handing)
-  const [{id}, today] = [await lastDocket(), deps.clock.today()]
+  const {id} = await lastDocket()
+  const today = deps.clock.today()
   deps.clock.today = () => '2027-01-19'
   t.not(today, '2027-01-19')
   const told = await head.postJson(`/integrity/dockets/${id}/steps/new/told`, {

@@ -27,7 +27,8 @@ test('the answer is due 15 days after receipt, over holidays too', async (t) => 
 
 test('an unconfirmed letter counts as received after 7 days; only a paper proves a later day', async (t) => {
   const {deps, officer, contact, on, sorted} = await linkOffice(t)
-  const [one, other] = [await (await sorted()).sent(), await (await sorted()).sent()]
+  const one = await (await sorted()).sent()
+  const other = await (await sorted()).sent()
   const overdue = async () => (await officer.getJson('/damrongtham/links?show=overdue')).json().rows.length
   on('2027-02-06')
   t.is(await overdue(), 0)
@@ -57,7 +58,8 @@ test('a silent agency is reminded on 10 and 25 February and 4 March, each time o
 
 test('reminders of nights without a server are given afterwards, and news begins the count anew', async (t) => {
   const {contact, night, sorted} = await linkOffice(t)
-  const [link, answered] = [await (await sorted()).sent(), await (await sorted()).sent()]
+  const link = await (await sorted()).sent()
+  const answered = await (await sorted()).sent()
   await answered.act(contact, 'answer', labels)
   await night('2027-03-02')
   t.deepEqual([(await link.row()).reminders, (await answered.row()).reminders], [2, 0])
@@ -101,7 +103,8 @@ test('a wrong agency names the right one, and the centre sends it on in one step
 test('a matter with two agencies is checked when both answers are', async (t) => {
   const {officer, district, land, sorted} = await linkOffice(t)
   const matter = await sorted()
-  const [one, other] = [await matter.sent(), await matter.sent({agencyId: land})]
+  const one = await matter.sent()
+  const other = await matter.sent({agencyId: land})
   await other.act(officer, 'answer', labels)
   t.is((await matter.stands())[0], 'answered')
   await other.act(officer, 'accepted')
@@ -113,7 +116,8 @@ test('a matter with two agencies is checked when both answers are', async (t) =>
 test('a withdrawn matter ends its letters, signed or not, and is the centre’s when opened again', async (t) => {
   const {officer, contact, district, land, night, sorted} = await linkOffice(t)
   const matter = await sorted()
-  const [sent, proposed] = [await matter.sent(), await matter.proposed({agencyId: land})]
+  const sent = await matter.sent()
+  const proposed = await matter.proposed({agencyId: land})
   await matter.put({state: 'closed', outcome: 'withdrawn'})
   await night('2027-06-01')
   t.like(await sent.page(contact), {
@@ -130,9 +134,11 @@ test('a withdrawn matter ends its letters, signed or not, and is the centre’s 
 
 test('the letters of a joined matter work for the leading one, and no agency answers twice', async (t) => {
   const {district, land, sorted} = await linkOffice(t)
-  const [leading, joined] = [await sorted(), await sorted()]
+  const leading = await sorted()
+  const joined = await sorted()
   await leading.sent()
-  const [twice, other] = [await joined.sent(), await joined.sent({agencyId: land})]
+  const twice = await joined.sent()
+  const other = await joined.sent({agencyId: land})
   await joined.put({state: 'joined', joinedToId: leading.id})
   t.like([await twice.row(), await other.row()], [{state: 'ended'}, {state: 'sent', matterId: leading.id}])
   t.deepEqual([await leading.stands(), (await joined.stands())[0]], [['sent', land], 'joined'])
@@ -172,8 +178,10 @@ test('nothing of a letter shows once its matter is handed over to HR', async (t)
 test('the open letters of a merged agency reach its successor; those of a closed one come back', async (t) => {
   const {as, named, bySystem, district, land, night, sorted} = await linkOffice(t)
   const heir = named('ที่ทำการปกครองอำเภอดงหลวง').id
-  const [one, other] = [await sorted(), await sorted()]
-  const [moved, back] = [await one.sent(), await other.sent({agencyId: land})]
+  const one = await sorted()
+  const other = await sorted()
+  const moved = await one.sent()
+  const back = await other.sent({agencyId: land})
   const {dueOn} = await moved.row()
   await bySystem((tx) => mergeUnit(tx, district, {intoId: heir, since: tx.today, version: 1}))
   await bySystem((tx) => closeUnit(tx, land, {since: tx.today, version: 1}))
@@ -197,7 +205,8 @@ test('a third person who is hidden in a matter is hidden in its letters and answ
   const {deps, head, contact, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const what = 'นายสมพร กั้นทาง <b>'
-  const [sent, draft] = [await matter.sent({what}), await matter.proposed({what, agencyId: land})]
+  const sent = await matter.sent({what})
+  const draft = await matter.proposed({what, agencyId: land})
   await sent.act(contact, 'answer', {words: 'นายสมพร รื้อรั้วแล้ว'})
   t.is((await head.post(`${matter.address}/hiding`, {phrases: 'นายสมพร', reason: 'เจ้าตัวร้องขอ'})).status, 303)
   t.regex((await contact.get(`${sent.address}/print`)).text, /\[ปกปิด\] กั้นทาง &lt;b&gt;/)

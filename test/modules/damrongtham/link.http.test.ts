@@ -133,7 +133,9 @@ test('the informant is named to the agency alone, with consent, and is not kept 
 test('without consent only the head names the informant, with a reason, and never a secret one', async (t) => {
   const {head, officer, contact, sorted} = await linkOffice(t)
   const needed = {needed: 'ต้องรังวัดที่ดินของผู้ร้อง'}
-  const [one, other, secret] = [await sorted(), await sorted(), await sorted({petitionerKind: 'secret', mayShare: 1})]
+  const one = await sorted()
+  const other = await sorted()
+  const secret = await sorted({petitionerKind: 'secret', mayShare: 1})
   t.is((await one.write(needed)).status, 403)
   t.regex((await contact.get(`${(await one.sent(needed, head)).address}/print`)).text, /บัวลา/)
   const blank = await other.sent()

@@ -8,7 +8,8 @@ import {send} from '../../support/meetings.ts'
 
 const mobile = '/damrongtham/mobile'
 const plan = {onDay: '15/1/2570', place: 'ดอนตาล ป่าไร่', villages: 'บ้านนาป่ง หมู่ 4', officers: 'นายก้อง\nนางแก้ว'}
-const [health, law] = [serviceField('สุขภาพ'), serviceField('ให้คำปรึกษากฎหมาย')]
+const health = serviceField('สุขภาพ')
+const law = serviceField('ให้คำปรึกษากฎหมาย')
 
 test('an outing is planned, postponed, cancelled and planned again, and has no result before its day', async (t) => {
   const {officer, governor, contact} = await centreOffice(t)
@@ -32,7 +33,9 @@ test('an outing is planned, postponed, cancelled and planned again, and has no r
 test('the year adds up the people of its outings, each once and by service', async (t) => {
   const {officer} = await centreOffice(t)
   const add = (onDay: string) => send(t, officer, `${mobile}/new`, {...plan, onDay})
-  const [first, second, before] = [await add('1/10/2569'), await add('15/1/2570'), await add('30/9/2569')]
+  const first = await add('1/10/2569')
+  const second = await add('15/1/2570')
+  const before = await add('30/9/2569')
   const tooMany = await officer.postJson(`${first}/result`, {people: '10', [health]: '11', [law]: '-1', version: '1'})
   t.deepEqual(Object.keys(tooMany.json().error.fields).sort(), [health, law].sort())
   const picture = {field: 'files', name: 'ศาลา.png', bytes: samples.png}

@@ -48,7 +48,8 @@ test('a matter waits until it is ticked for that system, and again when it chang
 
 test('two matters never have one number, and a second tab is told', async (t) => {
   const {matter, officer, numbered} = await office(t)
-  const [one, other] = [await matter(), await matter()]
+  const one = await matter()
+  const other = await matter()
   const refused = await officer.post(path, {[`number-${one.id}`]: 'A 1', [`number-${other.id}`]: 'a1'})
   t.is(refused.status, 422)
   t.regex(refused.text, /value="A 1"/)

@@ -141,7 +141,9 @@ test('memo, letter, Word and workbook say what the page says', async (t) => {
 test('internal audit reads numbers by agency and topic, also where it scores risks, and never a matter', async (t) => {
   const {matter, as, district, named} = await office(t)
   const auditor = await as('auditor')
-  const [first, second, gone] = [await matter(), await matter(), await matter({topic: 'ป่าไม้'})]
+  const first = await matter()
+  const second = await matter()
+  const gone = await matter({topic: 'ป่าไม้'})
   await first.put({state: 'sent', agencyId: district})
   await second.put({state: 'closed', outcome: 'not-solved', closedOn: '2027-01-15', agencyId: district})
   await gone.put({state: 'handed-over', agencyId: named('สำนักงานที่ดินจังหวัดมุกดาหาร').id})

@@ -51,7 +51,9 @@ test('sent on Saturday 9 January 2570 at 20:00, it is received on Monday and due
 
 test('the same letter again is joined and answered once; the same words of another person are not', async (t) => {
   const {send, follow, take, post, rowOf} = await openCentre(t)
-  const [first, again, other] = [await send(byName), await send(byName), await send({...byName, name: 'นางอื่น ไกล'})]
+  const first = await send(byName)
+  const again = await send(byName)
+  const other = await send({...byName, name: 'นางอื่น ไกล'})
   t.deepEqual([(await rowOf(again.id)).joinedToId, (await rowOf(other.id)).joinedToId], [first.id, null])
   const told = {what: 'progress', way: 'page', words: 'ช่างจะไปดูวันจันทร์'}
   await take(first, 'telling', told)

@@ -13,7 +13,8 @@ const nextOn = ({next}: {next: {name: string}[]}) => next.map(({name}) => name)
 
 test('advice is given and the matter closed in one step; for another body he is told where', async (t) => {
   const {matter, take, post, rowOf, deps, officer} = await openCentre(t)
-  const [one, other] = [await matter(), await matter()]
+  const one = await matter()
+  const other = await matter()
   await take(one, 'sorting', {...ours, end: 'advised', words: 'ยื่นคำร้องที่ อบต.', way: 'in-person'})
   t.like(await rowOf(one.id), {state: 'closed', outcome: 'advised', toldOn: deps.clock.today()})
   t.deepEqual(refusedAt(await post(other, 'sorting', {...ours, end: 'referred'})), ['words', 'elsewhere'])
@@ -95,7 +96,8 @@ test('a letter is kept as it went out, and has his address only on the copy afte
 
 test('the head closes and reopens; an officer closes advice; what an agency has closes only as withdrawn', async (t) => {
   const {matter, take, post, head, governor, rowOf} = await openCentre(t)
-  const [one, advice] = [await matter(), await matter({nature: 'advice'})]
+  const one = await matter()
+  const advice = await matter({nature: 'advice'})
   const solved = {outcome: 'solved', words: 'ซ่อมแล้ว'}
   await one.put({state: 'sent'})
   const tries = [await post(one, 'closing', solved), await post(one, 'closing', solved, governor)]
@@ -141,7 +143,9 @@ test('my work says what to sort, to tell by its day, and to close', async (t) =>
 test('the rules on answering and on routing judge matters too, for those who read them', async (t) => {
   const {deps, matter, take, officer, as} = await openCentre(t)
   const late = await matter({receivedOn: '2026-12-01'})
-  const [told, silent, astray] = [await matter(), await matter({replyWay: 'none'}), await matter({topic: ofOfficials})]
+  const told = await matter()
+  const silent = await matter({replyWay: 'none'})
+  const astray = await matter({topic: ofOfficials})
   await take(told, 'sorting', ours)
   await take(told, 'telling', result)
   await astray.put({state: 'sent'})

@@ -98,7 +98,8 @@ async function governorsOffice(t: ExecutionContext) {
 
 test('the No Gift Policy finishes its item when the governor declares it', async (t) => {
   const {deps, staff, send, decide, open} = await governorsOffice(t)
-  const [earlier, year] = [await open('ethics', 2569), await open('ethics', 2570)]
+  const earlier = await open('ethics', 2569)
+  const year = await open('ethics', 2570)
   const hr = await staff('hr-officer', 'ฝ่ายบุคคล')
   const paper = await send(hr, '/integrity/gift-policies/new', {fiscalYear: '2570', words: 'งดรับของขวัญ'})
   t.deepEqual(await doneIn(deps, year), {})

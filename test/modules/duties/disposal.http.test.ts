@@ -21,7 +21,8 @@ import {signedIn} from '../../support/people.ts'
 import {pmqaOffice} from '../../support/pmqa.ts'
 import {pointingTo, rowsWith, tablesWith} from '../../support/remains.ts'
 
-const [word, other] = ['ควายเผือก', 'ช้างเผือก']
+const word = 'ควายเผือก'
+const other = 'ช้างเผือก'
 const runOut = '2037-10-01'
 
 async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffice>>, 'year'>>(
@@ -29,7 +30,9 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffic
   office: Office,
 ) {
   const {deps, as, bySystem} = office
-  const [lister, chief, governor] = [await as('hr-head'), await as('head-of-office'), await as('governor')]
+  const lister = await as('hr-head')
+  const chief = await as('head-of-office')
+  const governor = await as('governor')
   const close = (id: string, reason = word) =>
     bySystem(async (tx) => {
       for (const item of await itemsOf(tx.db, id)) if (item.state === 'open') await waiveItem(tx, item.id, null, reason)
@@ -44,7 +47,8 @@ async function ethicsOffice(t: ExecutionContext) {
   async function filled(fiscalYear: number, keyPrefix: string) {
     office.list('ethics', fiscalYear, [{code: 'E1', title: keyPrefix, demands: [keyPrefix], due: '09-30'}])
     const year = await office.year('ethics', fiscalYear)
-    const [at, item] = [`/duties/ethics/years/${year.id}`, await year.item('E1')]
+    const at = `/duties/ethics/years/${year.id}`
+    const item = await year.item('E1')
     const held = {kind: 'training', title: keyPrefix, heldOn: `9/3/${fiscalYear}`, staff: '4', citizens: '0'}
     const file = {field: 'files', name: `${keyPrefix}.png`, bytes: samples.png}
     const answers = [
@@ -62,7 +66,8 @@ async function ethicsOffice(t: ExecutionContext) {
 
 test('a closed year goes with all it holds; its row says so, and nothing opens it again', async (t) => {
   const {deps, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
-  const [year, next] = [await filled(2568, word), await filled(2569, other)]
+  const year = await filled(2568, word)
+  const next = await filled(2569, other)
   await close(year.id)
   await checkAll(deps, {full: true})
   await checkAll(deps, {asOf: '2026-12-01'})
@@ -92,7 +97,8 @@ test('a closed year goes with all it holds; its row says so, and nothing opens i
 test('a year stays while it is held, opened again, or evidence in an open year', async (t) => {
   const office = await ethicsOffice(t)
   const {deps, lister, filled, close, on, offered, listed, hold, bySystem} = office
-  const [year, next] = [await filled(2568, 'นางบัว ที่ก'), await filled(2569, other)]
+  const year = await filled(2568, 'นางบัว ที่ก')
+  const next = await filled(2569, other)
   await close(year.id)
   await bySystem((tx) => addEvidence(tx, deps, next.item.id, {form: 'page', page: 'ethics-code', fiscalYear: 2568}))
   on(runOut)
@@ -120,7 +126,8 @@ test('what a year published leaves the public page, and its ethics are judged as
     {...params, code: 'O1', page: 'gift-report'},
     {...params, code: 'O2'},
   ])
-  const [open, ethics] = [await year('openness'), await year('ethics')]
+  const open = await year('openness')
+  const ethics = await year('ethics')
   await publishReady(hr, open.address)
   const {address: path} = await open.item('O2')
   await publishLinkOf(hr, path, `https://www.example.org/${word}`)
@@ -145,7 +152,8 @@ test('a self-assessment goes with its paper for decision, and with what the next
   await step('review', {note: word})
   await decide('approve', {words: word})
   await step('submission', {submittedOn: '15/1/2570'})
-  const [{id}, gap] = [await year.item('1.1'), {opportunity: other, action: other, dueOn: '2027-03-01'}]
+  const {id} = await year.item('1.1')
+  const gap = {opportunity: other, action: other, dueOn: '2027-03-01'}
   await bySystem((tx) => planGap(tx, id, {...gap, ownerId: hr.accountId}))
   const {close, on, destroyed} = await withLists(t, office)
   await close(year.id)
@@ -183,7 +191,9 @@ onceOf(test)('with the years, gifts, advice and plans of the example destroyed, 
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const as = (account: string) => signedIn(deps, nobody, account)
-  const [head, chief, governor] = [await as('hr-head'), await as('head-of-office'), await as('governor')]
+  const head = await as('hr-head')
+  const chief = await as('head-of-office')
+  const governor = await as('governor')
   const {on, destroyed} = destroying(t, deps, {head, chief, governor})
   on(runOut)
   for (const kind of ['duty', 'gift', 'advice', 'development-plan'])

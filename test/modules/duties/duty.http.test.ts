@@ -214,7 +214,8 @@ test('a page with nothing to tell is no evidence', async (t) => {
 
 test('all in the province read; only its owner and the keepers of its kind write an item', async (t) => {
   const {deps, nobody, as, hr, head, duty} = await office(t)
-  const [own, other] = [await duty.item('ก'), await duty.item('ข')]
+  const own = await duty.item('ก')
+  const other = await duty.item('ข')
   await hr.postJson(`${duty.address}/owners`, {items: [own.id], ownerId: head.accountId})
   const outsider = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const statuses = async (who: Client) => [

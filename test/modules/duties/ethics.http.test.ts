@@ -34,7 +34,8 @@ async function office(t: ExecutionContext) {
 
 test('the yearly report counts what was recorded, names nobody, and stays as it was sent', async (t) => {
   const {deps, hr, duty, at, official, report} = await office(t)
-  const [asker, other] = [await official(), await official()]
+  const asker = await official()
+  const other = await official()
   const wrong = await hr.postJson(`${at}/activity`, {...activity, heldOn: '1/10/2569', staff: 'มาก'})
   t.deepEqual(Object.keys(wrong.json().error.fields), ['heldOn', 'staff'])
   await hr.postJson(`${at}/activity`, activity)
@@ -78,7 +79,8 @@ test('what has not happened yet is neither recorded nor told, and a year is not 
 
 test('a question is read by who asked and by HR; everybody reads the advice in general words', async (t) => {
   const {hr, official, province, as} = await office(t)
-  const [asker, other] = [await official({roles: ['hr-officer'], unitId: province}), await official()]
+  const asker = await official({roles: ['hr-officer'], unitId: province})
+  const other = await official()
   await asker.postJson('/duties/ethics/questions/new', {question: 'รับเป็นวิทยากรได้ไหม'})
   const [{reply}] = (await hr.getJson('/duties/ethics')).json().questions
   t.regex((await hr.get('/')).text, /คำถามด้านจริยธรรม/)

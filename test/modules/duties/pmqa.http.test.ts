@@ -4,8 +4,8 @@ import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
-import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {profileParts, room} from '#modules/duties/pmqa/pmqa.ts'
+import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
 import {sent} from '../../support/agreements.ts'
@@ -40,7 +40,8 @@ test('the profile counts the staff itself, and a category goes to one owner, who
     items.flatMap(({owner, code}: {owner: string; code: string}) => (owner ? [code] : [])),
     ['3.1', '3.2', '3.3', '3.4'],
   )
-  const [own, other] = [await year.item('3.1'), await year.item('1.1')]
+  const own = await year.item('3.1')
+  const other = await year.item('1.1')
   t.is((await post(head, `${own.address}/pmqa/answer`, texts)).status, 303)
   t.is((await head.post(`${other.address}/pmqa/answer`, {...texts, version: '0'})).status, 403)
   t.is((await head.post(`${year.address}/pmqa/review`, {version: '2'})).status, 403)
@@ -74,7 +75,8 @@ test('an offered live page becomes evidence where it is chosen, and another item
 
 test('the second of two who write one answer is shown both, and loses nothing', async (t) => {
   const {hr, as, year} = await pmqaOffice(t)
-  const [path, other] = [`${(await year.item('2.1')).address}/pmqa/answer`, await as('hr-head')]
+  const path = `${(await year.item('2.1')).address}/pmqa/answer`
+  const other = await as('hr-head')
   await sent(t, hr, path, {approach: 'ของคนแรก', version: '0'})
   const second = await other.post(path, {approach: 'ของคนที่สอง', version: '0'})
   t.is(second.status, 409)

@@ -8,10 +8,8 @@ import {testDay, testDeps} from '../../support/app.ts'
 import {seededUnits} from '../../support/units.ts'
 
 const some = fc.constantFrom
-const [accounts, officials] = [
-  [newId(), newId(), newId()],
-  [newId(), newId(), newId()],
-]
+const accounts = [newId(), newId(), newId()]
+const officials = [newId(), newId(), newId()]
 const somebody = {accountId: some(null, ...accounts), officialId: some(null, ...officials)}
 const seldom = fc.constantFrom(null, null, null, '2027-01-01')
 
@@ -77,7 +75,8 @@ test('the filter in SQL lets through exactly whom plain code does, for any roles
   const deps = await testDeps(t)
   const {db} = deps
   const {named} = await seededUnits(deps)
-  const [province, elsewhere] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
+  const province = named('จังหวัดมุกดาหาร').id
+  const elsewhere = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const all = fc.sample(docket, {numRuns: 80, seed: 56}).map((each) => ({...each, id: newId()}))
   const recorded = {recordedAt: deps.clock.now(), recordedByName: '-'}
   const usual = {

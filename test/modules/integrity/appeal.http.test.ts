@@ -7,7 +7,8 @@ import {act, cut, decidingOffice, reduction, ruling} from '../../support/decided
 import {refusedAt} from '../../support/dockets.ts'
 import {positionInput} from '../../support/positions.ts'
 
-const [atWork, left] = ['ปฏิบัติราชการ', 'พ้นจากราชการ'] as const
+const atWork = 'ปฏิบัติราชการ'
+const left = 'พ้นจากราชการ'
 const report = {to: 'ministry-subcommittee'}
 const answer = {letter: 'กค 0203/ลับ 4'}
 

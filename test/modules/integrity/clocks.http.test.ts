@@ -178,7 +178,9 @@ test('who is accused after leaving has a year until the inquiry; death stops his
 
 test('the page by day shows what the reader may read, follows each step and each number, and names nobody', async (t) => {
   const {docket, taken, listed, head, chief, governor, accused, deps} = await office(t)
-  const [old, fresh, hidden] = [await taken(), await docket({receivedOn: '2027-01-15'}), await docket({}, [head])]
+  const old = await taken()
+  const fresh = await docket({receivedOn: '2027-01-15'})
+  const hidden = await docket({}, [head])
   const lines = async (who: Client, query = '') =>
     (await listed(who, query)).map(({reference, name, lastDay}) => `${reference} ${name} ${lastDay}`)
   t.deepEqual(await lines(head), [
@@ -217,11 +219,9 @@ test('the page by day shows what the reader may read, follows each step and each
 
 test('my work has the clocks that are mine, by reference and step', async (t) => {
   const {docket, taken, colleague, bySystem, head, officer, governor, accused} = await office(t)
-  const [investigator, inquiry, fresh] = [
-    await colleague('สืบ สอบสวน'),
-    await taken(),
-    await docket({receivedOn: '2027-01-14'}),
-  ]
+  const investigator = await colleague('สืบ สอบสวน')
+  const inquiry = await taken()
+  const fresh = await docket({receivedOn: '2027-01-14'})
   await bySystem(async (tx) => giveDuty(tx, await lockDocket(tx, inquiry.id), investigator, 'investigator'))
   const work = async (who: Client): Promise<string[]> =>
     (await who.getJson('/'))

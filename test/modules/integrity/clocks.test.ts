@@ -10,10 +10,10 @@ import {type ClockName, clockKinds, isOpen, timingOf} from '#modules/integrity/c
 import {clocksOf} from '#modules/integrity/clock/clocks.ts'
 import type {Dossier} from '#modules/integrity/docket/dossier.ts'
 import {quorumOf} from '#modules/integrity/inquiry/quorum.ts'
-import {caseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
-import {appealFacts, complaintFacts, penaltyFacts} from '#modules/integrity/rule-subject/facts.ts'
 import {type Law, lawNumbers} from '#modules/integrity/law.ts'
 import {cutOf} from '#modules/integrity/penalty/cut.ts'
+import {caseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
+import {appealFacts, complaintFacts, penaltyFacts} from '#modules/integrity/rule-subject/facts.ts'
 import {shippedCalendar} from '#thai'
 import {type Story, storyOf} from './clock-stories.ts'
 
@@ -72,7 +72,9 @@ const clocksOfRule: Record<string, ClockName[]> = {
 }
 
 function judged(story: Story, id: string) {
-  const [rule, dossier, asOf] = [ruleOf(catalogue, id), dossierOf(story), story.today]
+  const rule = ruleOf(catalogue, id)
+  const dossier = dossierOf(story)
+  const asOf = story.today
   const whose = {...dossier, who: {id: 'him'}}
   const input = {
     complaint: () => complaintFacts(dossier),

@@ -83,7 +83,9 @@ test('only the named custodian opens the seal, with a reason, and the head is to
   const {officer, head, accused, deps, pass} = await openOffice(t)
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ สมศรี')}
   const path = (await officer.upload(entry, byPost, file)).location ?? ''
-  const [naming, opening, reason] = [`${path}/complainant/custodian`, `${path}/complainant/opening`, 'นัดให้ถ้อยคำ']
+  const naming = `${path}/complainant/custodian`
+  const opening = `${path}/complainant/opening`
+  const reason = 'นัดให้ถ้อยคำ'
   const opens = async (who: Client) => (await who.post(opening, {reason})).status
   t.deepEqual([await opens(officer), await opens(head), await opens(accused)], [403, 403, 404])
   t.is((await officer.post(naming, {accountId: officer.accountId})).status, 403)

@@ -114,7 +114,8 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
     Promise.all(['own', 'public'].map(async (is) => (await head.getJson(`${statistics}&edition=${is}`)).json().tables))
   const statistics = '/integrity/statistics?year=2570'
   await allRecorded()
-  const [counted, beside] = [await figures(), await rowsWith(deps, neighbour.id)]
+  const counted = await figures()
+  const beside = await rowsWith(deps, neighbour.id)
   t.truthy(counted[0])
   t.deepEqual(await tablesWith(deps, word), [
     ...['decision', 'decision_step', 'docket', 'docket_step', 'event_payload', 'issued_paper', 'unsealing'],
@@ -195,13 +196,11 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
 test('a docket is not offered while something in it waits, or in one that was joined to it', async (t) => {
   const office = await openAllDay(t)
   const {closed, offered, write, listed} = within(t, office)
-  const [plain, waiting, suspended, first, reopened] = [
-    await closed(),
-    await closed(),
-    await closed(),
-    await closed(),
-    await closed(),
-  ]
+  const plain = await closed()
+  const waiting = await closed()
+  const suspended = await closed()
+  const first = await closed()
+  const reopened = await closed()
   await write(waiting.id, {...bucketed, typed: {}})
   await suspended.put('suspended', {orderId: null}, undefined, suspended.accusedIds[0])
   const later = await office.docket()
@@ -222,10 +221,8 @@ test('a docket that concerns somebody who sees lists or holds is on none, until 
   const office = await openAllDay(t)
   const {deps, head, chief, governor, colleague} = office
   const {closed, offered} = within(t, office)
-  const [dpo, deputy] = [
-    await colleague('ส่วน บุคคล', ['privacy-officer']),
-    await colleague('รอง มั่น', ['deputy-governor']),
-  ]
+  const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
+  const deputy = await colleague('รอง มั่น', ['deputy-governor'])
   const dockets = []
   for (const who of [deputy, head, chief, governor, dpo]) dockets.push(await closed({}, [who]))
   onDay(deps, runOut)
@@ -242,12 +239,10 @@ test('a role or a mandate keeps a docket off the lists until its last day, also 
   const office = await openAllDay(t)
   const {deps, head, province: unitId, colleague} = office
   const {closed, offered, hold, listed} = within(t, office)
-  const [auditor, acting, recalled, coming] = [
-    await colleague('ตรวจ สอบดี', ['auditor']),
-    await colleague('รักษา การแทน'),
-    await colleague('ถอน คืนแล้ว'),
-    await colleague('จะมา ภายหลัง', ['deputy-governor']),
-  ]
+  const auditor = await colleague('ตรวจ สอบดี', ['auditor'])
+  const acting = await colleague('รักษา การแทน')
+  const recalled = await colleague('ถอน คืนแล้ว')
+  const coming = await colleague('จะมา ภายหลัง', ['deputy-governor'])
   const grantOf = ({accountId}: Colleague) => deps.db.updateTable('roleGrant').where('accountId', '=', accountId)
   await grantOf(auditor).set({toDay: runOut}).execute()
   await grantOf(coming).set({fromDay: '2038-01-01'}).execute()
@@ -277,7 +272,8 @@ test('a hold keeps a docket by its number, that of a joined one, or a name in it
   const {deps, head, officer, accused, colleague} = office
   const {closed, offered, hold, write} = within(t, office)
   const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
-  const [first, free] = [await closed(), await closed({}, [])]
+  const first = await closed()
+  const free = await closed({}, [])
   const letter = {
     title: word,
     what: word,
@@ -374,7 +370,8 @@ test('what is left of the example’s dockets gives the same figures and none of
         figuresOf(await readYear(db, db.selectFrom('docket'), year, runOut), year, runOut),
       ),
     )
-  const [before, dockets] = [await figures(), await db.selectFrom('docket').selectAll().execute()]
+  const before = await figures()
+  const dockets = await db.selectFrom('docket').selectAll().execute()
   const ofPeople = ['statement', 'heard', 'meeting', 'screened', 'inquiry-reported', 'appealed'] as const
   const said = await db.selectFrom('docketStep').select('words').where('kind', 'in', ofPeople).execute()
   const matters = await db.selectFrom('matter').select('what').execute()
@@ -406,10 +403,8 @@ onceOf(test)('every table and column of a docket is emptied, or kept knowingly',
   const pointing = tables.filter(({columns}) =>
     columns.some(({name}) => /(docket|accused|complainant|docket_step)_id$/.test(name)),
   )
-  const [deleted, emptied] = [
-    ['complainant', 'custodian', 'docket_duty', 'unsealing'],
-    ['accused', 'docket_bar', 'docket_step'],
-  ]
+  const deleted = ['complainant', 'custodian', 'docket_duty', 'unsealing']
+  const emptied = ['accused', 'docket_bar', 'docket_step']
   // `handover` holds days and ids alone
   t.deepEqual(pointing.map(({name}) => name).sort(), [...deleted, ...emptied, 'handover'].sort())
   const widths = ['docket', ...emptied].map((name) => tables.find((table) => table.name === name)?.columns.length)

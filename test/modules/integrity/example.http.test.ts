@@ -8,8 +8,10 @@ test('the example has twelve dockets, each where its story leaves it and open to
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const as = (account: string) => signedIn(deps, nobody, account)
-  const [head, chief] = [await as('hr-head'), await as('head-of-office')]
-  const [next, address]: [Record<string, string>, Record<string, string>] = [{}, {}]
+  const head = await as('hr-head')
+  const chief = await as('head-of-office')
+  const next: Record<string, string> = {}
+  const address: Record<string, string> = {}
   const ofCentre = deps.db.selectFrom('handover').select('docketId')
   const dockets = deps.db.selectFrom('docket').selectAll().where('id', 'not in', ofCentre)
   for (const {id, state, desk} of await dockets.execute()) {

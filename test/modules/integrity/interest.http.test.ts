@@ -56,7 +56,8 @@ test('a line of the setting lists a type of position, a type with its level, or 
 
 test('an order to a listed post asks for a declaration, for shares to be given up and for the notice', async (t) => {
   const {deps, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
-  const [who, other] = [await colleague('ก้าว หน้าดี'), await colleague('อยู่ ที่เดิม')]
+  const who = await colleague('ก้าว หน้าดี')
+  const other = await colleague('อยู่ ที่เดิม')
   await order({kind: 'promote', effectiveOn: '2027-02-01'}, lineOf(chief.officialId, director))
   await order(
     {kind: 'promote'},
@@ -163,7 +164,8 @@ test('a post is said to be listed by the office’s own setting; one found not t
 
 test('HR comes to an official’s interests from his file', async (t) => {
   const {colleague, officer} = await docketOffice(t)
-  const [{officialId}, clerk] = [await colleague('ก้าว หน้าดี'), await colleague('ธุร การดี', ['agency-hr-clerk'])]
+  const {officialId} = await colleague('ก้าว หน้าดี')
+  const clerk = await colleague('ธุร การดี', ['agency-hr-clerk'])
   const leads = async (who: Client) =>
     (await who.get(`/personnel/officials/${officialId}`)).text.includes(`/integrity/interests/officials/${officialId}`)
   t.deepEqual([await leads(officer), await leads(clerk)], [true, false])

@@ -9,11 +9,9 @@ const references = async (who: Client, path: string): Promise<string[]> =>
 test('complaints and cases are listed apart, the open ones first of all, and found by what people remember', async (t) => {
   const {docket, officer, colleague} = await docketOffice(t)
   const other = await colleague('สมศรี มาสาย')
-  const [old, open, taken] = [
-    await docket({receivedOn: '2026-09-30', title: 'ใช้รถหลวง 100%'}),
-    await docket({title: 'มาทำงานสาย'}, [other]),
-    await docket(),
-  ]
+  const old = await docket({receivedOn: '2026-09-30', title: 'ใช้รถหลวง 100%'})
+  const open = await docket({title: 'มาทำงานสาย'}, [other])
+  const taken = await docket()
   await old.put('screened', {end: 'closed', proposedOn: '2026-10-02'})
   await taken.put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   const expected = {

@@ -35,7 +35,8 @@ test('on every day the members are those of a register kept day by day', (t) => 
   const wrong = []
   for (let run = 0; run < 60; run++) {
     const steps: Step[] = []
-    let [day, seats] = ['2027-02-01', ['a', 'b', 'c', 'd', 'e']]
+    let day = '2027-02-01'
+    let seats = ['a', 'b', 'c', 'd', 'e']
     let open: {id: string; key: string; waited: number}[] = []
     const write = (kind: string, details: object) =>
       String(steps.push({id: String(steps.length + 1), kind, onDay: day, accusedId: null, details} as Step))
@@ -46,7 +47,9 @@ test('on every day the members are those of a register kept day by day', (t) => 
       for (const each of open) each.waited += 1
       seats = seats.filter((key) => !open.some((each) => each.key === key && each.waited === 16))
       open = open.filter(({key}) => seats.includes(key))
-      const [key, what, [first]] = [seats[dice(5)], dice(24), open]
+      const key = seats[dice(5)]
+      const what = dice(24)
+      const [first] = open
       if (key && what < 4)
         open.push({id: write('objection', {memberKey: key, decideBy: addDays(day, 15)}), key, waited: 0})
       if (first && (what === 4 || what === 5)) {

@@ -62,10 +62,12 @@ const together: Role[][] = [
 /** Everybody who may know nothing: those concerned, each in the office that would let him in, and all other roles. */
 async function outsidersOf(t: ExecutionContext, office: Office) {
   const {colleague, head, nobody} = office
-  const [kin, named] = [await colleague('ญาติ สนิท', ['hr-head']), await colleague('ถูก อ้างถึง', ['head-of-office'])]
+  const kin = await colleague('ญาติ สนิท', ['hr-head'])
+  const named = await colleague('ถูก อ้างถึง', ['head-of-office'])
   const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
   t.is((await kin.post(`/personnel/officials/${head.officialId}/entries/family`, entry)).status, 303)
-  const [admin, unserved] = [await colleague('แอด ระบบ', ['administrator']), await colleague('ยัง ไม่รู้ตัว')]
+  const admin = await colleague('แอด ระบบ', ['administrator'])
+  const unserved = await colleague('ยัง ไม่รู้ตัว')
   const all: Outsiders = {head, kin, named, admin, unserved, nobody, stranger: await colleague('คน ทั่วไป')}
   const tried: Role[] = [...together.flat(), 'hr-head', 'head-of-office', 'administrator', 'governor']
   for (const held of [...together, roles.filter((role) => !tried.includes(role))])
@@ -193,7 +195,8 @@ once('the governor finds no trace of a docket that concerns him, nor of the pape
   const links = linksIn(await page())
   await sign([chief])
   await runJobs(deps)
-  const [rows, after] = [await rowsIn(deps, earlier), await pagesOf({governor}, [], before)]
+  const rows = await rowsIn(deps, earlier)
+  const after = await pagesOf({governor}, [], before)
   t.deepEqual([...changedPages(before, after), ...pagesWith(after, await secretsOf(office, rows))], [])
   t.deepEqual(await unlikeAbsent({governor}, rows, links, 'of dockets'), [])
 })

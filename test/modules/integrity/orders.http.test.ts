@@ -77,7 +77,8 @@ test('a stored reading of a resolution gives way to its words', async (t) => {
 
 test('a section fits the gravity of the penalty, and the list of the office', async (t) => {
   const {minor, serious, colleague, officer} = await decidingOffice(t)
-  const [slight, grave] = [await minor(), await serious('ปลดออก', await colleague('ร้าย แรงจริง'))]
+  const slight = await minor()
+  const grave = await serious('ปลดออก', await colleague('ร้าย แรงจริง'))
   for (const section of ['85 (5)', 'ม.๘๕(๕)', '82 (2) และ 85 (5)', 'ตามระเบียบ'])
     t.deepEqual(refusedAt(await slight.send('penalty-ordered', {...cut, section})), ['section'], section)
   t.deepEqual(refusedAt(await grave.send('penalty-ordered', {...act, penalty: 'ปลดออก', section: '82 (2)'})), [
@@ -185,7 +186,9 @@ test('a cut whose rate is raised from above runs from the month of the new order
 test('a typed number of an order is neither one that was given nor one that will be', async (t) => {
   const {minor, orders, officer, chief, governor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
-  const [second, third, fourth] = [await minor(), await minor(), await minor()]
+  const second = await minor()
+  const third = await minor()
+  const fourth = await minor()
   for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1', '9/2570'])
     t.deepEqual(refusedAt(await second.send('discharged', {...innocent, letter})), ['letter'], letter)
   await second.send('discharged', {...innocent, letter: '2/2570'})

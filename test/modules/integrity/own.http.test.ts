@@ -20,7 +20,8 @@ async function inquiry(t: ExecutionContext) {
   }
   /** The papers that open to somebody, whether his page links to them or not. */
   async function readBy(who: Client): Promise<string[]> {
-    const [list, opened] = [(await who.get(own)).text, [] as string[]]
+    const list = (await who.get(own)).text
+    const opened = [] as string[]
     for (const [name, id] of Object.entries(papers)) {
       const {status, text} = await who.get(`${own}/${id}`)
       t.is(list.includes(id), status === 200, name)

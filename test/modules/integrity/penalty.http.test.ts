@@ -7,7 +7,9 @@ import {orderPath, ordersPath} from '#modules/personnel/order/order.ts'
 import {act, cut, decidingOffice, reduction, reprimand, suspension} from '../../support/decided.ts'
 import {refusedAt} from '../../support/dockets.ts'
 
-const [atWork, left, suspended] = ['ปฏิบัติราชการ', 'พ้นจากราชการ', 'พักราชการ'] as const
+const atWork = 'ปฏิบัติราชการ'
+const left = 'พ้นจากราชการ'
+const suspended = 'พักราชการ'
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
 
 test('a cut is in the register only once it is signed, with one number, and leaves the salary', async (t) => {
@@ -32,7 +34,8 @@ test('the register tells nothing of the case, and its pages cannot undo the orde
   const {serious, orders, colleague, chief} = await decidingOffice(t)
   const {take, reference, id} = await serious()
   await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
-  const [other, orderId] = [await colleague('อื่น ไกลเรื่อง', ['hr-officer']), (await orders())[0]?.id ?? '']
+  const other = await colleague('อื่น ไกลเรื่อง', ['hr-officer'])
+  const orderId = (await orders())[0]?.id ?? ''
   const {text} = await other.get(orderPath(orderId))
   t.regex(text, /ลงโทษไล่ออกจากราชการ[\s\S]*มาตรา 85 \(1\)/)
   for (const secret of [reference, id, 'เรียกรับเงิน']) t.false(text.includes(secret), secret)
@@ -62,7 +65,8 @@ test('the note is read by those who read conduct and by the official, and is rem
 
 test('a penalty fits the offence, follows the resolution, and has all that it needs', async (t) => {
   const {minor, serious} = await decidingOffice(t)
-  const [slight, grave] = [await minor(), await serious('ปลดออก')]
+  const slight = await minor()
+  const grave = await serious('ปลดออก')
   const refused = async (docket: typeof slight, fields: object) =>
     refusedAt(
       await docket.send('penalty-ordered', {...act, ...(docket === slight && {section: cut.section}), ...fields}),
@@ -78,7 +82,8 @@ test('a penalty fits the offence, follows the resolution, and has all that it ne
 
 test('a reduction lowers the salary, and is not signed once the salary is another', async (t) => {
   const {minor, file} = await decidingOffice(t)
-  const [first, second] = [await minor(), await minor()]
+  const first = await minor()
+  const second = await minor()
   await second.send('penalty-ordered', cut)
   await first.take('penalty-ordered', reduction)
   t.is((await file()).salary, 2_732_500)
@@ -107,7 +112,8 @@ test('a dismissal ends service and roles, and names the resolution', async (t) =
 
 test('a finding of ป.ป.ช. opens the way to court, and unusual wealth is expulsion without a resolution', async (t) => {
   const {begun, colleague} = await decidingOffice(t)
-  const [found, rich] = [await begun('serious'), await begun('serious', await colleague('ร่ำ รวยผิด'))]
+  const found = await begun('serious')
+  const rich = await begun('serious', await colleague('ร่ำ รวยผิด'))
   await found.put('finding-received', {finder: 'nacc', serious: true, corruption: true, section: '85 (1)'})
   t.false((await found.nextSteps()).includes('penalty-ordered'))
   await found.resolve('ไล่ออก')
@@ -122,7 +128,9 @@ test('a finding of ป.ป.ช. opens the way to court, and unusual wealth is ex
 test('who has left is punished only for a serious offence, and only for three years', async (t) => {
   const {minor, serious, colleague, orders} = await decidingOffice(t)
   const gone = await colleague('ลา ออกแล้ว', [], {status: left})
-  const [slight, inTime, lapsed] = [await minor(gone), await serious('ปลดออก', gone), await serious('ปลดออก', gone)]
+  const slight = await minor(gone)
+  const inTime = await serious('ปลดออก', gone)
+  const lapsed = await serious('ปลดออก', gone)
   const dismissal = {...act, penalty: 'ปลดออก'}
   t.regex((await inTime.send('penalty-ordered', dismissal)).text, /พ้นจากราชการแล้ว โปรดบันทึก/)
   await slight.put('accused-left', {how: 'resigned'})
@@ -165,7 +173,8 @@ test('nobody stays suspended when his case ends, by whatever end', async (t) => 
     [atWork, (it) => it.take('suspension-reviewed', {need: 'no-more', words: 'สอบพยานครบแล้ว'}).then(() => back(it))],
   ]
   for (const [at, [status, end]] of ends.entries()) {
-    const [who, removed] = [await colleague(`พัก คนที่${'กขคงจฉ'[at]}`), at % 2 === 1]
+    const who = await colleague(`พัก คนที่${'กขคงจฉ'[at]}`)
+    const removed = at % 2 === 1
     const docket = await begun('minor', who)
     await docket.take('suspended', {...suspension, how: removed ? 'removed' : 'suspended'})
     t.is((await file(who)).status, removed ? left : suspended)
@@ -189,7 +198,8 @@ test('the signature that finds no grounds also ends a suspension', async (t) => 
 
 test('a suspension needs a case and a ground, and another docket neither repeats nor ends it', async (t) => {
   const {minor, file} = await decidingOffice(t)
-  const [one, other] = [await minor(), await minor()]
+  const one = await minor()
+  const other = await minor()
   t.deepEqual(refusedAt(await one.send('suspended', {...suspension, cause: 'serious'})), ['cause'])
   t.deepEqual(refusedAt(await one.send('suspended', {...suspension, ground: 'other'})), ['otherGround'])
   await one.take('suspended', suspension)

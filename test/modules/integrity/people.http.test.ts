@@ -28,7 +28,8 @@ test('every form of the panel opens in both languages, and only for who may use 
     [...JSON.stringify(await page(who)).matchAll(/"form":"\w+","label":"[^"]+","href":"([^"]+)"/g)].map(
       ([, href]) => href ?? '',
     )
-  const [ofHead, ofOfficer] = [await links(head), await links(officer)]
+  const ofHead = await links(head)
+  const ofOfficer = await links(officer)
   t.deepEqual([ofHead.length, ofOfficer.length], [10, 5])
   for (const href of [address, ...ofHead]) {
     for (const lang of ['en', 'th']) t.is(await statusOf(head, `${href}?lang=${lang}`), 200, href)
@@ -56,7 +57,8 @@ test('the bar of an accused is never lifted', async (t) => {
 
 test('an officer is assigned unless the docket concerns him, and loses the docket with his duty', async (t) => {
   const {docket, head, officer, colleague, accused} = await docketOffice(t)
-  const [second, named] = [await colleague('สอง รับเรื่อง', ['hr-officer']), await colleague('สาม รู้เห็น', ['hr-officer'])]
+  const second = await colleague('สอง รับเรื่อง', ['hr-officer'])
+  const named = await colleague('สาม รู้เห็น', ['hr-officer'])
   const {address: path, page} = await docket({witnesses: 'สาม รู้เห็น'})
   const assign = (fields: object) => head.postJson(`${path}/duties/new`, fields)
   for (const account of ['', named.accountId, officer.accountId])
@@ -92,7 +94,8 @@ test('a reader by order reads, changes nothing, and is out after his last day', 
 
 test('whoever steps back, or is barred by what he does, is led away and told', async (t) => {
   const {docket, head, chief, officer} = await docketOffice(t)
-  const [one, other] = [await docket(), await docket()]
+  const one = await docket()
+  const other = await docket()
   t.is((await officer.post(`${one.address}/recusal`, reason)).location, '/')
   t.is((await head.postJson(`${other.address}/accused/new`, {official: head.name})).status, 200)
   t.deepEqual(

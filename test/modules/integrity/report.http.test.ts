@@ -7,7 +7,9 @@ import {beginUpload, everythingIn, letter, openOffice, writer} from '../../suppo
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {m4a, maker} from '../../support/telling-files.ts'
 
-const [follow, wording, files] = ['/report/follow', '/report/follow/words', '/report/follow/files']
+const follow = '/report/follow'
+const wording = '/report/follow/words'
+const files = '/report/follow/files'
 const recording = (...tracks: string[]) => ({field: 'files', name: `${maker}.m4a`, bytes: m4a(...tracks)})
 
 test('the public page is there only once the office has switched it on', async (t) => {
@@ -110,7 +112,8 @@ test('the same letter five times is one docket, and each code opens it', async (
 
 test('the progress follows a joined docket, and tells only what was written for the complainant', async (t) => {
   const {deps, head, bySystem, docket, report} = await openOffice(t)
-  const [{id, visitor, reference}, first] = [await report(writer), await docket()]
+  const {id, visitor, reference} = await report(writer)
+  const first = await docket()
   await bySystem(async (tx) =>
     writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details: {docketId: first.id}}),
   )
@@ -147,7 +150,8 @@ test('guessing is slowed, and a visit ends by itself', async (t) => {
 test('a flood is held, and somebody who takes time to write passes, even from the same network', async (t) => {
   const {deps, nobody, pass} = await openOffice(t)
   const ticketNow = async () => String((await nobody.getJson('/report')).json().ticket)
-  const [own, stolen] = [await ticketNow(), await ticketNow()]
+  const own = await ticketNow()
+  const stolen = await ticketNow()
   pass(60)
   const flood = await Promise.all(
     Array.from({length: 40}, (_, at) => nobody.post('/report', {...letter, what: `ที่ ${at}`, ticket: stolen})),

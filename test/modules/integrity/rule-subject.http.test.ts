@@ -51,10 +51,8 @@ test('the results of a docket and of each accused follow its steps, and stand on
 
 test('no count, event or job tells of a docket whoever may not read it', async (t) => {
   const {deps, docket, colleague, head, governor, chief} = await docketOffice(t)
-  const [administrator, auditor] = [
-    await colleague('ดูแล ระบบ', ['administrator']),
-    await colleague('ตรวจ สอบ', ['chief-auditor']),
-  ]
+  const administrator = await colleague('ดูแล ระบบ', ['administrator'])
+  const auditor = await colleague('ตรวจ สอบ', ['chief-auditor'])
   await runJobs(deps)
   const {ms: _, ...report} = await checkAll(deps, {full: true})
   const pages = [

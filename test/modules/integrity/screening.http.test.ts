@@ -28,7 +28,8 @@ test('screening has five ends, each with a memo of its own', async (t) => {
 
 test('an accusation is taken up only when it is clear, and unsigned only with evidence or as a suspicion', async (t) => {
   const {docket} = await screeningOffice(t)
-  const [bare, named] = [await docket({anonymous: 1}), await docket({anonymous: 1, evidence: 'สลิปโอนเงิน'})]
+  const bare = await docket({anonymous: 1})
+  const named = await docket({anonymous: 1, evidence: 'สลิปโอนเงิน'})
   const clear = {...ours, marks: ['identified', 'enough']}
   t.deepEqual(refusedAt(await bare.send('screened', {end: 'ours'})), ['words', 'marks', 'unsigned'])
   t.deepEqual(refusedAt(await bare.send('screened', ours)), ['marks'])
@@ -143,7 +144,8 @@ test('joining shows nobody a docket that is closed to him, nor that there is one
   const earlier = await docket({}, [accused, head])
   const later = await docket({receivedOn: '2026-10-05'})
   t.false(panelsOn(await later.page(head), 'main').includes(earlier.reference))
-  const [hidden, none] = [earlier.reference, '2570-2222222']
+  const hidden = earlier.reference
+  const none = '2570-2222222'
   const answers = [
     await later.send('joined', {reference: hidden}, head),
     await later.send('joined', {reference: none}, head),

@@ -46,8 +46,10 @@ async function changing(t: ExecutionContext) {
 
 test('who takes a desk later does not get the dockets that name him, not even ended ones or from midnight on', async (t) => {
   const {docket, colleague, appoint, deps} = await changing(t)
-  const [now, later] = [await colleague('ใหม่ มารับ'), await colleague('หน้า เดือนหน้า')]
-  const [naming, other] = [await docket({witnesses: 'ใหม่ มารับ, หน้า เดือนหน้า'}), await docket()]
+  const now = await colleague('ใหม่ มารับ')
+  const later = await colleague('หน้า เดือนหน้า')
+  const naming = await docket({witnesses: 'ใหม่ มารับ, หน้า เดือนหน้า'})
+  const other = await docket()
   await naming.put('screened', {end: 'closed', proposedOn: '2026-10-02'})
   await appoint(now, 'hr-head')
   await appoint(later, 'hr-head', '2027-01-16')

@@ -49,7 +49,8 @@ test('the rate of a cut is the highest that follows its name', (t) => {
 test('sections are read however they are spaced and joined', (t) => {
   t.deepEqual(sectionsIn('ม.๘๒(๒) และ (๓) วรรค 2 พ.ศ. 2551'), ['82 (2)', '82 (3)'])
   const section = fc.tuple(fc.integer({min: 1, max: 139}), fc.integer({min: 1, max: 12}))
-  const [space, joint] = [fc.constantFrom('', ' '), fc.constantFrom(', ', ' และมาตรา ', ' ประกอบ ม.')]
+  const space = fc.constantFrom('', ' ')
+  const joint = fc.constantFrom(', ', ' และมาตรา ', ' ประกอบ ม.')
   const property = fc.property(fc.array(section), space, joint, (cited, gap, between) => {
     const text = cited.map(([number, clause]) => `${number}${gap}(${clause})`).join(between)
     return sectionsIn(text).join() === cited.map(([number, clause]) => `${number} (${clause})`).join()

@@ -57,7 +57,8 @@ test('results of a period come from a workbook, and leave alone what somebody re
   ]
   const workbook = await file(['ตัวชี้วัด', 'ผล'], rows)
   const path = `${pagePath}/imports/6`
-  const [early, late] = [await clerk.client.upload(path, {}, workbook), await clerk.client.upload(path, {}, workbook)]
+  const early = await clerk.client.upload(path, {}, workbook)
+  const late = await clerk.client.upload(path, {}, workbook)
   const preview = await pageOf(clerk, early.location ?? '')
   t.is(preview.items.filter(({problems}: {problems: string[]}) => problems.length > 0).length, 1)
   await sent(t, clerk.client, preview.apply.action)

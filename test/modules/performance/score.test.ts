@@ -100,7 +100,8 @@ test('targets carried over to another scale give the same share of its points', 
   fc.assert(
     fc.property(targets, fc.integer({min: -1e9, max: 1e9}), (given, each) => {
       const three = given.map((target) => target * 2).sort((a, b) => a - b)
-      const [own, other] = [three, targetsOnScale(three, '50-75-100', '1-5')]
+      const own = three
+      const other = targetsOnScale(three, '50-75-100', '1-5')
       const score = scoreOf({scale: '50-75-100', direction: 'rising', targets: own, value: each})
       const carried = scoreOf({scale: '1-5', direction: 'rising', targets: other, value: each})
       t.true(Math.abs((score - 5_000_000) / 5_000_000 - (carried - 100_000) / 400_000) < 0.00001)

@@ -48,7 +48,8 @@ test('from somebody who is scored a way leads to the next who waits for a score,
   const office = await appraisalOffice(t)
   const {deps, head, official, colleague} = office
   await openRound(t, office)
-  const [first, second] = [await formOf(deps, official.id), await formOf(deps, colleague.id)]
+  const first = await formOf(deps, official.id)
+  const second = await formOf(deps, colleague.id)
   const following = async (path: string) => (await head.client.getJson(path)).json().following
   for (const {share} of [first, second])
     await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})

@@ -52,7 +52,8 @@ async function province(t: ExecutionContext) {
 
 test('the table counts posts by unit, kind, type and level, and tells since when nobody holds one', async (t) => {
   const {named, client, add, change, deps} = await province(t)
-  const [finance, hospital] = [named(treasury).id, named(health).id]
+  const finance = named(treasury).id
+  const hospital = named(health).id
   await officialIn(deps, finance, {positionNumber: '1'})
   const moved = await officialIn(deps, finance, {positionNumber: '2'})
   const gone = await officialIn(deps, finance, {positionNumber: '3'})

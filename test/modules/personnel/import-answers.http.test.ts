@@ -53,11 +53,9 @@ test('a word is asked once, known to colleagues next time, and changed or forgot
 
 test("an agency's answers hold for it alone, and only the sender answers", async (t) => {
   const {id, as, page, send, hr} = await desk(t)
-  const [clerk, other, head] = [
-    await as('agency-hr-clerk', office),
-    await as('agency-hr-clerk', health),
-    await as('hr-head'),
-  ]
+  const clerk = await as('agency-hr-clerk', office)
+  const other = await as('agency-hr-clerk', health)
+  const head = await as('hr-head')
   const sent = await send(clerk, await unknown())
   t.is((await answer(clerk, sent, id(health))).status, 422, 'an office beyond his reach is no choice')
   for (const client of [other, head]) {

@@ -128,7 +128,8 @@ test('two imports that change the same officials at the same moment follow one a
   )
   const everybody = (salary: number) => fileOf(Array.from({length: 300}, (_, at) => person(at, {salary})))
   await importOfficials(deps, caller, await everybody(20_000))
-  const [one, two] = [await everybody(21_000), await everybody(22_000)]
+  const one = await everybody(21_000)
+  const two = await everybody(22_000)
   const reports = await Promise.all([importOfficials(deps, caller, one), importOfficials(deps, caller, two)])
   t.deepEqual(
     reports.map(({changed}) => changed),

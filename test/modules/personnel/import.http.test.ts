@@ -258,7 +258,8 @@ test('the same form sent twice has one effect', async (t) => {
   const bytes = await fileOf([person(1)])
   const submission = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
   const send = () => at.client.upload('/personnel/imports', {submission}, {field: 'file', name: 'ก.xlsx', bytes})
-  const [first, second] = [await send(), await send()]
+  const first = await send()
+  const second = await send()
   t.is(first.location, second.location)
   await runJobs(at.deps)
   const path = first.location ?? ''

@@ -44,7 +44,9 @@ test('who looks at a file by duty stands in the trail once a day, whatever part 
   const client = await serve(t, deps)
   const unitId = units[0]?.id ?? ''
   const as = async (role: Role) => client.as((await person(deps, {roles: [role], unitId})).cookie)
-  const [hr, governor, auditor] = [await as('hr-officer'), await as('governor'), await as('auditor')]
+  const hr = await as('hr-officer')
+  const governor = await as('governor')
+  const auditor = await as('auditor')
   const owner = client.as((await person(deps, {officialId: official.id})).cookie)
   const base = `/personnel/officials/${official.id}`
   for (const part of ['', '', '/record', '/entries/education', '/correction', '?asOf=2026-01-01'])

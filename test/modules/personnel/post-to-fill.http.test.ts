@@ -53,7 +53,8 @@ test('a frozen or abolished post cannot be filled', async (t) => {
   const {deps, named, act, post, move} = await office(t)
   const official = await officialIn(deps, named(treasury).id, {positionNumber: '1'})
   const input = {since: deps.clock.today(), reason: 'มติ', version: 1}
-  const [frozen, gone] = [await post('2'), await post('3')]
+  const frozen = await post('2')
+  const gone = await post('3')
   await act((tx) => freezePosition(tx, frozen, input))
   await act((tx) => abolishPosition(tx, gone, input))
   t.is(keysOf(await t.throwsAsync<Refusal>(move(official, '2')))?.[0]?.key, 'position.problem.frozen')

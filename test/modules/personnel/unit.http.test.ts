@@ -123,7 +123,8 @@ test('the same form sent twice opens one unit', async (t) => {
     since: '1/10/2569',
     submission,
   }
-  const [first, second] = [await head.post('/personnel/units', typed), await head.post('/personnel/units', typed)]
+  const first = await head.post('/personnel/units', typed)
+  const second = await head.post('/personnel/units', typed)
   t.is(first.status, 303)
   t.is(second.location, first.location)
   t.is((await deps.db.selectFrom('unit').select('id').execute()).length, 52)

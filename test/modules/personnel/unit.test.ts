@@ -235,7 +235,8 @@ test('a unit is not merged into itself, into one below it, or into another provi
 
 test('two units are moved under each other at once by nobody', async (t) => {
   const {deps, named, caller} = await office(t)
-  const [a, b] = [named(treasury), named(health)]
+  const a = named(treasury)
+  const b = named(health)
   const move = (unit: Unit, to: Unit) =>
     doing(deps, caller, (tx) => moveUnit(tx, unit.id, {parentId: to.id, reportsToId: null, since: today, version: 1}))
   const both = await Promise.allSettled([move(a, b), move(b, a)])

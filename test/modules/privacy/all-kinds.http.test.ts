@@ -15,7 +15,8 @@ onceOf(test)('records of all kinds go one after the other, and figures that lack
   const {db} = deps
   const nobody = await serve(t, deps)
   const as = (account = '') => signedIn(deps, nobody, account)
-  const [chief, governor] = [await as('head-of-office'), await as('governor')]
+  const chief = await as('head-of-office')
+  const governor = await as('governor')
   const {listed} = disposalsIn(t, deps, {chief, governor})
   const outcomes = async () =>
     (await db.selectFrom('ruleResult').select(['ruleId', 'subjectId', 'outcome']).execute()).map((row) =>

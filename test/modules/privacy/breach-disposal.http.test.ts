@@ -29,7 +29,8 @@ async function office(t: ExecutionContext) {
   const {deps, nobody, id, governor} = made
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
     nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
-  const [dpo, chief] = [await as('privacy-officer'), await as('head-of-office')]
+  const dpo = await as('privacy-officer')
+  const chief = await as('head-of-office')
   const steps = disposalsIn(t, deps, {chief, governor})
   // whatever the real day is, what is written is written on the day of the test
   const writtenOn = (day: string) => Object.assign(deps.clock, {inTrail: () => `${day}T03:00:00.000Z`})
@@ -61,7 +62,8 @@ test('a breach goes with its notices, evidence and results; the figures of its y
     return path
   }
   const word = 'ควายเผือก'
-  const [path, other] = [await whole(word), await whole('ช้างน้ำ')]
+  const path = await whole(word)
+  const other = await whole('ช้างน้ำ')
   await checkAll(deps, {asOf: '2027-01-12'})
   // evidence is attached on the real day
   on('2100-01-01')
@@ -72,7 +74,8 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   await list.approve()
   await checkAll(deps, {full: true})
   const context = {deps, db: deps.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
-  const [before, figures] = [await rowsWith(deps), await privacyReport(context)]
+  const before = await rowsWith(deps)
+  const figures = await privacyReport(context)
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'issued_paper', 'event_payload'])
     t.true(tablesAmong(before, [word]).includes(table), table)
 
@@ -103,7 +106,8 @@ test('a breach goes with its notices, evidence and results; the figures of its y
 test('a breach ends when nothing is owed, on the last day on which it was written to', async (t) => {
   const {dpo, on, writtenOn, record, notify, tell, offered, hold} = await office(t)
   writtenOn('2027-01-15')
-  const [address, harmless] = [await record(factsWith('นางบัว ใจดี')), await record(factsWith('ก', 'none'))]
+  const address = await record(factsWith('นางบัว ใจดี'))
+  const harmless = await record(factsWith('ก', 'none'))
   await notify(address, 'ข')
   on('2037-01-15')
   t.deepEqual(await offered(), [])

@@ -21,7 +21,8 @@ import {lineOf, orderHead} from '../../support/orders.ts'
 import {person} from '../../support/people.ts'
 import {pointingTo, rowsWith, tablesWith} from '../../support/remains.ts'
 
-const [word, other] = ['ควายเผือก', 'ช้างเผือก']
+const word = 'ควายเผือก'
+const other = 'ช้างเผือก'
 const runOut = '2037-01-16'
 const idOf = (address: string) => address.slice(-26)
 
@@ -29,7 +30,8 @@ async function office(t: ExecutionContext) {
   const made = await docketOffice(t)
   const {deps, head, chief, province, colleague} = made
   const lists = destroying(t, deps, made)
-  const [who, dpo] = [await colleague('ซื่อ ตรงดี'), await colleague('คุ้ม ครองดี', ['privacy-officer'])]
+  const who = await colleague('ซื่อ ตรงดี')
+  const dpo = await colleague('คุ้ม ครองดี', ['privacy-officer'])
   async function send(by: Client, path: string, fields: Record<string, string> = {}) {
     const {status, location, text} = await by.post(path, fields)
     t.is(status, 303, text)
@@ -206,7 +208,8 @@ test('a plan goes ten years after its year, and the figures say that they lack i
   const {who, head, send, on, offered, offers, goes, live} = await office(t)
   const plans = '/duties/development/plans'
   async function planned(text: string, year: number) {
-    const [plan, day] = [await send(who, plans), `1/4/${year}`]
+    const plan = await send(who, plans)
+    const day = `1/4/${year}`
     await send(who, `${plan}/activities/new`, {need: text, way: text, startsOn: day, endsOn: day, version: '1'})
     return plan
   }

@@ -56,7 +56,8 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   const {take} = await petitionsIn(t, made)
   const word = 'ควายเผือก'
   const one = await sorted({title: word, what: word, spot: word, replyWay: 'letter'})
-  const [joined, other] = [await matter({what: word}), await matter()]
+  const joined = await matter({what: word})
+  const other = await matter()
   await joined.put({state: 'joined', joinedToId: one.id})
   const link = await one.sent({title: word, what: word})
   await link.act(contact, 'progress', {words: word, onDay: '15/1/2570'})
@@ -290,7 +291,9 @@ onceOf(test)(
     const deps = await seeded(t, exampleProvince)
     const nobody = await serve(t, deps)
     const as = (account: string) => signedIn(deps, nobody, account)
-    const [head, chief, governor] = [await as('centre-head'), await as('head-of-office'), await as('governor')]
+    const head = await as('centre-head')
+    const chief = await as('head-of-office')
+    const governor = await as('governor')
     const {listed} = disposalsIn(t, deps, {chief, governor})
     Object.assign(deps.clock, {today: () => runOut})
     const figures = async () =>

@@ -35,7 +35,8 @@ async function office(t: ExecutionContext) {
 
 test('the log says who opened which page, and nothing that was typed or that tells of a complaint', async (t) => {
   const {deps, admin, nobody, officer, as, matter, send, kept} = await office(t)
-  const [{address: path}, hr] = [await matter(), await as('hr-head')]
+  const {address: path} = await matter()
+  const hr = await as('hr-head')
   await admin.get('/accounts?q=secret')
   await admin.get('/no/such/secret')
   await admin.get(`/files/${newId()}`)
@@ -59,11 +60,13 @@ test('the log says who opened which page, and nothing that was typed or that tel
 test('lines are kept for 90 whole days and then go, unless they are held', async (t) => {
   const made = await office(t)
   const {deps, as, lineAt, ago, night, outcome} = made
-  const [{hold}, dpo] = [disposalsIn(t, deps, made), await as('privacy-officer')]
+  const {hold} = disposalsIn(t, deps, made)
+  const dpo = await as('privacy-officer')
   await lineAt(ago(200), 'นายดำ แดง')
   await lineAt(new Date(Date.parse(ago(90)) - 1).toISOString(), 'too old')
   await lineAt(ago(90), 'kept')
-  const [kind, named] = [await hold(dpo, 'kind', {kind: 'traffic-log'}), await hold(dpo, 'person', {person: 'ดำ แดง'})]
+  const kind = await hold(dpo, 'kind', {kind: 'traffic-log'})
+  const named = await hold(dpo, 'person', {person: 'ดำ แดง'})
   t.deepEqual(await night(), ['นายดำ แดง', 'too old', 'kept'])
   await kind.release()
   t.deepEqual(await night(), ['นายดำ แดง', 'kept'])

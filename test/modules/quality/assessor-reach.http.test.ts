@@ -152,10 +152,8 @@ test('whatever a row holds, he may do nothing with it unless it is of his assess
             if (subject === 'AssessorNote') t.is(accountId, outsider.accountId)
           }
   t.true(allowed > 0)
-  const [mine, hidden] = [
-    await findingIn(deps, place, {engagementId: sampled[0] ?? ''}),
-    await findingIn(deps, place, {engagementId: others[0] ?? ''}),
-  ]
+  const mine = await findingIn(deps, place, {engagementId: sampled[0] ?? ''})
+  const hidden = await findingIn(deps, place, {engagementId: others[0] ?? ''})
   t.is((await outsider.client.get(`/audit/findings/${mine}`)).status, 200)
   t.is((await outsider.client.get(`/audit/findings/${hidden}`)).status, 404)
 })

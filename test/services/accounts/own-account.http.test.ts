@@ -51,7 +51,8 @@ test('the name others see in the history is not one’s own to change', async (t
 test('another password needs the old one, ends every other session, and keeps this one', async (t) => {
   const there = await office(t)
   await account(there.deps, 'malee')
-  const [here, elsewhere] = [await signIn(there), await signIn(there)]
+  const here = await signIn(there)
+  const elsewhere = await signIn(there)
   const wrong = await here.postJson('/account/password', {...change, oldPassword: 'ไม่ใช่'})
   t.is(wrong.status, 422)
   t.deepEqual(Object.keys(wrong.json().error.fields), ['oldPassword'])

@@ -35,10 +35,8 @@ test('at most so many at once, in order, and a failure gives its place on', asyn
 
 test('a browser is known to the accounts that signed in with it, until their password is another', (t) => {
   const keys = {index: Buffer.alloc(32, 1)}
-  const [malee, somchai] = [
-    {id: 'malee', passwordHash: 'a'},
-    {id: 'somchai', passwordHash: 'b'},
-  ]
+  const malee = {id: 'malee', passwordHash: 'a'}
+  const somchai = {id: 'somchai', passwordHash: 'b'}
   const cookie = withMark(keys, withMark(keys, undefined, malee), somchai)
   const device = knownDevice(keys, cookie, malee)
   t.truthy(device)

@@ -41,7 +41,8 @@ test('the administrator ties an account to an official found by name, and no off
   const {deps, client} = await office(t)
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const officialId = await official(deps, 'สมชาย', 'ทองดี', await unit(deps))
-  const [one, two] = [await account(deps, 'one'), await account(deps, 'two')]
+  const one = await account(deps, 'one')
+  const two = await account(deps, 'two')
   const found = (await admin.getJson(`/accounts/${one.accountId}/person?q=${encodeURIComponent('ทองดี สม')}`)).json()
   t.is(found.people.length, 1)
   t.like(found.people[0], {id: officialId, name: 'นายสมชาย ทองดี', unit: 'สำนักงานคลังจังหวัดมุกดาหาร'})

@@ -152,7 +152,8 @@ test('while nobody could confirm, a powerful role takes effect at once, and says
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const unitId = await unit(deps)
-  const [governor, head] = [await account(deps, 'governor'), await account(deps, 'head')]
+  const governor = await account(deps, 'governor')
+  const head = await account(deps, 'head')
   await client.as(admin.cookie).postJson(`/accounts/${governor.accountId}/grants`, asked('governor', unitId))
   await client.as(admin.cookie).postJson(`/accounts/${head.accountId}/grants`, asked('head-of-office', unitId))
   const grants = await deps.db

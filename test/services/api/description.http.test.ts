@@ -121,7 +121,8 @@ async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => s
 
 once("the example's pages answer, and its forms ask, as they are described", async (t) => {
   const deps = await seeded(t, exampleProvince)
-  const [nobody, {stack}] = [await serve(t, deps), await routesOf(deps)]
+  const nobody = await serve(t, deps)
+  const {stack} = await routesOf(deps)
   const document = (await nobody.get('/api/openapi.json')).text.replaceAll('#/components/schemas/', '#/$defs/')
   const {paths, components} = JSON.parse(document)
   const $defs = components.schemas
@@ -132,7 +133,8 @@ once("the example's pages answer, and its forms ask, as they are described", asy
     ...[...anyOf, ...allOf, ...($ref ? [$defs[$ref.slice(8)]] : [])].flatMap(fieldsOf),
   ]
   const advice = 'if a page or a form was changed: npm run describe'
-  const [wrong, named]: [unknown[], boolean[]] = [[], []]
+  const wrong: unknown[] = []
+  const named: boolean[] = []
   let pages = 0
   for await (const [route, page] of pagesIn(deps, nobody, routeOf)) {
     const schema = paths[route].get.responses[200].content?.['application/json'].schema
@@ -168,7 +170,8 @@ once('no address is open to tokens until somebody has decided so', async (t) => 
 
 once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
   const deps = await seeded(t, exampleProvince)
-  const [{db, keys}, nobody] = [deps, await serve(t, deps)]
+  const {db, keys} = deps
+  const nobody = await serve(t, deps)
   const secrets = [
     ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
     ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),

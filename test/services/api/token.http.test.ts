@@ -9,8 +9,8 @@ import {villager} from '../../support/centre.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
 import {refusedAt} from '../../support/dockets.ts'
-import {codeOf, factorOffice} from '../../support/mfa.ts'
 import {linkOffice} from '../../support/links.ts'
+import {codeOf, factorOffice} from '../../support/mfa.ts'
 import {person} from '../../support/people.ts'
 import {onDay, takeOver} from '../../support/secrecy.ts'
 import {giveAddress, withMail} from '../../support/smtp.ts'
@@ -81,14 +81,16 @@ once('its owner is told of a new token by a mail that holds neither it nor its n
   await giveAddress(deps, hr.accountId, 'somsri@office.example')
   const {secret} = await programOf(hr)
   const mails = await smtp.deliver()
-  const [subject, links] = ['มีการสร้างโทเค็นสำหรับบัญชีของท่าน', ['https://mukda.example.go.th/account/tokens']]
+  const subject = 'มีการสร้างโทเค็นสำหรับบัญชีของท่าน'
+  const links = ['https://mukda.example.go.th/account/tokens']
   t.like(mails, {length: 1, 0: {rcpt: 'somsri@office.example', subject, links}})
   t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${usualToken.name}`))
 })
 
 once('refused tokens stand in the traffic log, but not on the way to a docket or a complaint', async (t) => {
   const {deps, hr} = await office(t)
-  const [program, wrong] = [await programOf(hr), programWith(hr, 'mukda_wrong')]
+  const program = await programOf(hr)
+  const wrong = programWith(hr, 'mukda_wrong')
   for (const each of [program, wrong]) for (const path of ['/accounts', '/integrity', '/report']) await each.get(path)
   await hr.post('/account/tokens', {}, {origin: 'http://elsewhere.invalid'})
   await hr.post('/report', {}, {origin: ''})
@@ -137,7 +139,8 @@ test('no token reaches accounts, tokens, signatures, dockets or what is sealed, 
 
 test('the trail says which token acted, and a change shows no page beyond the token', async (t) => {
   const {deps, officer, matter} = await linkOffice(t)
-  const [program, {id, address: path}] = [await programOf(officer, {name: 'ตู้รับเรื่อง'}), await matter()]
+  const program = await programOf(officer, {name: 'ตู้รับเรื่อง'})
+  const {id, address: path} = await matter()
   const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
   const noted = await program.post(`${path}/noting`, {words: 'โทรแล้ว', version: String(version)})
   t.is(noted.status, 200, noted.text)
@@ -167,7 +170,9 @@ test('a cookie counts for nothing beside a token, and without one still needs ou
 
 test('its owner and the administrator revoke a token, nobody else does, and it ends with its last day', async (t) => {
   const {deps, hr, admin, as} = await office(t)
-  const [one, other, last] = [await programOf(hr), await programOf(hr), await programOf(hr, {lastDay: '2027-01-15'})]
+  const one = await programOf(hr)
+  const other = await programOf(hr)
+  const last = await programOf(hr, {lastDay: '2027-01-15'})
   const revoke = (who: Client, {id}: {id: string}) => who.post(`/account/tokens/${id}/revocation`)
   const statuses = () => Promise.all([one, other, last].map(async (each) => (await each.get(officials)).status))
   const governor = await as('governor')
@@ -185,7 +190,9 @@ test('its owner and the administrator revoke a token, nobody else does, and it e
 
 test('tokens end for good with their account, and when its password is set by a link', async (t) => {
   const {admin, as} = await office(t)
-  const [closed, reset, third] = [await as(), await as(), await as()]
+  const closed = await as()
+  const reset = await as()
+  const third = await as()
   const programs = [await programOf(closed), await programOf(reset), await programOf(third)]
   t.is((await admin.post(`/accounts/${closed.accountId}/closure`, {reason: 'ย้าย'})).status, 303)
   t.is((await admin.post(`/accounts/${closed.accountId}/reopening`)).status, 303)

@@ -28,7 +28,8 @@ const amount = fc.option(fc.constantFrom(0, 1, 500, 501), {nil: null})
 
 /** Rows of every kind for a few units and people. `me` is the reader. */
 async function filled(deps: Deps, units: string[], people: string[]) {
-  const [unit, whose] = [fc.constantFrom(...units), fc.constantFrom(...people)]
+  const unit = fc.constantFrom(...units)
+  const whose = fc.constantFrom(...people)
   const whoever = fc.option(whose, {nil: null})
   const papers = fc.sample(fc.record({unitId: unit, amount, matter: fc.constantFrom(...matters), by: whoever}), {
     numRuns: 60,

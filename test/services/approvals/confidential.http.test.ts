@@ -29,7 +29,8 @@ test('who may not read an audit paper finds nothing: not HR, not the administrat
       unitId: role === 'head-of-office' ? home : office.id('จังหวัดมุกดาหาร'),
     })
     for (const path of ['', '/print', '/paper', '/recall']) {
-      const [there, nowhere] = [await client.getJson(paper + path), await client.getJson(absent + path)]
+      const there = await client.getJson(paper + path)
+      const nowhere = await client.getJson(absent + path)
       t.is(there.status, 404, `${role} ${path}`)
       t.is(there.text, nowhere.text, `${role} ${path}`)
     }

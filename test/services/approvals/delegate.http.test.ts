@@ -99,7 +99,8 @@ test('a paper about no money is within any limit', async (t) => {
 
 test('before its first day and after its last an order gives no power; on both it does', async (t) => {
   const office = await paperOffice(t)
-  const [past, coming] = [await office.staff(null, 'พ้นแล้ว'), await office.staff(null, 'ยังไม่ถึง')]
+  const past = await office.staff(null, 'พ้นแล้ว')
+  const coming = await office.staff(null, 'ยังไม่ถึง')
   await office.mandate(past, {toDay: '2027-01-14'})
   await office.mandate(coming, {fromDay: '2027-01-16'})
   const paper = await office.proposed()
@@ -114,7 +115,8 @@ test('what a delegate signed he reads for good, also when his order has ended', 
   const office = await paperOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const order = await office.mandate(delegate)
-  const [signed, waits] = [await office.proposed(), await office.proposed()]
+  const signed = await office.proposed()
+  const waits = await office.proposed()
   await sign(office, delegate, signed, {outcome: 'approve'})
   const ended = await office.governor.client.post(`/mandates/${order}/end`, {version: '1'})
   t.is(ended.status, 303)

@@ -58,7 +58,8 @@ test('sent twice it signs once, also where the same person may sign at the next 
   const papers = [await office.proposed({route: 'deputy'}), await office.proposed({route: 'deputy'})]
   for (const paper of papers) await deputy.client.get(paper)
   const submission = newId()
-  const [once, twice] = [await signMany(deputy, papers, submission), await signMany(deputy, papers, submission)]
+  const once = await signMany(deputy, papers, submission)
+  const twice = await signMany(deputy, papers, submission)
   t.deepEqual([once.location, twice.location], ['/decisions', '/decisions'])
   t.is(saidBy(twice.headers), '', 'it was said once what was signed')
   t.is((await read(deputy, '/decisions')).total, 2, 'his own opinions are given; the decisions wait')
@@ -119,7 +120,9 @@ test('an inbox of many papers is as many queries as one of few', async (t) => {
 
 test('what one signed stands in the order of signing, the latest first', async (t) => {
   const office = await paperOffice(t)
-  const [first, second, third] = [await office.proposed(), await office.proposed(), await office.proposed()]
+  const first = await office.proposed()
+  const second = await office.proposed()
+  const third = await office.proposed()
   for (const paper of [second, third, first]) await sign(office, office.governor, paper, {outcome: 'approve'})
   t.deepEqual(
     (await read(office.governor, '/decisions/signed')).items.map(({id}: Item) => id),

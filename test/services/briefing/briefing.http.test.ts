@@ -154,10 +154,8 @@ test('on Monday morning who asked for it gets the numbers and a link, once', asy
   const {deps, sorted, on, officer} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const {unitId} = await (await (await sorted()).sent()).row()
-  const [asks, other] = [
-    await person(deps, {roles: ['governor'], unitId}),
-    await person(deps, {roles: ['deputy-governor'], unitId}),
-  ]
+  const asks = await person(deps, {roles: ['governor'], unitId})
+  const other = await person(deps, {roles: ['deputy-governor'], unitId})
   for (const [at, {accountId, cookie}] of [asks, other].entries()) {
     await giveAddress(deps, accountId, `g${at}@example.go.th`)
     t.is((await officer.as(cookie).post('/monday/mail', {monday: 'on'})).status, 303)

@@ -151,7 +151,8 @@ test('an audit has no agency until it is announced, and the agency gets the days
   const {chief, auditor, contact} = office.people
   const id = idIn(office.engagement)
   await sendAs(t, chief, '/audit/schedule/slots', placing(`engagement.${id}`, auditor.caller.actor.officialId ?? ''))
-  const [his, theirs] = [await feedOf(auditor.client), await feedOf(contact.client)]
+  const his = await feedOf(auditor.client)
+  const theirs = await feedOf(contact.client)
   const before = await fetched(t, auditor.client, his)
   t.like(before.entries, [{summary: 'ปฏิบัติงานตามตาราง', start: '2027-11-02', end: '2027-12-01'}])
   t.false(before.text.includes(id))

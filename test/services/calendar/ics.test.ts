@@ -42,7 +42,8 @@ test('whatever was typed comes back from three parsers, at its time in Bangkok, 
   const two = (number: number) => String(number).padStart(2, '0')
   fc.assert(
     fc.property(typed, fc.nat(800), fc.nat(1439), (text, days, minutes) => {
-      const [day, startsAt] = [addDays('2027-01-01', days), `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`]
+      const day = addDays('2027-01-01', days)
+      const startsAt = `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`
       const written = feedText([entry(text, {day, startsAt})], writing)
       const [first, ...others] = entriesIn(t, written)
       const wanted = text.replace(/\r\n?/g, '\n').replaceAll(':VEVENT', ' :VEVENT')

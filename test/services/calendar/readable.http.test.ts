@@ -20,7 +20,8 @@ test('every feed of the example leads only to what its owner may read, and names
     '/integrity',
   ]
   const meetings = await db.selectFrom('meeting').select('id').where('heldOn', '>=', '2026-11-01').execute()
-  const [wrong, kinds] = [[] as string[], new Set<string>()]
+  const wrong = [] as string[]
+  const kinds = new Set<string>()
   for (const {accountName} of accounts) {
     const own = await signedIn(deps, nobody, accountName)
     const {entries, text} = await fetched(t, own, await feedOf(own))

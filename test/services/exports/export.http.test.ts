@@ -48,10 +48,8 @@ function listOf(length: Length): Module {
 
 async function office(t: ExecutionContext, length: Length) {
   const deps = await testDeps(t, {modules: [jobs, files, exports, settings, listOf(length)]})
-  const [asker, other] = [
-    await person(deps, {roles: ['administrator']}),
-    await person(deps, {roles: ['administrator']}),
-  ]
+  const asker = await person(deps, {roles: ['administrator']})
+  const other = await person(deps, {roles: ['administrator']})
   const client = await serve(t, deps)
   const bytesOf = async (href: string, cookie: string) => {
     const answer = await fetch(client.url + href, {headers: {cookie}})
@@ -171,7 +169,8 @@ test('a file broken off half-way is nobody’s; the next attempt writes it anew 
 test('what one may take away is decided when the file is written, and again when it is fetched', async (t) => {
   const {deps, asker, client} = await office(t, {rows: 10})
   const post = async () => (await client.post(`${list}/export`, {form: 'csv', submission: newId()})).location ?? ''
-  const [first, second] = [await post(), await post()]
+  const first = await post()
+  const second = await post()
   await runJobs(deps)
   const {location} = (await client.getJson(first)).json()
   t.is((await client.get(location)).status, 200)

@@ -60,7 +60,8 @@ test('a file that was changed or cut short in the database never arrives whole',
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
   const bytes = Buffer.concat([Buffer.from('%PDF-1.7\n'), Buffer.alloc(300_000)])
-  const [changed, cut] = [await store(deps, caller, {bytes}), await store(deps, caller, {bytes})]
+  const changed = await store(deps, caller, {bytes})
+  const cut = await store(deps, caller, {bytes})
   await deps.db
     .updateTable('fileChunk')
     .set({bytes: Buffer.alloc(256 * 1024, 1)})
@@ -119,7 +120,8 @@ test('files whose time is over are deleted in the night, with a record; the othe
   const {caller} = await person(deps)
   const ago = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString()
   const expired = await store(deps, caller, {expiresAt: ago(1), subjectId: 'old'})
-  const [kept, forever] = [await store(deps, caller, {expiresAt: ago(-1)}), await store(deps, caller)]
+  const kept = await store(deps, caller, {expiresAt: ago(-1)})
+  const forever = await store(deps, caller)
   const job = await planJob(deps.db, {kind: 'files.forget'})
   await runJobs(deps)
   const left = await deps.db.selectFrom('file').select('id').orderBy('id').execute()

@@ -59,10 +59,8 @@ test('a trail whose triggers are gone is not well', async (t) => {
 
 test('the administrator sees how the installation is; a machine without a session gets one word; others nothing', async (t) => {
   const deps = await open(t)
-  const [administrator, head] = [
-    await person(deps, {roles: ['administrator']}),
-    await person(deps, {roles: ['hr-head']}),
-  ]
+  const administrator = await person(deps, {roles: ['administrator']})
+  const head = await person(deps, {roles: ['hr-head']})
   await planJob(deps.db, {kind: 'files.forget', payload: {name: 'ลับ'}, accountId: head.accountId})
   const client = await serve(t, deps)
   t.deepEqual((await client.getJson('/health')).json(), {status: 'ok'})

@@ -18,7 +18,8 @@ test('a record’s timeline tells its newest events in words, and leads to the r
 
 test('the timeline of a record one may not read is empty', async (t) => {
   const deps = await testDeps(t, {modules: [papers()]})
-  const [reader, other] = [await person(deps), await person(deps)]
+  const reader = await person(deps)
+  const other = await person(deps)
   const [id = ''] = await makePapers(deps, reader)
   await happen(deps, reader, [id])
   t.deepEqual(await timelineFor(deps, other.caller, 'Paper', id, 'th'), {events: [], all: null})

@@ -8,7 +8,8 @@ import {person} from '../../support/people.ts'
 
 const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
   const deps = await testDeps(t, {modules: [settings, papers(more), history]})
-  const [reader, other] = [await person(deps, {name: 'ผู้อ่าน'}), await person(deps, {name: 'ผู้อื่น'})]
+  const reader = await person(deps, {name: 'ผู้อ่าน'})
+  const other = await person(deps, {name: 'ผู้อื่น'})
   const client = await serve(t, deps)
   return {deps, reader, other, client: client.as(reader.cookie), others: client.as(other.cookie)}
 }

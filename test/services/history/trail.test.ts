@@ -27,7 +27,8 @@ async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
 
 test('a reader of few records sees their events, newest first, and nobody else’s', async (t) => {
   const {deps, reader, other} = await open(t)
-  const [mine, theirs] = [await makePapers(deps, reader, 3), await makePapers(deps, other, 3)]
+  const mine = await makePapers(deps, reader, 3)
+  const theirs = await makePapers(deps, other, 3)
   for (let round = 0; round < 3; round++) await happen(deps, reader, [...mine, ...theirs])
   const events = await seen(deps, reader)
   t.is(events.length, 9)

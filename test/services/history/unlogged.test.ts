@@ -85,7 +85,8 @@ const covers = (listed: string, column: string) => {
 const has = (reasons: Reasons) => (column: string) => columnsOf(reasons).some((listed) => covers(listed, column))
 
 onceOf(test)('the trail tells every column that an action fills or changes', async (t) => {
-  const [isUntold, isUntoldAtFirst] = [has(untold), has(untoldAtFirst)]
+  const isUntold = has(untold)
+  const isUntoldAtFirst = has(untoldAtFirst)
   // ids of new rows say where they belong; the names stand in the event
   const isKnown = (column: string) => isUntoldAtFirst(column) || column.endsWith('Id')
   const found = await foundInExample()

@@ -40,20 +40,20 @@ test('the administrator sees the kind and state of anybody’s job, and nothing 
 
 test('a job of somebody else is not found, as one that never was', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
-  const [asker, other] = [await person(deps), await person(deps)]
+  const asker = await person(deps)
+  const other = await person(deps)
   const client = (await serve(t, deps)).as(other.cookie)
   const id = await planJob(deps.db, {kind, accountId: asker.accountId})
-  const [hidden, absent] = [
-    await client.getJson(`/jobs/${id}`),
-    await client.getJson('/jobs/01ARZ3NDEKTSV4RRFFQ69G5FAV'),
-  ]
+  const hidden = await client.getJson(`/jobs/${id}`)
+  const absent = await client.getJson('/jobs/01ARZ3NDEKTSV4RRFFQ69G5FAV')
   t.is(hidden.status, 404)
   t.is(hidden.text, absent.text)
 })
 
 test('the list of jobs shows one’s own, latest first, and keeps its place', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
-  const [asker, other] = [await person(deps), await person(deps)]
+  const asker = await person(deps)
+  const other = await person(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
   await planJob(deps.db, {kind, accountId: other.accountId})
   const ids: string[] = []

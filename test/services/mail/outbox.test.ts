@@ -149,7 +149,8 @@ test('a refused address stops nobody else, and one refused for now is tried agai
 
 test('the address is looked up when the mail is sent: a changed one is followed, a closed account gets nothing', async (t) => {
   const {deps, smtp, accountId, queue, fates} = await office(t)
-  const [closed, bare] = [await person(deps), await person(deps)]
+  const closed = await person(deps)
+  const bare = await person(deps)
   await giveAddress(deps, closed.accountId, 'gone@example.go.th')
   await queue({}, {to: {accountId: closed.accountId}}, {to: {accountId: bare.accountId}})
   await giveAddress(deps, accountId, 'new@example.go.th')

@@ -8,10 +8,8 @@ import {giveAddress, minutesLater, type Received, withMail} from '../../support/
 async function office(t: ExecutionContext, demo = false) {
   const deps = await testDeps(t, {demo})
   const nobody = await serve(t, deps)
-  const [somchai, administrator] = [
-    await person(deps, {name: 'สมชาย ใจดี'}),
-    await person(deps, {roles: ['administrator']}),
-  ]
+  const somchai = await person(deps, {name: 'สมชาย ใจดี'})
+  const administrator = await person(deps, {roles: ['administrator']})
   const queue = (mail: Partial<Mail> = {}) =>
     transact(deps, somchai.caller, (tx) =>
       queueMail(tx, deps, {to: {accountId: somchai.accountId}, subject: 'หัวเรื่องลับ', text: 'เนื้อความลับ', ...mail}),

@@ -186,10 +186,8 @@ test('the same order sent twice is one order', async (t) => {
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const {submission} = (await read(office.governor, '/mandates/new')).form
   const sent = order(office, delegate, {submission})
-  const [one, two] = [
-    await office.governor.client.post('/mandates', sent),
-    await office.governor.client.post('/mandates', sent),
-  ]
+  const one = await office.governor.client.post('/mandates', sent)
+  const two = await office.governor.client.post('/mandates', sent)
   t.is(one.location, two.location)
   t.is((await read(office.governor, '/mandates')).total, 1)
 })

@@ -29,10 +29,8 @@ test('the administrator sees no failed mail of a docket on its way to be signed 
 
 onceOf(test)('a first mail that a secret sets off is secret, though it sums up everything', (t) => {
   const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
-  const [paper, chore] = [
-    {...one, key: 'a', kind: 'decide', unlisted: true} as const,
-    {...one, key: 'b', kind: 'other', unlisted: false} as const,
-  ]
+  const paper = {...one, key: 'a', kind: 'decide', unlisted: true} as const
+  const chore = {...one, key: 'b', kind: 'other', unlisted: false} as const
   t.like(toTell([paper, chore], null, usual, ['now']), {news: {length: 2}, secret: true})
   t.like(toTell([paper, chore], null, usual, ['now', 'day']), {news: {length: 2}, secret: false})
 })

@@ -19,7 +19,8 @@ test('an allowance lets through exactly what a bucket that drips full would', (t
   fc.assert(
     fc.property(fc.array(fc.nat(25), {maxLength: 60}), (pauses) => {
       const own = allowance({most: 3, seconds: 10})
-      let [now, drops] = [1000, 30]
+      let now = 1000
+      let drops = 30
       for (const pause of pauses.map((each) => (each > 12 ? 0 : each))) {
         now += pause
         drops = Math.min(30, drops + pause)

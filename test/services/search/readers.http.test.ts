@@ -22,8 +22,10 @@ async function recordsIn(db: Reader): Promise<Known[]> {
       .execute() as unknown as Promise<Record<string, string>[]>
   const byId = async (table: 'unit' | 'committee' | 'agendaItem' | 'register' | 'tortCase') =>
     new Map((await all(table)).map((row) => [row.id, row]))
-  const [units, committees] = [await byId('unit'), await byId('committee')]
-  const [items, registers] = [await byId('agendaItem'), await byId('register')]
+  const units = await byId('unit')
+  const committees = await byId('committee')
+  const items = await byId('agendaItem')
+  const registers = await byId('register')
   const add = (kind: string, pages: string[], ...texts: unknown[]) =>
     known.push({
       kind,
@@ -113,7 +115,8 @@ test('each person of the example finds exactly those records whose pages open fo
   const records = await recordsIn(db)
   const questions = questionsOf(records)
   const dockets = await db.selectFrom('docket').select('reference').limit(2).execute()
-  const [shown, withheld] = [new Set<string>(), new Set<string>()]
+  const shown = new Set<string>()
+  const withheld = new Set<string>()
   for (const {accountName} of await db
     .selectFrom('account')
     .select('accountName')

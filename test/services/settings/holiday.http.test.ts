@@ -5,7 +5,8 @@ import {person} from '../../support/people.ts'
 
 test('everybody signed in sees the holidays; the head of HR and the administrator keep them', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const [official, head] = [await person(deps), await person(deps, {roles: ['hr-head']})]
+  const official = await person(deps)
+  const head = await person(deps, {roles: ['hr-head']})
   const client = await serve(t, deps)
   const seen = (await client.as(official.cookie).getJson('/settings/holidays')).json()
   t.is(seen.year, 2570)

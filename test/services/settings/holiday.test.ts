@@ -41,7 +41,8 @@ test('a day the office adds is no working day, one it takes out is, and one it p
 
 test('a program sees at once what another one’s office said of holidays', async (t) => {
   const url = await freshDatabaseUrl()
-  const [first, second] = [openDatabase(url), openDatabase(url)]
+  const first = openDatabase(url)
+  const second = openDatabase(url)
   t.teardown(() => Promise.all([first.destroy(), second.destroy()]))
   const deps = depsOn(first, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})

@@ -49,10 +49,8 @@ test('a setting changed by another meanwhile is shown again, with what was typed
 
 test('settings are the administrator’s alone; a setting that does not exist is not found', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const [head, administrator] = [
-    await person(deps, {roles: ['hr-head']}),
-    await person(deps, {roles: ['administrator']}),
-  ]
+  const head = await person(deps, {roles: ['hr-head']})
+  const administrator = await person(deps, {roles: ['administrator']})
   const client = await serve(t, deps)
   t.is((await client.as(head.cookie).get('/settings')).status, 403)
   t.is((await client.as(head.cookie).post('/settings/files.megabytes', {value: '1', reason: 'x'})).status, 403)

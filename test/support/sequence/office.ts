@@ -24,7 +24,8 @@ export async function sequenceOffice(t: ExecutionContext) {
   const {id} = await province(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
   const everywhere = id('จังหวัดมุกดาหาร')
-  const [treasury, land] = [id('สำนักงานคลังจังหวัดมุกดาหาร'), id('สำนักงานที่ดินจังหวัดมุกดาหาร')]
+  const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
+  const land = id('สำนักงานที่ดินจังหวัดมุกดาหาร')
   const official = (firstName: string) => officialIn(deps, unit, {firstName})
   const officials = {
     chief: await official('หนึ่ง'),

@@ -85,10 +85,8 @@ test('a name that the model lacks stops the page, in values and in blocks', (t) 
 })
 
 test('a part that shows the values of one thing shows those, escaped, and stops the page without them', (t) => {
-  const [good, bad] = [
-    {tone: 'good', label: '<ก>'},
-    {tone: 'bad', label: null},
-  ]
+  const good = {tone: 'good', label: '<ก>'}
+  const bad = {tone: 'bad', label: null}
   const whole = {tone: 'mine', label: 'mine', rows: [{of: good}, {of: bad}], rest: {last: good}}
   const shown = '<b class="good">&lt;ก&gt;</b>'
   t.is(render('sample/small-part', whole, 'th'), `${shown} <b class="bad"></b> ${shown}`)

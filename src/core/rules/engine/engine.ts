@@ -42,7 +42,8 @@ function deskOf(version: Version): Desk {
   const known = desks.get(version)
   if (known) return known
   const conditions = conditionsOf(version)
-  const [asFalse, asTrue] = [sideOf(version, conditions, false), sideOf(version, conditions, true)]
+  const asFalse = sideOf(version, conditions, false)
+  const asTrue = sideOf(version, conditions, true)
   const made = {conditions, asFalse, asTrue, last: Promise.resolve()}
   desks.set(version, made)
   return made
@@ -104,7 +105,8 @@ async function runBoth(desk: Desk, around: Around): Promise<Trial> {
   return {
     holds: (condition) => agreed(low[placeOf(condition)]?.holds, high[placeOf(condition)]?.holds),
     reasons(condition) {
-      const [lows, highs] = [low[placeOf(condition)]!.leaves, high[placeOf(condition)]!.leaves]
+      const lows = low[placeOf(condition)]!.leaves
+      const highs = high[placeOf(condition)]!.leaves
       return leavesOf(condition).map(({fact, operator}, index) => reasonOf(fact, operator, lows[index]!, highs[index]!))
     },
   }

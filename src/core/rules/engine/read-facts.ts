@@ -35,7 +35,8 @@ export function readFacts(subject: Subject, input: unknown, asOf: Day): ReadFact
 const countedTwice = (subject: Subject, facts: Facts): Problem[] =>
   declaredIn(subject).flatMap(({name, fact}) => {
     const whole = fact.type === 'int' ? fact.atMost : undefined
-    const [count, most] = [facts[name], whole === undefined ? undefined : facts[whole]]
+    const count = facts[name]
+    const most = whole === undefined ? undefined : facts[whole]
     if (whole === undefined || typeof count !== 'number' || typeof most !== 'number' || count <= most) return []
     return [problem(name, 'moreThan', {name, count, whole, most})]
   })

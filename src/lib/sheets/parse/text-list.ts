@@ -30,7 +30,8 @@ export class TextList {
     if (!(index >= 0 && Number.isInteger(index))) return undefined
     const block = this.#blocks[Math.floor(index / inBlock)]
     if (!block) return this.#open[index - this.#blocks.length * inBlock]
-    const [slot, place] = [index % remembered, index % inBlock]
+    const slot = index % remembered
+    const place = index % inBlock
     if (this.#recentAt[slot] !== index) {
       this.#recentAt[slot] = index
       this.#recent[slot] = block.text.slice(block.ends[place - 1] ?? 0, block.ends[place])

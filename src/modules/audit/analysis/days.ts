@@ -7,7 +7,8 @@ export const outsidePeriod: LedgerTest = {
   reads: ['day'],
   defaults: ({from, to}) => ({from, to}),
   find(book, {from, to}) {
-    const [first, last] = [dayNumber(from), dayNumber(to)]
+    const first = dayNumber(from)
+    const last = dayNumber(to)
     return {hits: rowsWhere(book, (line) => book.day[line]! < first || book.day[line]! > last)}
   },
 }

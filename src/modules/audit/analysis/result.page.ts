@@ -63,7 +63,8 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
   const hits = hitsOf(result)
   const isEnded = result.hitCount !== null
   const isKept = isWhole(result, hits)
-  const [first = 1, last = hits.length] = [read.table.hits[0]?.place, read.table.hits.at(-1)?.place]
+  const first = read.table.hits[0]?.place ?? 1
+  const last = read.table.hits.at(-1)?.place ?? hits.length
   const findingOf = findingButtons(read, t)
   return {
     title: nameOf(kind, t),
@@ -135,7 +136,8 @@ function chartOf(result: LedgerResultTable) {
     Math.round(plot.floor - (share / Math.max(expectedShare(1), ...shares)) * (plot.floor - plot.top))
   const bars = shares.map((share, at) => {
     const x = plot.left + at * plot.step
-    const [y, expectedY] = [yOf(share), yOf(expectedShare(at + 1))]
+    const y = yOf(share)
+    const expectedY = yOf(expectedShare(at + 1))
     const labelY = Math.min(y, expectedY) - 8
     return {
       digit: at + 1,

@@ -18,7 +18,8 @@ export function sorter(count: number): Sorted {
   const starts = new Int32Array(radix + 1)
   return async (keys, wanted = () => true) => {
     const size = listed(lists[0], keys, wanted)
-    let [from, to] = [lists[0].subarray(0, size), lists[1].subarray(0, size)]
+    let from = lists[0].subarray(0, size)
+    let to = lists[1].subarray(0, size)
     for (const key of keys.toReversed()) {
       const [least, most] = spanOf(key)
       for (let unit = 1; unit <= most - least; unit *= radix) {

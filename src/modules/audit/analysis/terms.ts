@@ -28,7 +28,8 @@ type Typed = keyof typeof termFields
 /** Those of these parameters that a person types, each with its value as he would type it. */
 export const typedTerms = (terms: Partial<Terms>) =>
   (Object.keys(termFields) as Typed[]).flatMap((name) => {
-    const [{kind}, value] = [termFields[name], terms[name]]
+    const {kind} = termFields[name]
+    const value = terms[name]
     if (value === undefined) return []
     if (typeof value === 'string') return {name, kind, typed: formatDay(value, 'th', 'numeric')}
     return {name, kind, typed: kind === 'money' ? formatBaht(value) : String(value)}

@@ -21,11 +21,9 @@ const under =
     by,
     ...more,
   })
-const [own, ofFinding, ofLedger] = [
-  under('engagement', 'engagementId'),
-  under('finding', 'findingId'),
-  under('ledger', 'ledgerId'),
-]
+const own = under('engagement', 'engagementId')
+const ofFinding = under('finding', 'findingId')
+const ofLedger = under('ledger', 'ledgerId')
 
 /** Each stands after those that it points to. */
 export const belongings: readonly Belonging[] = [

@@ -9,18 +9,15 @@ import {
   type Done,
   type FormState,
   formRoute,
-  isFetched,
   panelsOf,
-  queryOf,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {readForm} from '#web/fields'
-import {agencies, agenciesById, auditUnitIds} from '../agencies.ts'
-import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {agencies} from '../agencies.ts'
 import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
-import {ownAuditUnit, ownAuditUnits} from '../own-unit.ts'
+import {ownAuditUnit} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
 import {
   addObjective,
@@ -56,14 +53,7 @@ import {
   planForm,
   specialForm,
 } from './engagement-form.page.ts'
-import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
-import {
-  engagementFiltersPage,
-  engagementsPage,
-  filtersPath,
-  pageSize,
-  readEngagementFilter,
-} from './engagements.page.ts'
+import {engagementListRoutes} from './engagement-list.routes.ts'
 import {papersIn, readEngagementFile} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -73,8 +63,7 @@ export const changeEngagement = changing(engagementOf, engagementPath)
 const one = `${engagementsPath}/:id`
 
 export function engagementRoutes(router: Routes, deps: Deps): void {
-  router.get(engagementsPath, (ctx) => showEngagements(ctx as Ctx, deps))
-  router.get(filtersPath, (ctx) => showFilters(ctx as Ctx, deps))
+  engagementListRoutes(router, deps)
   formRoute(router, {
     path: `${engagementsPath}/new`,
     action: engagementsPath,
@@ -141,49 +130,6 @@ export async function engagementOf(ctx: Ctx, deps: Deps) {
   const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
-}
-
-/** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */
-async function requestedEngagements(ctx: Ctx, deps: Deps) {
-  const {db} = deps
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'Engagement')) throw notFound()
-  const [unit] = await ownAuditUnits(db, ability, 'read', 'Engagement')
-  const unitIds = (await auditUnitIds(db, ability)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
-  const {filter, before} = readEngagementFilter(queryOf(ctx), deps.clock.today())
-  if (!unit && ctx.query.year === undefined)
-    filter.year = (await engagementYears(db, ability, unitIds))[0] ?? filter.year
-  return {unit, unitIds, filter, before}
-}
-
-async function showEngagements(ctx: Ctx, deps: Deps): Promise<void> {
-  const {db} = deps
-  const {ability, actor} = ctx.state.caller
-  const {unit, unitIds, filter, before} = await requestedEngagements(ctx, deps)
-  const planning = unit?.id ?? null
-  const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: pageSize + 1, planning})
-  const [first] = rows
-  const read = {
-    filter,
-    before,
-    rows,
-    agencies: await agenciesById(db, ability),
-    years: first ? yearsBeside(first) : await engagementYears(db, ability, unitIds),
-    outside: !unit,
-    unopened: unit && first?.unopened !== 0 ? await unopenedItems(db, unit.id, filter.year) : [],
-    leads: unit !== undefined && can(ability, 'lead', 'Engagement', unit),
-    auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
-    ownId: actor.officialId,
-  }
-  show(ctx, deps, 'audit/engagement/index', engagementsPage(read, readerOf(ctx, deps)))
-}
-
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, actor} = ctx.state.caller
-  const {unit, filter} = await requestedEngagements(ctx, deps)
-  const auditors = unit ? await visibleAuditors(deps.db, ability) : []
-  const read = {filter, auditors, ownId: actor.officialId, fetched: isFetched(ctx)}
-  show(ctx, deps, 'filters', engagementFiltersPage(read, translatorFor(ctx)))
 }
 
 async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {

@@ -16,7 +16,8 @@ type Names = Awaited<ReturnType<typeof officeNames>>
 function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: Names, to: string) {
   const day = engagement.notifiedOn ?? ''
   const slots = small.slot.flatMap(({fromDay, toDay}) => [fromDay, toDay].filter((each) => each !== null)).sort()
-  const [from, until] = [slots[0], slots.at(-1)]
+  const from = slots[0]
+  const until = slots.at(-1)
   const objectives = small.objective.map(({words: text}, at) => `${at + 1}. ${text ?? ''}`)
   return {
     title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,

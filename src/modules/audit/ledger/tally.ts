@@ -12,8 +12,11 @@ export function tally(ledgerId: string, {fields: given, turned}: Pick<RowsRead, 
   const fields = ledgerFields.filter((field) => given.includes(field) || (isDerived && field === 'amount'))
   const hash = createHash('sha256')
   const sums = {opening: 0, debit: 0, credit: 0, amount: 0}
-  let [rowCount, unreadCount, size] = [0, 0, 0]
-  let [firstDay, lastDay]: (string | null)[] = []
+  let rowCount = 0
+  let unreadCount = 0
+  let size = 0
+  let firstDay: string | null | undefined
+  let lastDay: string | null | undefined
   return {
     /** @throws Refusal invalid when its sums would no longer be exact */
     add(read: RowRead): LedgerRowTable {

@@ -120,7 +120,8 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: EngagementRead
   const {engagement, file} = read
   const {ability, t} = reader
   const {edits, sees} = mayOf(read, reader)
-  const [base, path] = [matrixPath(engagement.id), rowPath(row)]
+  const base = matrixPath(engagement.id)
+  const path = rowPath(row)
   const title = t('matrix.rowTitle', {number: row.number})
   const shown = rowShown(row, read, reader)
   const button = (key: string, action: string, more: {danger?: true} = {}) =>

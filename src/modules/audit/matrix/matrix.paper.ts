@@ -51,7 +51,8 @@ export function reportedStanding(row: MatrixRow): Exclude<Standing, 'open'> {
 export function summaryOf(matrix: readonly MatrixRow[]): string {
   const count = (standing: Standing) => matrix.filter((row) => reportedStanding(row) === standing).length
   const risks = new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
-  const [bare, controls] = [count('no-control'), matrix.length - count('no-control')]
+  const bare = count('no-control')
+  const controls = matrix.length - count('no-control')
   const fared = (['effective', 'in-part', 'failed', 'not-tested'] as const)
     .filter((standing) => count(standing) > 0)
     .map((standing) => `${t(`matrix.standing.${standing}`)} ${count(standing)} รายการ`)

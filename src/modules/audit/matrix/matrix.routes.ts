@@ -42,7 +42,8 @@ type Ids = {engagementId: string; id: string}
 export function matrixRoutes(router: Routes, deps: Deps): void {
   const form = (make: (read: FileRead, ctx: Ctx, t: Translate, fresh: boolean) => Form | Promise<Form>) =>
     async function showForm(ctx: Ctx, formState: FormState) {
-      const [read, t] = [await workedOn(ctx, deps, formState), translatorFor(ctx)]
+      const read = await workedOn(ctx, deps, formState)
+      const t = translatorFor(ctx)
       const made = await make(read, ctx, t, formState.values === null)
       show(ctx, deps, 'form', forms.matrixForm(read.file, made, formState, t), formState.status)
     }

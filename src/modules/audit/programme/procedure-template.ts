@@ -22,7 +22,8 @@ export type LibraryFilter = {text?: string; subject?: string; withdrawn: boolean
 
 export function readLibraryFilter({q, subject, state}: Record<string, unknown>): LibraryFilter {
   const text = (value: unknown) => (typeof value === 'string' ? value.trim().slice(0, 240) : '')
-  const [sought, about] = [text(q), text(subject)]
+  const sought = text(q)
+  const about = text(subject)
   return {...(sought ? {text: sought} : {}), ...(about ? {subject: about} : {}), withdrawn: state === 'withdrawn'}
 }
 

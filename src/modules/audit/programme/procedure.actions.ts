@@ -81,7 +81,8 @@ export async function moveProcedure(
   const engagement = await programmeFor(tx, engagementId)
   const rows = await proceduresInFile(tx.db, engagement.id)
   const at = rows.findIndex((row) => row.id === id)
-  const [row, other] = [rows[at], rows[to === 'up' ? at - 1 : at + 1]]
+  const row = rows[at]
+  const other = rows[to === 'up' ? at - 1 : at + 1]
   if (!row) throw notFound()
   if (!other) throw conflict('programme.problem.atTheEnd')
   await placeProcedure(tx.db, row.id, other.position)

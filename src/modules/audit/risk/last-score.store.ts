@@ -27,7 +27,8 @@ export async function lastScores(
   const copied = new Map(rows.map((row) => [lineOf(row), row]))
   const named = new Map(rows.map((row) => [sameness(row), row]))
   return (thing) => {
-    const [one, other] = [copied.get(lineOf(thing)), named.get(sameness(thing))]
+    const one = copied.get(lineOf(thing))
+    const other = named.get(sameness(thing))
     const last = (other?.fiscalYear ?? 0) > (one?.fiscalYear ?? 0) ? other : one
     if (!last || last.risk === null || scaleOf(last.fiscalYear) !== scaleOf(year)) return null
     return {id: last.id, fiscalYear: last.fiscalYear, risk: last.risk}

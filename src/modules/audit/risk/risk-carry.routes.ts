@@ -46,7 +46,8 @@ async function showCarry(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     throw conflict('audit.problem.concluded')
   const t = translatorFor(ctx)
   const unscored = (await auditablesOfYear(db, unit.id, year)).filter(({risk}) => risk === null)
-  const [lastOf, trackOf] = [await lastScores(db, unit.id, year), await readTrackRecords(db, unit.id)]
+  const lastOf = await lastScores(db, unit.id, year)
+  const trackOf = await readTrackRecords(db, unit.id)
   const agencies = await agenciesById(db, ability)
   const scoredOnce = unscored.flatMap((thing) => [lastOf(thing) ?? []].flat().map((last) => ({thing, last})))
   const options = scoredOnce.slice(0, mostOffered).map(({thing, last}) => ({

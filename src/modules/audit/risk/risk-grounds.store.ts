@@ -29,7 +29,8 @@ export async function groundsOf(db: Reader, year: Year, some: readonly Auditable
   )
   const sizeOf = sizesAmong(things.map(({budget}) => budget))
   return some.map((thing) => {
-    const [track, score] = [trackOf(thing), lastOf(thing)]
+    const track = trackOf(thing)
+    const score = lastOf(thing)
     const opinions = earlier.get(score?.id ?? '') ?? []
     const means = meansOf(opinions)
     const suggested = suggestionOf({fiscalYear, scale, track, size: sizeOf(thing.budget), last: means})

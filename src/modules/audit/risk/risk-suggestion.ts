@@ -46,7 +46,8 @@ export function suggestionOf(grounds: Grounds): Suggestion {
   const {scale, last, track, size} = grounds
   const onScale = (level: Level) => (level === null ? null : 1 + (level * (scale - 1)) / 2)
   const scoreOf = (key: FactorKey, level: Level = null, atLeast: Level = null) => {
-    const [score, least] = [onScale(level) ?? (last && Math.round(last[key])), onScale(atLeast)]
+    const score = onScale(level) ?? (last && Math.round(last[key]))
+    const least = onScale(atLeast)
     return least === null ? score : Math.max(score ?? 0, least)
   }
   return {

@@ -50,7 +50,11 @@ export function quartersPage({year, years, planId, quarters}: QuartersRead, {abi
   }
 }
 
-const [width, barHeight, gap, labelWidth, valueWidth] = [640, 16, 24, 96, 64]
+const width = 640
+const barHeight = 16
+const gap = 24
+const labelWidth = 96
+const valueWidth = 64
 
 /** Two bars for each quarter: person-days planned and worked. */
 function chartOf(quarters: readonly Quarter[], t: PageReader['t']) {

@@ -8,7 +8,8 @@ import {monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
 const t = translator('th')
 
 const daysOf = ({fromDay, toDay}: Span): string => {
-  const [from, to] = [Number(fromDay.slice(8)), Number(toDay.slice(8))]
+  const from = Number(fromDay.slice(8))
+  const to = Number(toDay.slice(8))
   return from === to ? String(from) : `${from}–${to}`
 }
 

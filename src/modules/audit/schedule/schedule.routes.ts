@@ -24,7 +24,8 @@ import {schedulePath} from './slot.ts'
 export function scheduleRoutes(router: Routes, deps: Deps): void {
   router.get(schedulePath, async (anyCtx) => {
     const ctx = anyCtx as Ctx
-    const [read, reader] = [await readSchedule(ctx, deps), readerOf(ctx, deps)]
+    const read = await readSchedule(ctx, deps)
+    const reader = readerOf(ctx, deps)
     const since = {unitId: read.unitId, from: fiscalYearStart(read.year)}
     show(ctx, deps, 'audit/schedule/index', await sayingGap(schedulePage(read, reader), deps.db, since, reader.t))
   })

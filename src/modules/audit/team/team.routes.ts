@@ -142,7 +142,8 @@ async function newMemberForm(context: TeamContext): Promise<TeamForm> {
   const {deps, ability, engagement, today, t} = context
   allowed(context, 'lead', 'Engagement', engagement)
   const auditors = (await visibleAuditors(deps.db, ability)).filter(({unitId}) => unitId === engagement.unitId)
-  const [ids, tied] = [auditors.map(({id}) => id), await tiedAuditors(deps, engagement, auditors)]
+  const ids = auditors.map(({id}) => id)
+  const tied = await tiedAuditors(deps, engagement, auditors)
   return memberForm(auditors, await impairmentsOf(deps.db, engagement, ids, today), tied, today, t)
 }
 

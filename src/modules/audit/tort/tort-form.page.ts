@@ -120,7 +120,8 @@ export function handoverPage(read: TortRead, auditors: Option[], formState: Form
     {name: 'auditorId', kind: 'radios', label: 'tort.field.auditorId', options: auditors},
     reason,
   ]
-  const [title, lead] = [t('tort.handover.title'), t('tort.handover.lead')]
+  const title = t('tort.handover.title')
+  const lead = t('tort.handover.lead')
   const values = {auditorId: read.row?.auditorId ?? ''}
   return formOf(read, {title, lead, verb: t('tort.form.submit'), end: 'handover', fields, values}, formState, t)
 }

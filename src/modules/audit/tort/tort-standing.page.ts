@@ -105,7 +105,8 @@ export function tortsPage(
 export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id}, lang) => {
   const finding = subject === 'Finding' ? await findings.one(db, ability, id) : undefined
   if (!finding) return []
-  const [today, t] = [clock.today(), translator(lang)]
+  const today = clock.today()
+  const t = translator(lang)
   const [tort] = await tortsOf(db, ability, [id], today)
   if (!tort && !hasDamage(finding)) return []
   const next = tort?.next

@@ -85,7 +85,8 @@ function dayProblems(
       .filter(bound)
       .map((step) => step.onDay)
       .sort()
-  const [earliest = onDay, latest = onDay] = [days(before).at(-1), days(later).at(0)]
+  const earliest = days(before).at(-1) ?? onDay
+  const latest = days(later).at(0) ?? onDay
   return [
     ...(onDay > today ? [problemAt('onDay', 'audit.problem.notYet')] : []),
     ...wrong(onDay < earliest, 'onDay', 'beforeStep', {day: earliest}),
@@ -101,7 +102,8 @@ function amountProblems(
   {before, later}: Around,
 ): Problem[] {
   // a payment is measured against what was owed at its time, or is owed now if that is more
-  const [then, now] = [moneyOf({damage: null}, before), moneyOf({damage: null}, [...before, ...later])]
+  const then = moneyOf({damage: null}, before)
+  const now = moneyOf({damage: null}, [...before, ...later])
   const most = Math.max(0, Math.max(then.amount, now.amount) - now.recovered)
   return [
     ...wrong(kind === 'payment' && amount && amount > most, 'amount', 'paidMore', {amount: most}),

@@ -122,7 +122,8 @@ export type Limitation = {limit: Limit; from: Day; endsOn: Day}
 export function limitationsOf(steps: readonly Step[], limits: Limits): Limitation[] {
   if (lastOf(steps, 'closed') || decisionOf(steps)?.kind === 'order') return []
   if (reachedIn(steps)?.kind === 'no-liability') return []
-  const [ruling, opinion] = [lastOf(steps, 'ruling'), lastOf(steps, 'opinion')]
+  const ruling = lastOf(steps, 'ruling')
+  const opinion = lastOf(steps, 'opinion')
   const liable = ruling?.outcome === 'liable'
   const starts: [Limit, Day | null | undefined][] = [
     ['occurredYears', lastOf(steps, 'reported')?.occurredOn],

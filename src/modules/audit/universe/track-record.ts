@@ -61,7 +61,8 @@ const later = (one: Day | null, other: Day | null) => (one === null || (other !=
 export const moneyOf = (found: readonly FoundByOthers[]): number => found.reduce((sum, {money}) => sum + money, 0)
 
 const othersText = (key: string, found: readonly FoundByOthers[], t: Translate): string => {
-  const [count, amount] = [found.length, moneyOf(found)]
+  const count = found.length
+  const amount = moneyOf(found)
   return [t(key, {count}), ...(amount > 0 ? [t('track.money', {amount})] : [])].join(' ')
 }
 

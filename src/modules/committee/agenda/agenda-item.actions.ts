@@ -142,7 +142,8 @@ export async function changeItem(tx: Tx, meetingId: string, id: string, input: I
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
   const people = await readParties(tx, meeting.unitId, parties)
-  const [before, after] = [namesOf(await partiesOf(tx.db, [id])), namesOf(people)]
+  const before = namesOf(await partiesOf(tx.db, [id]))
+  const after = namesOf(people)
   const changes = {...labels, ...(moved && {part: Number(part), place: await lastPlace(tx, meeting, Number(part))})}
   const concerned = before === after ? {} : {before: {parties: before}, after: {parties: after}}
   await items.change(tx, row, changes, 'changed', concerned)

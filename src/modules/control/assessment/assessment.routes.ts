@@ -130,7 +130,8 @@ const rowRoutes: DefinePages = (router, deps) => {
     async find(ctx) {
       const it = await written(ctx)
       const offered = await findingsOffered(deps.db, ctx.state.caller.ability, it)
-      const [findingId, finding] = [String(ctx.params.finding), offered.find(({id}) => id === ctx.params.finding)]
+      const findingId = String(ctx.params.finding)
+      const finding = offered.find(({id}) => id === ctx.params.finding)
       // a form that was filled in comes back when its finding was closed or taken up meanwhile
       if (!finding && ctx.method !== 'POST') throw notFound()
       return {it, findingId, finding}

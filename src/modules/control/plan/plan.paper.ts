@@ -77,7 +77,8 @@ const sheet = (which: Which): DocumentTemplate => ({
   name: matters[which],
   view: sheetView,
   async draw(_parts, db, id) {
-    const [plan, risks] = [await planById(db, id), await risksOf(db, id)]
+    const plan = await planById(db, id)
+    const risks = await risksOf(db, id)
     if (!plan) return null
     const title = titleOf(which, plan)
     const leaf = {form: null, wide: true as const, head: [plan.province, title], blocks: blocksOf(which, risks)}
@@ -102,10 +103,12 @@ const paper = (which: Which): ApprovalKind => ({
   href: planPath,
   printed: planSheets[which],
   async draw(db, id, names) {
-    const [plan, risks] = [await planById(db, id), await risksOf(db, id)]
+    const plan = await planById(db, id)
+    const risks = await risksOf(db, id)
     if (!plan) return null
     const {say, said} = nameFreezer(names)
-    const [title, unitName] = [titleOf(which, plan), say(plan.unitId, plan.province)]
+    const title = titleOf(which, plan)
+    const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
     const document = {
       opening: `ฝ่ายเลขานุการขอเสนอ${title} ของ${unitName} มีความเสี่ยง ${risks.length} รายการ เป็นความเสี่ยงการทุจริต ${corruption} รายการ ดังนี้`,

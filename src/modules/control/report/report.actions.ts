@@ -84,7 +84,8 @@ export async function collectAnew(tx: Tx, report: ReportTable): Promise<void> {
 
 /** What the agencies have sent. */
 export async function toMerge(db: Reader, reportId: string) {
-  const [called, rows] = [await assessmentsOf(db, reportId), await rowsOfReport(db, reportId)]
+  const called = await assessmentsOf(db, reportId)
+  const rows = await rowsOfReport(db, reportId)
   const sent = called.filter(({state}) => state === 'submitted')
   const lines = sent.flatMap(({id, agency}) =>
     rows

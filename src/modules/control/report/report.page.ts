@@ -4,9 +4,9 @@ import {daysBetween, fiscalYearEnd, formatDay} from '#thai'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {isLate} from '../assessment/assessment.ts'
 import {assessmentPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
-import {lastDays} from '../tasks.ts'
 import {badgeOf, factsOf, type Section, stepLink, type View} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
+import {lastDays} from '../tasks.ts'
 import {isUntouched} from './report.actions.ts'
 import {reviewOf} from './report.store.ts'
 import {isDisputed, isOpen, mergedOf, verdictOf} from './report.ts'
@@ -52,12 +52,15 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     reviewOf(deps.db, id),
     lastDays(deps),
   ])
-  const [keeps, isAuditor] = [can(ability, 'edit', reportSubject, report), can(ability, 'write', reviewSubject, report)]
+  const keeps = can(ability, 'edit', reportSubject, report)
+  const isAuditor = can(ability, 'write', reviewSubject, report)
   const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
-  const [merged, open] = [state === 'collecting' ? null : mergedOf(report), isOpen(report)]
+  const merged = state === 'collecting' ? null : mergedOf(report)
+  const open = isOpen(report)
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
   const days = [null, null, review?.state === 'signed' ? review.signedOn : null, signedOn, sentOn]
-  const [done, isOver] = [stepsDone[state], reader.today >= fiscalYearEnd(fiscalYear)]
+  const done = stepsDone[state]
+  const isOver = reader.today >= fiscalYearEnd(fiscalYear)
   const missing = merged?.missing.length ?? 0
   const verdict = t(`control.verdict.${verdictOf(merged)}`)
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportPath(id)}/print/${form}`})

@@ -19,7 +19,8 @@ const governorOf = ({province}: Merged) => `ผู้ว่าราชการ
 
 /** Management certifies its own finding, and does not hide that the auditors signed a worse one. */
 function formOne(report: ReportTable, merged: Merged, review: ReviewTable | undefined): Leaf {
-  const [{fiscalYear, addressee, conclusion}, {province, rows, missing, inadequate}] = [report, merged]
+  const {fiscalYear, addressee, conclusion} = report
+  const {province, rows, missing, inadequate} = merged
   const open = rows.filter(({improvement}) => improvement !== null)
   const listed = (part: number, say: (row: Line) => string) =>
     open.map((row, at) => text(`${part}.${at + 1} ${say(row)}`))
@@ -108,7 +109,8 @@ const reviewSheet: DocumentTemplate = {
   name: 'control-form-6',
   view: sheetView,
   async draw(_parts, db, id) {
-    const [report, review] = [await reportById(db, id), await reviewOf(db, id)]
+    const report = await reportById(db, id)
+    const review = await reviewOf(db, id)
     const merged = report && mergedOf(report)
     if (!report || !merged || !review) return null
     const signing = {signature: review.signature, on: review.signedOn, post: chiefAuditor}
@@ -132,7 +134,8 @@ export const certificatePaper: ApprovalKind = {
   routes: routesTo('signature'),
   href: reportPath,
   async draw(db, id) {
-    const [report, review] = [await reportById(db, id), await reviewOf(db, id)]
+    const report = await reportById(db, id)
+    const review = await reviewOf(db, id)
     const merged = report && mergedOf(report)
     if (!report || !merged || review?.state !== 'signed' || !review.signedOn) return null
     const {sent, missing, province} = merged

@@ -89,7 +89,8 @@ function ofMeeting(
     view: paperView,
     async draw(deps, db, id) {
       const meeting = await meetingOf(db, id)
-      const [row, on] = [meeting && (await numberedDispute(db, meeting.disputeId)), meeting?.[day]]
+      const row = meeting && (await numberedDispute(db, meeting.disputeId))
+      const on = meeting?.[day]
       return meeting && row && on ? draw(deps, db, row, leaves(row, on, meeting), day === 'heldOn') : null
     },
     unkept: unarchivedIn(name, 'mediation', day),

@@ -19,7 +19,9 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     path: `${disputePath(':id')}/:step`,
     async show(ctx, formState) {
       const matter = await openMatter(ctx, deps, 'edit')
-      const [name, t, it] = [String(ctx.params.step), translatorFor(ctx), await caseOf(deps, deps.db, matter)]
+      const name = String(ctx.params.step)
+      const t = translatorFor(ctx)
+      const it = await caseOf(deps, deps.db, matter)
       const place = {
         words: 'consumer',
         name,
@@ -42,7 +44,8 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
 /** Papers are for the centre alone. One that names the buyer is on record. */
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, petitionerKind} = await openMatter(ctx, deps, 'edit')
-  const [{db, keys}, paper] = [deps, String(ctx.params.paper)]
+  const {db, keys} = deps
+  const paper = String(ctx.params.paper)
   const dispute = await numberedDispute(db, id)
   if (!dispute) throw notFound()
   const form = paper === 'notices' ? null : named(disputePapers, paper)

@@ -115,7 +115,8 @@ export async function disputesUnderWay(db: Reader, ability: Ability) {
       .orderBy('round')
       .execute(),
   ])
-  const [sheetOf, held] = [new Map(sheets.map((row) => [row.id, row])), Map.groupBy(meetings, (row) => row.disputeId)]
+  const sheetOf = new Map(sheets.map((row) => [row.id, row]))
+  const held = Map.groupBy(meetings, (row) => row.disputeId)
   return matters.map((matter) => ({
     matter,
     dispute: sheetOf.get(matter.id) ?? null,

@@ -50,7 +50,8 @@ export const invitation: Step<Case> = {
       letter: optionalText(120),
     })
     const input = readForm(form, body)
-    const [dispute, there] = [sheetOf(it), planned(it)]
+    const dispute = sheetOf(it)
+    const there = planned(it)
     // one that is written down afterwards was not invited to later than it met
     const invitedOn = input.plannedOn < tx.today ? input.plannedOn : tx.today
     const row = {...input, invitedOn, disputeId: dispute.id, round: held(it).length + 1}
@@ -82,7 +83,8 @@ export const record: Step<Case> = {
     })
     const unagreed = form.shape.offer.safeParse(body.offer).data && !flag().safeParse(body.mayRecord).data
     const input = readForm(form, body, unagreed ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : [])
-    const [dispute, meeting] = [sheetOf(it), planned(it)]
+    const dispute = sheetOf(it)
+    const meeting = planned(it)
     if (!meeting) throw notFound()
     await mediations.change(tx, meeting, input, 'mediated', {unitId: dispute.unitId})
     if (input.result === 'failed')

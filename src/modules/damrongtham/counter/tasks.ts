@@ -10,7 +10,8 @@ import {type Due, firstTasks, lawOf} from './law.ts'
 
 export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', matterSubject)) return []
-  const [{db}, today] = [deps, deps.clock.today()]
+  const {db} = deps
+  const today = deps.clock.today()
   const [disputes, requests, law] = await Promise.all([
     disputesUnderWay(db, ability),
     requestsUnderWay(db, ability),

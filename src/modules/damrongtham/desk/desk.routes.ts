@@ -16,7 +16,8 @@ export function deskRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const {counts, first} = await waiting(deps.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)

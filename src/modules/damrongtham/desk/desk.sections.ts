@@ -64,7 +64,8 @@ export const relatedSection: Section = async (reading) => {
     return groups.length > 0 && {view: 'damrongtham/desk/related', model: {groups}}
   }
   const withId = (wanted: string | null) => named.filter((row) => row.id === wanted)
-  const [top, main] = [groupsOf({joinedTo: withId(joinedToId)}), groupsOf({about: withId(aboutId), later, joined})]
+  const top = groupsOf({joinedTo: withId(joinedToId)})
+  const main = groupsOf({about: withId(aboutId), later, joined})
   const href = `${entryPath}?${new URLSearchParams({about: matterNumber(matter)})}`
   return {
     ...(top && {top}),

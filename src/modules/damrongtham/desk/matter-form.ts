@@ -19,7 +19,8 @@ type Form = {name: string; fields: FieldDefinition[]; values?: FormValues; versi
 
 /** Its words are `desk.<name>.title` and `.lead`. */
 export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, formState: FormState, form: Form): void {
-  const [t, {name, fields, values = {}, ...more}] = [translatorFor(ctx), form]
+  const t = translatorFor(ctx)
+  const {name, fields, values = {}, ...more} = form
   const place = {
     title: t(`desk.${name}.title`),
     above: matterCrumbs(matter, t),

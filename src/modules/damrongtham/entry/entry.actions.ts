@@ -68,7 +68,8 @@ export async function enterMatter(
   await lockProvince(db, unitId)
   const key = typeof body.submission === 'string' && idPattern.test(body.submission) ? body.submission : null
   const code = body.code ? String(body.code) : newReceiptCode()
-  const [there, opened] = [key && (await enteredWith(db, key)), await openedBy(db, receiptHash(keys, code))]
+  const there = key && (await enteredWith(db, key))
+  const opened = await openedBy(db, receiptHash(keys, code))
   if (there) return {matter: there, code: opened === there.id ? code : null}
 
   const {aboutId, problems} = await aboutIn(db, tx.ability, body)

@@ -35,7 +35,8 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     path: entryPath,
     show: (ctx, formState) => showEntry(ctx, deps, formState),
     async submit(ctx) {
-      const [unitId, {caller, body, uploads}] = [await ownProvince(ctx, deps), ctx.state]
+      const unitId = await ownProvince(ctx, deps)
+      const {caller, body, uploads} = ctx.state
       const {matter, code} = await transact(deps, caller, (tx) =>
         enterMatter(tx, deps, unitId, body, uploadsOf(uploads)),
       )
@@ -46,7 +47,8 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   router.post(alikePath, (ctx) => sendAlike(ctx as Ctx, deps))
   // prints the slip for whoever has the code at hand
   actionRoute(router, below(':id', 'receipt'), async (ctx) => {
-    const [matter, code] = [await openMatter(ctx, deps, 'edit'), String(ctx.state.body.code)]
+    const matter = await openMatter(ctx, deps, 'edit')
+    const code = String(ctx.state.body.code)
     if ((await openedBy(deps.db, receiptHash(deps.keys, code))) !== matter.id) throw notFound()
     await showReceipt(ctx, deps, matter, code)
     return null
@@ -77,7 +79,8 @@ const files: FieldDefinition = {
 
 async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const provinceId = await ownProvince(ctx, deps)
-  const [t, choices] = [translatorFor(ctx), choicesOf(await listsOn(deps.db, deps.clock.today()))]
+  const t = translatorFor(ctx)
+  const choices = choicesOf(await listsOn(deps.db, deps.clock.today()))
   const params = formState.values ?? queryOf(ctx)
   const mobile = typeof params.mobile === 'string' && idPattern.test(params.mobile) ? params.mobile : ''
   const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
@@ -127,7 +130,8 @@ async function sendAlike(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
+  const matter = await openMatter(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
   const fields = matterFields(choicesOf(await listsOn(deps.db, deps.clock.today()), matter), t)
   const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
   const values = {

@@ -27,7 +27,8 @@ export async function hearFromDockets(tx: Tx, deps: Deps, docketIds: string[]): 
 }
 
 async function noteTold(tx: Tx, tie: HandoverTable, byDocket: Day | null): Promise<void> {
-  const [matter, toldOn] = [await matters.locked(tx, tie.matterId, null), tie.toldOn ?? byDocket]
+  const matter = await matters.locked(tx, tie.matterId, null)
+  const toldOn = tie.toldOn ?? byDocket
   if (matter.toldOn !== toldOn) await matters.change(tx, matter, {toldOn}, 'told')
 }
 

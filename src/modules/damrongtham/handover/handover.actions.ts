@@ -76,7 +76,8 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...inpu
 }
 
 async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
-  const [petitioner, written] = [await petitionerOf(db, row.id), (await notesOf(db, row.id)).reverse()]
+  const petitioner = await petitionerOf(db, row.id)
+  const written = (await notesOf(db, row.id)).reverse()
   const files = await filesIn(db, row.id)
   const sealed = await filesOfRecord(db, petitionerSubject, row.id)
   const identity = identityOf(keys, petitioner)

@@ -36,7 +36,8 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
+  const matter = await openMatter(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
   const fields: FieldDefinition[] = [
     {name: 'against', kind: 'textarea', label: 'handover.against', help: 'handover.againstHelp', max: 1000, rows: 2},
     {
@@ -66,10 +67,12 @@ async function known({state: {caller}, params}: Ctx, {db}: Deps) {
 
 /** In place of the matter's page. @returns false unless it was handed over */
 export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
-  const [matter, t] = [await known(ctx, deps), translatorFor(ctx)]
+  const matter = await known(ctx, deps)
+  const t = translatorFor(ctx)
   if (!matter) return false
   const {id, receivedOn, toldOn} = matter
-  const [number, state] = [matterNumber(matter), 'handed-over' as const]
+  const number = matterNumber(matter)
+  const state = 'handed-over' as const
   show(ctx, deps, 'damrongtham/handover/show', {
     id,
     number,

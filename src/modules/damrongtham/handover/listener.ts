@@ -7,7 +7,8 @@ export const docketListener = (deps: Deps): Listener => ({
     const idsOf = (types: RegExp) => [
       ...new Set(events.flatMap(({type, subjectId}) => (types.test(type) ? subjectId : []))),
     ]
-    const [ids, gone] = [idsOf(/\.step-(recorded|signed|withdrawn)$/), idsOf(/^trail\.record\.destroyed$/)]
+    const ids = idsOf(/\.step-(recorded|signed|withdrawn)$/)
+    const gone = idsOf(/^trail\.record\.destroyed$/)
     if (ids.length > 0) await (await import('./from-docket.ts')).hearFromDockets(tx, deps, ids)
     if (gone.length > 0) await (await import('../disposal/matters.store.ts')).destroyHandedOver(tx, gone)
   },

@@ -30,13 +30,17 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
 
 /** Offers the same person's matters and similar ones; those that are both are ticked. */
 async function showJoining(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx), deps, ctx.state]
+  const matter = await openMatter(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
+  const {db} = deps
+  const {caller, lang} = ctx.state
   const his =
     matter.petitionerKind === 'secret'
       ? []
       : await ofPerson(db, caller.ability, await petitionerOf(db, matter.id), mostJoined)
   const similar = await similarTo(db, caller.ability, matter, mostJoined)
-  const [isHis, isSimilar] = [new Set(his.map(({id}) => id)), new Set(similar.map(({id}) => id))]
+  const isHis = new Set(his.map(({id}) => id))
+  const isSimilar = new Set(similar.map(({id}) => id))
   const options = [...new Map([...his, ...similar].map((row) => [row.id, row])).values()]
     .filter((row) => row.id !== matter.id && mayBeJoined(row))
     .slice(0, mostJoined)

@@ -12,7 +12,8 @@ export async function linkClock(deps: Pick<Deps, 'modules'>, db: Reader) {
     if (number === null) throw new Error(`no number ${name} in ${rule}`)
     return number
   }
-  const [report, silence] = [of('agency-reports-in-15-days'), of('silent-agency-reminded')]
+  const report = of('agency-reports-in-15-days')
+  const silence = of('silent-agency-reminded')
   return {
     days: (day: Day) => report('days', day),
     dueAfter: (receivedOn: Day) => addDays(receivedOn, report('days', receivedOn)),

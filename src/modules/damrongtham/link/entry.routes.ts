@@ -62,7 +62,9 @@ async function fieldsOf({db, clock}: Deps, name: ActName, link: LinkTable, onPap
 
 async function showForm(ctx: Ctx, deps: Deps, name: ActName, formState: FormState): Promise<void> {
   const link = await linkFor(ctx, deps, name)
-  const [t, today, back] = [translatorFor(ctx), deps.clock.today(), linkPath(link.id)]
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
+  const back = linkPath(link.id)
   if (formState.values === null && !acts[name].when(link, await originOf(deps.db, link)))
     return done(ctx, back, {key: 'link.problem.notNow'})
   const onPaper = isOnPaper(ctx.state.caller.ability, acts[name], link)

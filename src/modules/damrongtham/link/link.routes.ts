@@ -43,7 +43,10 @@ async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: Matter
 
 async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await openLink(ctx, deps)
-  const [{caller, lang}, t, {db}, {id}] = [ctx.state, translatorFor(ctx), deps, link]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const {db} = deps
+  const {id} = link
   const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
   const isInside = can(caller.ability, 'read', linkSubject, link)
   const [origin, matter, all, [paper], clock, panels, history] = await Promise.all([

@@ -12,7 +12,10 @@ const perPage = 50
 const forAgencies: readonly Bucket[] = ['sent', 'overdue', 'all']
 
 export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t, today, query] = [ctx.state.caller, translatorFor(ctx), deps.clock.today(), queryOf(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
+  const query = queryOf(ctx)
   if (!canSome(ability, 'open', linkSubject)) throw notFound()
   const isInside = canSome(ability, 'read', linkSubject)
   const offered = isInside ? buckets : forAgencies
@@ -34,7 +37,8 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     options,
   } as const
   const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
-  const [title, clear] = [t(isInside ? 'link.many' : 'link.navAgency'), `${linksPath}?show=${bucket}`]
+  const title = t(isInside ? 'link.many' : 'link.navAgency')
+  const clear = `${linksPath}?show=${bucket}`
   const pager = {
     first: page > 1 ? address() : null,
     next: rows.length > perPage ? address({page: `${page + 1}`}) : null,

@@ -32,11 +32,9 @@ export async function similarTo(db: Reader, ability: Ability, text: Text, most: 
   const parts = [text.title, text.what].map((each) => searchText(each)).filter(({length}) => length >= fewest)
   const isPlaced = Boolean(text.topic && text.subdistrict)
   if (parts.length === 0 && !isPlaced) return []
-  const [latest, likeTitle, likeWhat] = [
-    await latestIn(db, ability, text.district),
-    likeThese(text.title),
-    likeThese(text.what),
-  ]
+  const latest = await latestIn(db, ability, text.district)
+  const likeTitle = likeThese(text.title)
+  const likeWhat = likeThese(text.what)
   const inWords = latest.filter(({title, what}) => {
     const whole = `${title}${what}`.replace(/\s+/g, '').toLowerCase()
     return parts.some((part) => whole.includes(part)) || (text.title !== '' && likeTitle(title)) || likeWhat(what)

@@ -22,7 +22,9 @@ export function listRoutes(router: Routes, deps: Deps): void {
 const mostOfPerson = 200
 
 async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<void> {
-  const [{caller}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
+  const {caller} = ctx.state
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
   const keeps = canSome(caller.ability, 'edit', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : keeps)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')

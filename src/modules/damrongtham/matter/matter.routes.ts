@@ -17,12 +17,12 @@ export function matterRoutes(router: Routes, deps: Deps): void {
 
 async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
   const matter = await openMatter(ctx, deps)
-  const [{caller, lang}, t, {id}] = [ctx.state, translatorFor(ctx), matter]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const {id} = matter
   if (matter.destroyedOn) {
-    const [title, above] = [
-      t('matter.title', {number: matterNumber(matter)}),
-      [{label: t('matter.many'), href: mattersPath}],
-    ]
+    const title = t('matter.title', {number: matterNumber(matter)})
+    const above = [{label: t('matter.many'), href: mattersPath}]
     return showDestroyed(ctx, deps, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
   }
   const allows = (action: Action<'Matter'>) => can(caller.ability, action, matterSubject, matter)

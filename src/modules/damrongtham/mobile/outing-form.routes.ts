@@ -110,9 +110,12 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${outingPath(':id')}/${name}`,
       async show(ctx, formState) {
-        const [outing, t] = [await openOuting(ctx, deps), translatorFor(ctx)]
+        const outing = await openOuting(ctx, deps)
+        const t = translatorFor(ctx)
         const {fields, values} = await form.shown(outing, ctx, deps)
-        const [title, back, {version}] = [t(`outing.way.${name}`), outingPath(outing.id), outing]
+        const title = t(`outing.way.${name}`)
+        const back = outingPath(outing.id)
+        const {version} = outing
         const above = [...outingCrumbs(outing, t), {label: outing.villages, href: back}]
         const lead = outingName(outing, ctx.state.lang)
         const at = {title, above, lead, verb: title, action: `${back}/${name}`, back, version}
@@ -130,7 +133,8 @@ export function outingFormRoutes(router: Routes, deps: Deps): void {
 async function showPlanning(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   await ownProvince(ctx, deps)
   const t = translatorFor(ctx)
-  const [title, above] = [t('outing.way.new'), [{label: t('outing.many'), href: mobilePath}]]
+  const title = t('outing.way.new')
+  const above = [{label: t('outing.many'), href: mobilePath}]
   const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingPath('new'), back: mobilePath}
   show(ctx, deps, 'form', formPage(at, (await planShown(null, ctx, deps)).fields, formState, t), formState.status)
 }
@@ -138,8 +142,10 @@ async function showPlanning(ctx: Ctx, deps: Deps, formState: FormState): Promise
 const daysAround = 90
 
 async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
-  const [from, to] = [addDays(receivedOn, -daysAround), addDays(receivedOn, daysAround)]
+  const {id, receivedOn, ...matter} = await openMatter(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
+  const from = addDays(receivedOn, -daysAround)
+  const to = addDays(receivedOn, daysAround)
   const there = await takenAt(deps.db, id)
   const near = await outingsBetween(deps.db, ctx.state.caller.ability, from, to)
   const offered = [
@@ -148,7 +154,9 @@ async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   ]
   const options = offered.map((outing) => ({value: outing.id, label: outingName(outing, ctx.state.lang)}))
   const field = {name: 'mobile', kind: 'select', label: 'outing.takenAt', blank: 'outing.atNone', options} as const
-  const [title, above, back] = [t('outing.way.tie'), matterCrumbs({...matter, id}, t), matterPath(id)]
+  const title = t('outing.way.tie')
+  const above = matterCrumbs({...matter, id}, t)
+  const back = matterPath(id)
   const at = {title, above, lead: matter.title, verb: title, action: `${back}/outing`, back}
   show(ctx, deps, 'form', formPage(at, [field], formState, t, {mobile: there?.outingId ?? ''}), formState.status)
 }

@@ -25,7 +25,8 @@ import {type OutingTable, outingSubject, serviceField, servicesFor} from './outi
 type Body = State['body']
 
 export const longest = {villages: 240, officers: 4000, why: 2000, remarks: 8000}
-const [mostPeople, yearsAround] = [100_000, 5]
+const mostPeople = 100_000
+const yearsAround = 5
 
 /** Each is a district and a subdistrict, with a space between them. */
 export function placesFor({places}: Lists, own?: OutingTable | null): string[] {

@@ -32,7 +32,10 @@ function waysOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
   const link = (name: string, href = `${outingPath(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
   // its link is opened before leaving for a village without a line
   const matter = link('matter', `${mattersPath}/new?mobile=${id}`)
-  const [edit, result, later, cancel] = [link('edit'), link('result'), link('postponement'), link('cancellation')]
+  const edit = link('edit')
+  const result = link('result')
+  const later = link('postponement')
+  const cancel = link('cancellation')
   if (state === 'cancelled') return {next: [], otherWays: [later]}
   if (state === 'held') return {next: [], otherWays: [matter, result, edit, cancel]}
   return onDay > today

@@ -30,7 +30,9 @@ export function outingRoutes(router: Routes, deps: Deps): void {
 }
 
 async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
-  const [{ability}, today, {year: asked = ''}] = [ctx.state.caller, clock.today(), queryOf(ctx)]
+  const {ability} = ctx.state.caller
+  const today = clock.today()
+  const {year: asked = ''} = queryOf(ctx)
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
   const year = /^2[56]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today)
   const all = await outingsOfYear(db, ability, year)
@@ -39,7 +41,8 @@ async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   const page = await readYear(ctx, deps, lang)
   show(ctx, deps, 'damrongtham/mobile/index', {
     ...page,
@@ -53,7 +56,8 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {
-  const [outing, {ability}] = [await openOuting(ctx, deps, 'read'), ctx.state.caller]
+  const outing = await openOuting(ctx, deps, 'read')
+  const {ability} = ctx.state.caller
   const taken = await mattersTaken(deps.db, ability, [outing.id])
   const files = await filesFor(deps, outingSubject, outing.id, translatorFor(ctx))
   const keeps = can(ability, 'edit', outingSubject, outing)

@@ -19,7 +19,8 @@ import {type Field, outsideForm, type RowInput, rowInput} from './outside-form.t
 
 /** @throws Refusal not-found */
 export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}: About): Promise<Intake<Field>> {
-  const [{db}, today] = [deps, deps.clock.today()]
+  const {db} = deps
+  const today = deps.clock.today()
   const outside = {unitId: requireEditableProvince(ability), systemName: system}
   if (!(await readSetting(db, 'centre.outsideSystems', today)).includes(system)) throw notFound()
   const lists = await listsOn(db, today)

@@ -41,7 +41,8 @@ export function waitingPage(
   }
   const form = formModel({fields, submission: newId()}, values, formState.problems, t)
   const ticked = [formState.values?.keyed ?? []].flat()
-  const [here, last] = [systemPath(system), rows.length > pageSize ? shown.at(-1) : undefined]
+  const here = systemPath(system)
+  const last = rows.length > pageSize ? shown.at(-1) : undefined
   const link = (name: string, end: string, icon: string) => ({label: t(name), href: systemPath(system, end), icon})
   return {
     title: t('outside.many'),

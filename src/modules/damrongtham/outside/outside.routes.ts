@@ -69,7 +69,8 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
 }
 
 async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{outside, ...names}, {ability}] = [await readRequest(ctx, deps), ctx.state.caller]
+  const {outside, ...names} = await readRequest(ctx, deps)
+  const {ability} = ctx.state.caller
   const after = idPattern.exec(queryOf(ctx).after ?? '')?.[0] ?? null
   const [rows, total] = await Promise.all([
     listWaiting(deps.db, ability, outside, after, pageSize + 1),
@@ -82,7 +83,8 @@ async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 
 /** A tick is the id of a matter with the version that was shown. Only numbers that he changed are written. */
 async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
-  const [{system, outside}, {body}] = [await readRequest(ctx, deps), ctx.state]
+  const {system, outside} = await readRequest(ctx, deps)
+  const {body} = ctx.state
   const ticks = [body.keyed ?? []].flat().flatMap((tick) => /^\w{26}\.\d{1,9}$/.exec(String(tick))?.[0] ?? [])
   const seen = new Map(ticks.map((tick) => [tick.slice(0, 26), Number(tick.slice(27))]))
   const typed = Object.keys(body)
@@ -108,7 +110,9 @@ const version = z.coerce.number().int().min(0).catch(0)
 const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
 
 async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, {system}, t] = [await openMatter(ctx, deps, 'edit'), await readRequest(ctx, deps), translatorFor(ctx)]
+  const matter = await openMatter(ctx, deps, 'edit')
+  const {system} = await readRequest(ctx, deps)
+  const t = translatorFor(ctx)
   const there = await numberIn(deps.db, matter.id, system)
   const place = {
     title: t('outside.one', {system}),
@@ -137,7 +141,8 @@ async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showColumns(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{system, outside}, t] = [await readRequest(ctx, deps), translatorFor(ctx)]
+  const {system, outside} = await readRequest(ctx, deps)
+  const t = translatorFor(ctx)
   const layout = await layoutOf(deps.db, outside)
   const place = {
     title: t('outside.layout.title'),
@@ -167,7 +172,8 @@ async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{system}, t] = [await readRequest(ctx, deps), translatorFor(ctx)]
+  const {system} = await readRequest(ctx, deps)
+  const t = translatorFor(ctx)
   const place = {
     title: t('outside.import.title'),
     above: outsideCrumbs(system, t),
@@ -186,7 +192,9 @@ async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 }
 
 async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{system, outside}, {caller}, t] = [await readRequest(ctx, deps), ctx.state, translator('th')]
+  const {system, outside} = await readRequest(ctx, deps)
+  const {caller} = ctx.state
+  const t = translator('th')
   const headings = headingsIn(await layoutOf(deps.db, outside)) ?? usualHeadings(t)
   const columns = sheetFields.filter((field) => headings[field])
   async function* rows(after: string | null = null): AsyncGenerator<WrittenCell[]> {

@@ -50,7 +50,8 @@ export function manualRoutes(router: Routes, deps: Deps): void {
       path,
       show: (ctx, formState) => showForm(ctx, deps, formState),
       async submit(ctx) {
-        const [{id}, {body, caller}] = [ctx.params, ctx.state]
+        const {id} = ctx.params
+        const {body, caller} = ctx.state
         if (!canSome(caller.ability, 'edit', manualSubject)) throw notFound()
         const location = await transact(deps, callerOf(ctx), async (tx) =>
           manualPath(await (id === undefined ? publishManual(tx, body) : reviseManual(tx, id, body))),
@@ -74,7 +75,8 @@ export function publicManualRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
   if (!canSome(ability, 'read', manualSubject)) throw notFound()
   const rows = await manuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
   const items = rows.sort(byTitle).map((row) => ({
@@ -108,7 +110,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
   if (!canSome(ability, 'edit', manualSubject)) throw notFound()
   const old = ctx.params.id === undefined ? null : await openManual(ctx, deps, 'edit')
   const agencies = [...(await directoryFor(deps.db, ability)).values()].map(({label}) => label)
@@ -140,8 +143,10 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 }
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
-  const [manual, t] = [await openManual(ctx, deps), translatorFor(ctx)]
-  const [path, keeps] = [manualPath(manual.id), can(ctx.state.caller.ability, 'edit', manualSubject, manual)]
+  const manual = await openManual(ctx, deps)
+  const t = translatorFor(ctx)
+  const path = manualPath(manual.id)
+  const keeps = can(ctx.state.caller.ability, 'edit', manualSubject, manual)
   const takes = keeps && manual.state === 'current'
   const withdrawal = {action: `${path}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
   const editions = await editionsOf(deps.db, manual.firstId ?? manual.id)

@@ -33,7 +33,9 @@ export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, body:
       : []
   })
   const {applicant, contact, receivedOn, papers: gaps, supplyBy} = readForm(checked, body)
-  const [id, {unitId}, fiscalYear] = [newId(), manual, fiscalYearOf(receivedOn)]
+  const id = newId()
+  const {unitId} = manual
+  const fiscalYear = fiscalYearOf(receivedOn)
   await lockProvince(tx.db, unitId)
   const row = {
     ...{unitId, fiscalYear, manualId, applicant, receivedOn},

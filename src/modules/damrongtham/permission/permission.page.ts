@@ -60,7 +60,9 @@ export function requestPage(
   {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate},
 ) {
   const {request, manual, delays, today} = it
-  const [path, number, lacking] = [requestPath(request.id), matterNumber(request), listIn(request.lacking)]
+  const path = requestPath(request.id)
+  const number = matterNumber(request)
+  const lacking = listIn(request.lacking)
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const paper = (name: string, query = '') => ({
     label: t(`permission.paper.${name}`),

@@ -60,7 +60,9 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/:step`,
     async show(ctx, formState) {
       const request = await openRequest(ctx, deps, 'edit')
-      const [name, t, back] = [String(ctx.params.step), translatorFor(ctx), requestPath(request.id)]
+      const name = String(ctx.params.step)
+      const t = translatorFor(ctx)
+      const back = requestPath(request.id)
       const above = [topCrumb(t), {label: matterNumber(request), href: back}]
       const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
       const it = await caseOf(deps, deps.db, request)
@@ -76,7 +78,10 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t, query, today] = [ctx.state, translatorFor(ctx), queryOf(ctx), deps.clock.today()]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const query = queryOf(ctx)
+  const today = deps.clock.today()
   if (!canSome(caller.ability, 'read', requestSubject)) throw notFound()
   const tab = query.ended === 'yes' ? 'ended' : 'open'
   const before = idPattern.test(query.before ?? '') ? String(query.before) : null
@@ -116,7 +121,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showCounter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [manual, t] = [await openManual(ctx, deps, 'edit'), translatorFor(ctx)]
+  const manual = await openManual(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
   if (manual.state !== 'current' && formState.values === null) throw conflict('manual.notCurrent')
   const back = manualPath(manual.id)
   const place = {
@@ -144,10 +150,12 @@ async function showCounter(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const [request, {caller, lang}] = [await openRequest(ctx, deps), ctx.state]
+  const request = await openRequest(ctx, deps)
+  const {caller, lang} = ctx.state
   const {id, destroyedOn} = request
   if (destroyedOn) {
-    const [title, above] = [matterNumber(request), [topCrumb(translatorFor(ctx))]]
+    const title = matterNumber(request)
+    const above = [topCrumb(translatorFor(ctx))]
     return showDestroyed(ctx, deps, {subject: requestSubject, id, title, above, destroyedOn})
   }
   const [it, panels, history] = await Promise.all([

@@ -38,7 +38,8 @@ export async function revealPetitioner(tx: Tx, keys: Keys, id: string, body: Bod
 export async function replaceCode(tx: Tx, keys: Keys, id: string, body: Body): Promise<string> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   const {reason} = readForm(reasonInput, body)
-  const [row, code] = [await petitionerOf(tx.db, id), newReceiptCode()]
+  const row = await petitionerOf(tx.db, id)
+  const code = newReceiptCode()
   if (row.identitySealed === null) throw conflict('desk.problem.nobody')
   await petitioners.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'code-replaced', {
     unitId: matter.unitId,

@@ -90,7 +90,8 @@ async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity
 }
 
 async function showContact(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
+  const matter = await openMatter(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
   const {name, phone, address, email, ...rest} = petitionerFields(t)
   const options = identityParts.map((value) => ({value, label: t(`desk.field.${value}`)}))
   const erase = {name: 'erase', kind: 'checkboxes', label: 'desk.field.erase', optional: true, options} as const

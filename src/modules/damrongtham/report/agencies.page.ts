@@ -73,7 +73,8 @@ const mostInPanel = 5
 /** Where risks are scored: one agency's topics, or the agencies with most matters, since the last fiscal year began. */
 export const riskPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id}, lang) => {
   if (!canSome(ability, 'count', matterSubject)) return []
-  const [t, until] = [translator(lang), clock.today()]
+  const t = translator(lang)
+  const until = clock.today()
   const from = fiscalYearStart(fiscalYearOf(until) - 1)
   const agencies = await readAgencies(db, ability, {from, until}, t)
   const ofOne = subject === 'AuditedAgency'

@@ -12,7 +12,8 @@ const hidden = '*'
 
 export const complaintTimes: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
   const period = yearPeriod(fiscalYear, on)
-  const [ended, least] = [await endedIn(db, provinceId, period), await readSetting(db, 'centre.smallestShown', on)]
+  const ended = await endedIn(db, provinceId, period)
+  const least = await readSetting(db, 'centre.smallestShown', on)
   if (ended.length < least) return null
   const median = (some: typeof ended, end: 'toldOn' | 'closedOn') => {
     const days = some.flatMap((it) => (it[end] ? Math.max(0, daysBetween(it.receivedOn, it[end])) : []))

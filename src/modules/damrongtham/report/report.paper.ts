@@ -36,8 +36,10 @@ function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Repo
 /** Without `sent` it is a draft, whose number is blank. */
 export function reportPaper(kind: PaperName, read: ReportPageData, office: string, day: Day, sent?: SentReport) {
   const t = translator('th')
-  const [names, province] = [{office, unit: office}, office.replace(/^สำนักงาน/, '')]
-  const [title, isMemo] = [titleOf(read.period, 'th', t), kind === 'memo']
+  const names = {office, unit: office}
+  const province = office.replace(/^สำนักงาน/, '')
+  const title = titleOf(read.period, 'th', t)
+  const isMemo = kind === 'memo'
   const centre = `ศูนย์ดำรงธรรม${province}`
   const document = {
     opening:

@@ -32,7 +32,8 @@ export function reportRoutes(router: Routes, deps: Deps): void {
  * @throws Refusal not-found
  */
 async function readReport(ctx: Ctx, {db, clock}: Deps, t = translatorFor(ctx)) {
-  const [{ability}, today] = [ctx.state.caller, clock.today()]
+  const {ability} = ctx.state.caller
+  const today = clock.today()
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const period = periodOf(queryOf(ctx), today)
   const isEnded = hasEnded(period, today)
@@ -49,7 +50,8 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
   const least = await readSetting(deps.db, 'centre.smallestShown', read.today)
   const origins = originsOf(await countPlaces(deps.db, ctx.state.caller.ability, read.period), read.lists.places, least)
-  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   const tabs = centreTabs(caller.ability, reportsPath, t)
   show(ctx, deps, 'damrongtham/report/show', {
     ...reportPage({...read, origins, least}, lang, t),
@@ -70,13 +72,17 @@ async function showPaper(ctx: Ctx, deps: Deps, kind: PaperName): Promise<void> {
 }
 
 async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
-  const [read, t, {lang}] = [await readReport(ctx, deps), translatorFor(ctx), ctx.state]
+  const read = await readReport(ctx, deps)
+  const t = translatorFor(ctx)
+  const {lang} = ctx.state
   const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...sheetOf(read, sendingLines(read, t), lang, t)})
   sendWorkbook(ctx, titleOf(read.period, lang, t), bytes)
 }
 
 async function showAgencies(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, today, t] = [ctx.state.caller, deps.clock.today(), translatorFor(ctx)]
+  const {ability} = ctx.state.caller
+  const today = deps.clock.today()
+  const t = translatorFor(ctx)
   if (!canSome(ability, 'count', matterSubject)) throw notFound()
   const {year} = periodOf(queryOf(ctx), today)
   const agencies = await readAgencies(deps.db, ability, yearPeriod(year, today), t)

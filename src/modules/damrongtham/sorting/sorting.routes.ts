@@ -63,7 +63,10 @@ async function concernIn({state: {body}}: Ctx, {db, clock}: Deps, matter: Matter
 const asTheyAre = (values: string[]) => values.map((value) => ({value, label: value}))
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx), deps, deps.clock.today()]
+  const matter = await openMatter(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
+  const {db} = deps
+  const today = deps.clock.today()
   if (!maySort(matter) && !formState.values) return ctx.redirect(matterPath(matter.id))
   const [lists, forHr, ways] = await Promise.all([
     listsOn(db, today),

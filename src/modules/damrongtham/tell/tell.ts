@@ -49,7 +49,8 @@ export const answerInput = z.object({helped: choice(helpedAnswers), comment: opt
 /** What was typed is never dropped or kept against what was chosen. */
 export function petitionerProblems(body: State['body']): Problem[] {
   const has = (name: string) => cleanText(String(body[name] ?? '')) !== ''
-  const [isUnnamed, shares] = [body.petitionerKind === 'unnamed', flag().safeParse(body.mayShare).data === true]
+  const isUnnamed = body.petitionerKind === 'unnamed'
+  const shares = flag().safeParse(body.mayShare).data === true
   const isNamed = body.petitionerKind === 'person' || body.petitionerKind === 'secret'
   const wrong: [field: string, key: string, isSo: boolean][] = [
     ...['name', 'phone', 'address'].map((name): [string, string, boolean] => [name, 'unnamed', isUnnamed && has(name)]),

@@ -42,7 +42,8 @@ async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
 
 async function showCopy(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db, keys, clock} = deps
-  const [{matter, id}, t] = [await letterAt(ctx, deps, 'edit'), translatorFor(ctx)]
+  const {matter, id} = await letterAt(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
   const since = revealedSince(clock.now())
   const isRevealed = !formState.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null

@@ -14,11 +14,9 @@ const payload = {progress: 'ความคืบหน้า', result: 'ผล�
 export async function letterModel(deps: Deps, db: Reader, id: string) {
   const telling = await tellingForLetter(db, id)
   if (!telling) return null
-  const [{unit}, number, about] = [
-    await officeNames(deps, db, telling.unitId),
-    matterNumber(telling),
-    payload[telling.what],
-  ]
+  const {unit} = await officeNames(deps, db, telling.unitId)
+  const number = matterNumber(telling)
+  const about = payload[telling.what]
   const received = formatDay(telling.receivedOn, 'th', 'long')
   return {
     title: `แจ้ง${about}เรื่องร้องทุกข์`,

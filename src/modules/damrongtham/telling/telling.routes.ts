@@ -43,7 +43,8 @@ function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): vo
   formRoute(router, {
     path: below(':id', area),
     async show(ctx, formState) {
-      const [matter, t] = [await openMatter(ctx, deps, 'edit'), translatorFor(ctx)]
+      const matter = await openMatter(ctx, deps, 'edit')
+      const t = translatorFor(ctx)
       if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
       const place = placeAt(matter, area, below(matter.id, area), t)
       const params = await asks(matter, t)
@@ -110,7 +111,8 @@ async function tellingFields(deps: Deps, matter: MatterTable, t: Translate): Pro
     optional: true,
   } as const
   const isFixed = matter.state === 'answered'
-  const [text, what] = [await usualText(deps, matter), matter.state === 'ours' ? whats[0] : whats.at(-1)]
+  const text = await usualText(deps, matter)
+  const what = matter.state === 'ours' ? whats[0] : whats.at(-1)
   const told = worded('matter.told', whats, t).map((option) => (isFixed ? {...option, help: text} : option))
   const letter = {name: 'letter', kind: 'text', label: 'matter.field.toldLetter', help: 'telling.letterHelp'} as const
   return {

@@ -115,7 +115,8 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: it.coursePath('new'),
     async show(ctx, formState) {
-      const [year, t] = [await requestedYear(ctx, deps, 'edit'), translatorFor(ctx)]
+      const year = await requestedYear(ctx, deps, 'edit')
+      const t = translatorFor(ctx)
       const place = {
         title: t('course.add'),
         above: yearCrumbs(year.fiscalYear, t),
@@ -143,12 +144,15 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: `${it.coursePath(':id')}/${name}`,
       async show(ctx, formState) {
-        const [course, t, {ability}] = [await openCourse(ctx, deps), translatorFor(ctx), ctx.state.caller]
+        const course = await openCourse(ctx, deps)
+        const t = translatorFor(ctx)
+        const {ability} = ctx.state.caller
         const names = name === 'participants'
         if (!(names ? canSome(ability, 'name', it.participantSubject) : can(ability, 'edit', it.courseSubject, course)))
           throw forbidden()
         const {fields, values} = await form.shown(course, ctx, deps)
-        const [title, back] = [t(`course.way.${name}`), it.coursePath(course.id)]
+        const title = t(`course.way.${name}`)
+        const back = it.coursePath(course.id)
         const above = [...yearCrumbs(course.fiscalYear, t), {label: course.title, href: back}]
         const place = {title, above, lead: t(`course.lead.${name}`), verb: title, action: `${back}/${name}`, back}
         const seen = names ? {} : {version: course.version}

@@ -38,7 +38,9 @@ function factsOf(course: Course, lang: Lang, t: Translate) {
 }
 
 async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
-  const [course, t, today] = [await openCourse(ctx, deps), translatorFor(ctx), deps.clock.today()]
+  const course = await openCourse(ctx, deps)
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
   const {caller, lang} = ctx.state
   const {ability} = caller
   const keeps = can(ability, 'edit', courseSubject, course)
@@ -48,7 +50,8 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
     isClosed(deps.db, course.unitId, course.fiscalYear),
     timelineFor(deps, caller, courseSubject, course.id, lang),
   ])
-  const [path, stands] = [coursePath(course.id), course.state !== 'cancelled']
+  const path = coursePath(course.id)
+  const stands = course.state !== 'cancelled'
   const isOpen = stands && !closed
   const free = Math.max(0, course.places - all.filter(takesPlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length

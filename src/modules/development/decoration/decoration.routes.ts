@@ -38,7 +38,9 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
 }
 
 async function readRequest(ctx: Ctx, {db, clock}: Deps) {
-  const [{ability}, query, today] = [ctx.state.caller, queryOf(ctx), clock.today()]
+  const {ability} = ctx.state.caller
+  const query = queryOf(ctx)
+  const today = clock.today()
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
   const directory = await directoryFor(db, ability)
   const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : thisYear(today)
@@ -57,7 +59,9 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
 
 async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {year, view, unit, directory, today, within, unitOf, address} = await readRequest(ctx, deps)
-  const [{caller, lang}, t, before] = [ctx.state, translatorFor(ctx), rowsBefore(ctx)]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const before = rowsBefore(ctx)
   const listed = Map.groupBy((await listOf(deps.db, caller.ability, year, today)).filter(within), (row) => row.view)
   const rows = listed.get(view) ?? []
   const terms = isJudged(year, today) ? termsOf(year) : null
@@ -104,7 +108,9 @@ const exported = {type: 'development.decoration.exported', subject: 'Unit'}
 
 async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const {year, view, unit, today, within, unitOf} = await readRequest(ctx, deps)
-  const [{caller, lang}, t, isByTable] = [ctx.state, translatorFor(ctx), view === 'reach' || view === 'not']
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const isByTable = view === 'reach' || view === 'not'
   const listed = (await listOf(deps.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {

@@ -153,7 +153,8 @@ function conditionsOf(step: Step, career: Career, {year, countedOn}: Terms) {
     if (since && step.salaryYears) lasted('paid', since, step.salaryYears)
   }
   if (step.after) {
-    const [name, years] = [usualName(step.after) ?? '', step.afterYears ?? 0]
+    const name = usualName(step.after) ?? ''
+    const years = step.afterYears ?? 0
     const had = decorations.filter((each) => usualName(each.name) === name)
     add(
       had.some(({on}) => year - buddhistYear(on) >= years),

@@ -4,8 +4,8 @@ import {type Ability, type Action, can, type Reader, type Translate, translator}
 import {postsHeldOn} from '#modules/personnel'
 import {type Day, formatDay, type Lang} from '#thai'
 import {confirmButton} from '#web'
-import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {coursePath} from '../course/course.ts'
+import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {hoursIn, measuresOn} from '../year/year.store.ts'
 import {yearPath} from '../year/year.ts'
 import {hindranceOf} from './plan.actions.ts'
@@ -80,7 +80,8 @@ export async function planPage(db: Reader, plan: Plan, reading: Reading) {
     plan.appraisalId ? appraisalWithGaps(db, ability, 'id', plan.appraisalId, today) : null,
   ])
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
-  const [path, hindrance] = [planPath(plan.id), hindranceOf(all)]
+  const path = planPath(plan.id)
+  const hindrance = hindranceOf(all)
   const isAsked = may('accept') ? !plan.officialAgreedOn : may('approve') && !plan.superiorAgreedOn
   const agreement = {
     action: `${path}/agreement`,

@@ -22,8 +22,8 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {requestedYear, typedPeriod, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {officialsOf} from '../names.store.ts'
+import {requestedYear, typedPeriod, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {planBadge, planCrumbs, planPage, planPaper, type Reading} from './plan.page.ts'
@@ -138,7 +138,8 @@ export function planRoutes(router: Routes, deps: Deps): void {
     formRoute(router, {
       path: one + form.path,
       async show(ctx, formState) {
-        const [plan, reading] = [await openPlan(ctx, deps), readingOf(ctx, deps)]
+        const plan = await openPlan(ctx, deps)
+        const reading = readingOf(ctx, deps)
         const {ability, t} = reading
         if (!can(ability, form.may, it.planSubject, plan)) throw forbidden()
         const activity = (await activitiesOf(deps.db, plan.id)).find(({id}) => id === ctx.params.activity) ?? null
@@ -164,7 +165,8 @@ export function planRoutes(router: Routes, deps: Deps): void {
 const perPage = 100
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{unitId, fiscalYear}, {ability, t, today}] = [await requestedYear(ctx, deps), readingOf(ctx, deps)]
+  const {unitId, fiscalYear} = await requestedYear(ctx, deps)
+  const {ability, t, today} = readingOf(ctx, deps)
   if (!it.mayListPlans(ability)) throw notFound()
   const {officialId} = ctx.state.caller.actor
   const from = Number(/^\d{1,6}$/.exec(queryOf(ctx).from ?? '')?.[0] ?? 0)
@@ -174,7 +176,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     deletedOfYear(deps.db, it.planSubject, unitId, fiscalYear),
   ])
   const path = yearPath(fiscalYear, '/plans')
-  const [first, next] = [from > 0 ? path : null, rows.length > perPage ? `${path}&from=${from + perPage}` : null]
+  const first = from > 0 ? path : null
+  const next = rows.length > perPage ? `${path}&from=${from + perPage}` : null
   const begin = {action: it.plansPath, label: t('individualPlan.beginOwn'), what: t('individualPlan.beginOwnWhat')}
   const place = {
     title: t('individualPlan.one'),

@@ -15,10 +15,10 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'
+import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {planYear} from './year.actions.ts'
 import {budgetMeasure, planPage, reportPage} from './year.live.ts'
 import {type Figures, figuresOf, needsOf, yearPlanOf} from './year.store.ts'
@@ -42,7 +42,8 @@ export function yearRoutes(router: Routes, deps: Deps): void {
   for (const [name, page] of Object.entries(papers))
     router.get(`${developmentPath}/${name}/print`, async (ctx) => {
       const {unitId: provinceId, fiscalYear} = await requestedYear(ctx as Ctx, deps)
-      const [t, on] = [translator('th'), deps.clock.today()]
+      const t = translator('th')
+      const on = deps.clock.today()
       const blocks = await page({deps, db: deps.db, provinceId, fiscalYear, on, t})
       await showDocument(ctx as Ctx, deps, 'development/year/print', {
         title: t('duty.name', {kind: t(`live.development-${name}`), year: fiscalYear}),
@@ -81,7 +82,10 @@ function tilesOf(figures: Figures, t: Translate) {
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const year = await requestedYear(ctx, deps)
   const {caller, lang} = ctx.state
-  const [{db}, {unitId, fiscalYear}, t, today] = [deps, year, translatorFor(ctx), deps.clock.today()]
+  const {db} = deps
+  const {unitId, fiscalYear} = year
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
   const keeps = can(caller.ability, 'edit', yearSubject, year)
   const [figures, duty, needs] = await Promise.all([
     figuresOf(db, year, today),
@@ -154,7 +158,8 @@ const fields: FieldDefinition[] = [
 ]
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [year, t] = [await requestedYear(ctx, deps, 'edit'), translatorFor(ctx)]
+  const year = await requestedYear(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
   const {fiscalYear} = year
   const plan = await yearPlanOf(deps.db, year)
   const from = plan ?? (await yearPlanOf(deps.db, {...year, fiscalYear: fiscalYear - 1}))

@@ -16,8 +16,11 @@ export function calendarRoutes(router: Routes, deps: Deps): void {
 const mostApart = 3
 
 async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t, today] = [ctx.state, translatorFor(ctx), deps.clock.today()]
-  const [year, tabs] = [requestedYear(ctx, today), dutyTabs(caller.ability, calendarPath, t)]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
+  const year = requestedYear(ctx, today)
+  const tabs = dutyTabs(caller.ability, calendarPath, t)
   const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
   const rows = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
     .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))

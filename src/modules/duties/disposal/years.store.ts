@@ -65,7 +65,8 @@ async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: DutyTable):
 }
 
 async function destroy(tx: Tx, id: string): Promise<void> {
-  const [{db}, duty] = [tx, await duties.locked(tx, id, null)]
+  const {db} = tx
+  const duty = await duties.locked(tx, id, null)
   // the rules still ask for these when they judge the ethics of the same year
   const more = duty.kind === 'openness' ? await opennessFacts(db, duty.unitId, duty.fiscalYear) : {}
   await wipe(tx, {

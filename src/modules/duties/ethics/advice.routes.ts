@@ -98,13 +98,16 @@ type Form = {name: string; lead: string; fields: FieldDefinition[]; version?: nu
 
 function showForm(ctx: Ctx, deps: Deps, formState: FormState, {name, fields, ...more}: Form, values = {}): void {
   const t = translatorFor(ctx)
-  const [title, above] = [t(`advice.${name}`), [{label: t('ethics.way.advice'), href: ethicsPath}]]
+  const title = t(`advice.${name}`)
+  const above = [{label: t('ethics.way.advice'), href: ethicsPath}]
   const place = {...more, title, above, verb: title, action: ctx.path, back: ethicsPath}
   show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t, unitId] = [ctx.state.caller, translatorFor(ctx), await provinceOf(ctx, deps)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const unitId = await provinceOf(ctx, deps)
   const asked = await questions.all(deps.db, ability).orderBy('id', 'desc').execute()
   const {citation, standards} = standardsOn(deps.clock.today())
   const title = t('ethics.way.advice')

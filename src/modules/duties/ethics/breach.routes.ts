@@ -25,7 +25,8 @@ const field = fieldsIn('misconduct')
 
 /** Whom the address is about, and the breach if it names one. @throws Refusal */
 async function opened(ctx: Ctx, {db, clock}: Deps) {
-  const [{ability}, {id, official}] = [ctx.state.caller, ctx.params]
+  const {ability} = ctx.state.caller
+  const {id, official} = ctx.params
   const row = id ? await breaches.one(db, ability, id) : undefined
   const officialId = row?.officialId ?? official ?? ''
   const who = (await officialsNamed(db, [officialId])).get(officialId)
@@ -79,7 +80,8 @@ async function submit(ctx: Ctx, deps: Deps) {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{row, of, name, standards}, t] = [await opened(ctx, deps), translatorFor(ctx)]
+  const {row, of, name, standards} = await opened(ctx, deps)
+  const t = translatorFor(ctx)
   const options = measures.map((value) => ({value, label: t(`misconduct.measure.${value}`)}))
   const fields = [
     field('standard', 'radios', {options: standards.map((value) => ({value, label: value}))}),
@@ -104,7 +106,8 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   if (!canSome(caller.ability, 'read', breachSubject)) throw notFound()
   const rows = await breaches.all(deps.db, caller.ability).orderBy('orderedOn', 'desc').execute()
   const named = await officialsNamed(

@@ -8,7 +8,8 @@ import {breachesPath, breachPath, breachSubject, questionPath, questionSubject} 
 export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang) => {
   if (!canSome(ability, 'read', breachSubject)) return []
   const rows = await breaches.all(db, ability).where('officialId', '=', id).orderBy('orderedOn', 'desc').execute()
-  const [t, keeps] = [translator(lang), canSome(ability, 'edit', breachSubject) && actor.officialId !== id]
+  const t = translator(lang)
+  const keeps = canSome(ability, 'edit', breachSubject) && actor.officialId !== id
   if (rows.length === 0 && !keeps) return []
   const model = {
     add: keeps ? `${breachesPath}/of/${id}` : null,

@@ -14,7 +14,8 @@ type Named = Pick<YearTable, 'responsible' | 'namedBy' | 'remarks'>
 
 /** @param version of what was there; 0 for nothing */
 export async function nameResponsible(tx: Tx, dutyId: string, version: number, input: Named): Promise<void> {
-  const [{unitId}, there] = [await lockYear(tx, dutyId), await ethicsYearOf(tx.db, dutyId)]
+  const {unitId} = await lockYear(tx, dutyId)
+  const there = await ethicsYearOf(tx.db, dutyId)
   if (there) assertUnchanged(there, version)
   await ethicsYears.put(tx, there, {...input, unitId, dutyId}, 'named')
 }

@@ -32,7 +32,8 @@ async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) 
 }
 
 export const ethicsCode: LivePage = async (context) => {
-  const [{db, provinceId, fiscalYear, on, t}, found] = [context, await yearOf(context)]
+  const {db, provinceId, fiscalYear, on, t} = context
+  const found = await yearOf(context)
   if (!found) return null
   const end = fiscalYearEnd(fiscalYear)
   const {citation, standards} = standardsOn(on < end ? on : end)
@@ -47,7 +48,8 @@ export const ethicsCode: LivePage = async (context) => {
 }
 
 export const ethicsReport: LivePage = async (context) => {
-  const [{db, provinceId, fiscalYear, t}, found] = [context, await yearOf(context)]
+  const {db, provinceId, fiscalYear, t} = context
+  const found = await yearOf(context)
   if (!found) return null
   const cases = await casesBetween(db, provinceId, fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear))
   const deleted = await deletedOfYear(db, questionSubject, provinceId, fiscalYear)

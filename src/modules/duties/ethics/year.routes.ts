@@ -63,7 +63,8 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       path: `${ethicsYearPath(':id')}/${path}`,
       async show(ctx, formState) {
         const opened = await openedYear(ctx, deps, 'edit', 'ethics')
-        const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
+        const {t, above, duty} = opened
+        const {fields, values, ...seen} = await form(opened, ctx)
         const payload = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
         const place = {...payload, ...seen, above, action: ctx.path, back: dutyPath(duty.id)}
         show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)

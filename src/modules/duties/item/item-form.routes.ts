@@ -43,7 +43,8 @@ const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
 async function answerForm(opened: Opened, db: Reader = opened.deps.db) {
   if (await hasOwnAnswer(db, opened)) throw notFound()
   const {item} = opened
-  const [demands, met] = [demandsOf(item), JSON.parse(item.met) as string[]]
+  const demands = demandsOf(item)
+  const met = JSON.parse(item.met) as string[]
   const options = demands.map((label, at) => ({value: String(at), label}))
   const check = {name: 'met', kind: 'checkboxes', label: 'dutyItem.field.met', options, optional: true} as const
   const done = {
@@ -70,13 +71,15 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
     async show(ctx, formState) {
       const opened = await openedYear(ctx, deps, 'edit')
       const {duty, t, above} = opened
-      const [title, back] = [t('duty.way.item'), dutyPath(duty.id)]
+      const title = t('duty.way.item')
+      const back = dutyPath(duty.id)
       const place = {title, above, lead: t('duty.lead.item'), verb: t('dutyItem.save'), action: ctx.path, back}
       const values = {dueOn: formatDay(fiscalYearEnd(duty.fiscalYear), 'th', 'numeric')}
       show(ctx, deps, 'form', formPage(place, await itemFields(opened, true), formState, t, values), formState.status)
     },
     async submit(ctx) {
-      const [{duty}, input] = [await openedYear(ctx, deps, 'edit'), readForm(ownItem, ctx.state.body)]
+      const {duty} = await openedYear(ctx, deps, 'edit')
+      const input = readForm(ownItem, ctx.state.body)
       const location = await transact(deps, callerOf(ctx), async (tx) => itemPath(await addItem(tx, duty.id, input)))
       return {location, flash: {key: 'dutyItem.said'}, created: true}
     },

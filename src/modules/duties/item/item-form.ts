@@ -22,7 +22,8 @@ export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm
   path: `${itemPath(':id')}/${name}${below}`,
   async show(ctx, formState) {
     const opened = await openedItem(ctx, deps, by)
-    const [{item, duty, t, above}, {fields, values}] = [opened, await form(opened, ctx)]
+    const {item, duty, t, above} = opened
+    const {fields, values} = await form(opened, ctx)
     const place = {
       title: t(`dutyItem.way.${name}`),
       above,

@@ -22,7 +22,8 @@ export function itemRoutes(router: Routes, deps: Deps): void {
 
 function linksOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], own: boolean) {
   const {id, state} = item
-  const [answers, keeps] = [may.answer && state !== 'dropped', may.keep && state !== 'dropped']
+  const answers = may.answer && state !== 'dropped'
+  const keeps = may.keep && state !== 'dropped'
   const offered = livePagesOf(deps).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
   const first = state === 'open' && shown.length === 0 && !own
   const link = (shows: boolean, name: string, next = false) =>
@@ -41,7 +42,8 @@ function linksOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], 
 async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: readonly EvidenceTable[]) {
   const answers = can(caller.ability, 'answer', itemSubject, item)
   const ids = rows.flatMap(({id, withdrawnOn}) => (answers || !withdrawnOn ? id : []))
-  const [files, pages] = [await filesForMany(deps, evidenceSubject, ids, t), livePagesOf(deps)]
+  const files = await filesForMany(deps, evidenceSubject, ids, t)
+  const pages = livePagesOf(deps)
   return rows.map(({id, form, title, url, page, fiscalYear, onDay, withdrawnOn, reason, recordedByName}) => {
     const kept = duty.closedOn !== null && item.state !== 'dropped'
     const gone = form === 'page' && !kept && !pages.has(page ?? '')

@@ -14,7 +14,8 @@ export const isOrphan = ({state, owner, ownerLeft}: Standing) => state === 'open
 /** Says each word once, for a year may have hundreds of items. */
 export function itemRows(all: readonly Standing[], today: Day, t: Translate) {
   const badges = new Map(Object.entries(tones).map(([is, tone]) => [is, {tone, label: t(`dutyItem.state.${is}`)}]))
-  const [nobody, left] = [t('dutyItem.nobody'), t('dutyItem.ownerLeft')]
+  const nobody = t('dutyItem.nobody')
+  const left = t('dutyItem.ownerLeft')
   return all.map((item) => ({
     id: item.id,
     href: itemPath(item.id),

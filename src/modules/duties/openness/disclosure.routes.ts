@@ -71,9 +71,11 @@ function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form):
 
 /** The self-check, as part of the form that publishes. */
 function checkOf(item: ItemTable) {
-  const [demands, met] = [JSON.parse(item.demands) as string[], JSON.parse(item.met) as string[]]
+  const demands = JSON.parse(item.demands) as string[]
+  const met = JSON.parse(item.met) as string[]
   const options = demands.map((label, at) => ({value: String(at), label}))
-  const [label, help] = ['dutyItem.field.met', 'openness.help.met']
+  const label = 'dutyItem.field.met'
+  const help = 'openness.help.met'
   return {
     fields:
       demands.length > 0 ? [{name: 'met', kind: 'checkboxes', label, help, options, optional: true} as const] : [],

@@ -44,7 +44,8 @@ export async function standingOf(db: Reader, dutyId: string) {
     editionsOf(db, 'dutyId', dutyId),
     scoresOf(db, 'dutyId', dutyId),
   ])
-  const [ofItems, scored] = [Map.groupBy(editions, ({itemId}) => itemId), new Map(given.map((it) => [it.itemId, it]))]
+  const ofItems = Map.groupBy(editions, ({itemId}) => itemId)
+  const scored = new Map(given.map((it) => [it.itemId, it]))
   return items.map((item) => ({item, latest: ofItems.get(item.id)?.[0], score: scored.get(item.id)}))
 }
 

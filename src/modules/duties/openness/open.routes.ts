@@ -21,7 +21,9 @@ export const hasPublished = async ({db}: Deps): Promise<boolean> =>
 
 /** The latest year where the address names none. @throws Refusal not-found */
 async function yearIn(ctx: Ctx, deps: Deps) {
-  const [{db, clock}, t, asked] = [deps, translatorFor(ctx), ctx.params.year]
+  const {db, clock} = deps
+  const t = translatorFor(ctx)
+  const asked = ctx.params.year
   const provinceId = (await provinceUnit(db)) ?? ''
   const years = await publicYears(db, provinceId)
   const year = years.find((each) => asked === undefined || String(each) === asked) ?? null

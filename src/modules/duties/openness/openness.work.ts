@@ -22,7 +22,9 @@ const waysIn =
 export const opennessWork: WorkOfKind = {
   async year(reading) {
     const {deps, duty, may, lang, t} = reading
-    const [{id, unitId, fiscalYear: year}, today, link] = [duty, deps.clock.today(), waysIn(reading)]
+    const {id, unitId, fiscalYear: year} = duty
+    const today = deps.clock.today()
+    const link = waysIn(reading)
     const [all, result] = await Promise.all([standingOf(deps.db, id), resultOf(deps.db, unitId, year)])
     const owed = all.filter(({item}) => isOwed(item))
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
@@ -63,7 +65,8 @@ export const opennessWork: WorkOfKind = {
       evidenceOf(deps.db, 'itemId', item.id),
     ])
     const standing = editions.find(({state}) => state === 'standing')
-    const [link, at] = [waysIn(reading), (end: string) => disclosurePath(item.id, end)]
+    const link = waysIn(reading)
+    const at = (end: string) => disclosurePath(item.id, end)
     const publishes = may.keep && isOwed(item)
     const isBacked = evidence.some(
       ({url, page, withdrawnOn}) => !withdrawnOn && (standing?.url ? url === standing.url : page === item.page),

@@ -56,7 +56,8 @@ async function showReady(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   )
   const made = []
   for (const each of waiting) made.push({...each, parts: await produce(deps, deps.db, each.item, duty.fiscalYear)})
-  const [ready, empty] = [made.filter(({parts}) => parts.length > 0), made.filter(({parts}) => parts.length === 0)]
+  const ready = made.filter(({parts}) => parts.length > 0)
+  const empty = made.filter(({parts}) => parts.length === 0)
   const options = ready.map(({item}) => ({
     value: item.code,
     label: nameOf(item),

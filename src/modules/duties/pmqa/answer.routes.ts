@@ -54,7 +54,8 @@ export function answerRoutes(router: Routes, deps: Deps): void {
     path: itemWay(':id', 'answer'),
     show: async (ctx, formState) => showAnswer(ctx, await opened(ctx, deps, 'answer'), formState),
     async submit(ctx) {
-      const [{asked}, {body}] = [await opened(ctx, deps, 'answer'), ctx.state]
+      const {asked} = await opened(ctx, deps, 'answer')
+      const {body} = ctx.state
       const texts = Object.fromEntries(answerParts.map((part) => [part, cleanLines(String(body[part] ?? ''))]))
       const input = readForm(answerInput, body, textProblems(texts, flag().safeParse(body.done).data === true))
       const claims = asked.checks
@@ -112,7 +113,8 @@ async function evidenceOptions({deps, duty: {unitId, fiscalYear}, asked, t}: Ope
 }
 
 async function showAnswer(ctx: Ctx, reading: Opened, formState: FormState): Promise<void> {
-  const [{deps, standing, asked, item, t}, options] = [reading, await evidenceOptions(reading)]
+  const {deps, standing, asked, item, t} = reading
+  const options = await evidenceOptions(reading)
   const fields: FieldDefinition[] = [
     ...answerParts.map(
       (name): FieldDefinition => ({

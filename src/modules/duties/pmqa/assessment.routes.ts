@@ -196,7 +196,8 @@ const stepRoute = (deps: Deps, step: Step): FormRoute => ({
   path: yearWay(':id', step),
   async show(ctx, formState) {
     const year = await opened(ctx, deps, 'edit')
-    const [{duty, above, assessment, t}, {fields, values, lead, told = []}] = [year, await forms[step](year)]
+    const {duty, above, assessment, t} = year
+    const {fields, values, lead, told = []} = await forms[step](year)
     const title = t(`pmqa.way.${step}`)
     const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyPath(duty.id)}
     const version = assessment?.version ?? 0
@@ -210,7 +211,8 @@ const stepRoute = (deps: Deps, step: Step): FormRoute => ({
     )
   },
   async submit(ctx) {
-    const [{act}, {body}] = [await forms[step](await opened(ctx, deps, 'edit')), ctx.state]
+    const {act} = await forms[step](await opened(ctx, deps, 'edit'))
+    const {body} = ctx.state
     return change(ctx, deps, step, (tx) => act(tx, body, Number(body.version ?? 0)))
   },
 })

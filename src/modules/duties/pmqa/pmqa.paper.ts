@@ -135,7 +135,8 @@ export const pmqaPaper: ApprovalKind = {
   doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)
-    const [[now, last], {say, said}] = [await twoYears(db, unitId, fiscalYear), nameFreezer(frozen)]
+    const [now, last] = await twoYears(db, unitId, fiscalYear)
+    const {say, said} = nameFreezer(frozen)
     if (!now) return null
     const {head, rows} = scoreTable(now, last, thai)
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))

@@ -68,7 +68,8 @@ export type Criterion = ReturnType<typeof askedOf>
 export function standingOf(duty: DutyTable, rows: Rows) {
   const read = formula.safeParse(JSON.parse(duty.more))
   const {categories, levels} = read.data ?? {categories: [], levels: []}
-  const [asked, wrong]: [Criterion[], string[]] = [[], read.success ? [] : ['more']]
+  const asked: Criterion[] = []
+  const wrong: string[] = read.success ? [] : ['more']
   for (const item of rows.items.filter(({listed, state}) => listed === 1 && state !== 'dropped')) {
     const {data} = criterion.safeParse(JSON.parse(item.more))
     if (data && data.category <= categories.length && data.points.length === levels.length)
@@ -76,12 +77,14 @@ export function standingOf(duty: DutyTable, rows: Rows) {
     else wrong.push(item.code)
   }
   const items = asked.map(({item: {code, title}, category, counts}) => ({code, title, category, counts}))
-  const [now, {assessment}] = [{categories, levels, items}, rows]
+  const now = {categories, levels, items}
+  const {assessment} = rows
   const marks: Marks = assessment?.marks ? JSON.parse(assessment.marks) : now
   const plan = rows.items.filter(gapOf)
   const stored = assessment?.state ?? 'profile'
   const stage: Stage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored
-  const [own, supported] = [scoresOf(marks), scoresOf(now)]
+  const own = scoresOf(marks)
+  const supported = scoresOf(now)
   const assessed = assessment?.assessorScores ? scoresOf(marks, JSON.parse(assessment.assessorScores)) : null
   return {
     ...{duty, assessment, stage, asked, wrong, plan, marks, own, supported, assessed},

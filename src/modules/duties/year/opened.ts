@@ -18,7 +18,8 @@ function reading(
   if (!allows(action)) throw forbidden()
   const {caller, lang} = ctx.state
   const may = {keep: !duty.closedOn && allows('edit'), answer: !duty.closedOn && allows('answer')}
-  const [t, seesYear] = [translatorFor(ctx), can(caller.ability, 'read', dutySubject, duty)]
+  const t = translatorFor(ctx)
+  const seesYear = can(caller.ability, 'read', dutySubject, duty)
   const above = [
     {label: t('duty.many'), href: `${dutiesPath}?year=${duty.fiscalYear}`},
     {label: dutyName(duty, t), href: dutyPath(duty.id)},

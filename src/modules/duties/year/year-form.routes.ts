@@ -39,8 +39,10 @@ const shown = (deps: Deps, name: string, of: (opened: Opened) => Promise<Form>) 
   path: `${dutyPath(':id')}/${name}`,
   async show(ctx: Ctx, formState: FormState) {
     const opened = await openedYear(ctx, deps, 'edit')
-    const [{duty, t, above}, {fields = [], values, place, told = []}] = [opened, await of(opened)]
-    const [title, back] = [t(`duty.way.${name}`), dutyPath(duty.id)]
+    const {duty, t, above} = opened
+    const {fields = [], values, place, told = []} = await of(opened)
+    const title = t(`duty.way.${name}`)
+    const back = dutyPath(duty.id)
     const usual = {title, above, lead: t(`duty.lead.${name}`), verb: title, action: `${back}/${name}`, back}
     const page = formPage({...usual, ...place}, fields, formState, t, values)
     const notice = {tone: 'attention', title: null, text: null, items: told.map((text) => ({text, href: null}))}
@@ -105,14 +107,16 @@ async function editableYearOf(ctx: Ctx, {db, clock}: Deps) {
 
 async function showOpening(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {kinds, latest} = await editableYearOf(ctx, deps)
-  const [t, {kind = kinds[0], year}] = [translatorFor(ctx), queryOf(ctx)]
+  const t = translatorFor(ctx)
+  const {kind = kinds[0], year} = queryOf(ctx)
   const options = kinds.map((value) => ({value, label: t(`duty.kind.${value}`)}))
   const fields: FieldDefinition[] = [
     {name: 'kind', kind: 'radios', label: 'duty.field.kind', options},
     {name: 'fiscalYear', kind: 'number', label: 'duty.field.fiscalYear'},
     {name: 'copy', kind: 'checkbox', label: 'duty.copy', help: 'duty.copyHelp', optional: true},
   ]
-  const [title, above] = [t('duty.way.new'), [{label: t('duty.many'), href: dutiesPath}]]
+  const title = t('duty.way.new')
+  const above = [{label: t('duty.many'), href: dutiesPath}]
   const place = {title, above, lead: t('duty.lead.new'), verb: title, action: dutyPath('new'), back: dutiesPath}
   const values = {kind, fiscalYear: year ?? String(latest - 1), copy: 'yes'}
   show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)

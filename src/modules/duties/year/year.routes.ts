@@ -51,7 +51,8 @@ function partOf(ctx: Ctx, id: string, all: Standing[]) {
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const reading = await anyYear(ctx, deps)
   const {duty, caller, may, lang, t, above} = reading
-  const [{id, kind, fiscalYear, closedOn}, today] = [duty, deps.clock.today()]
+  const {id, kind, fiscalYear, closedOn} = duty
+  const today = deps.clock.today()
   if (duty.destroyedOn) {
     const place = {title: dutyName(duty, t), above: above.slice(0, 1)}
     return showDestroyed(ctx, deps, {...place, subject: dutySubject, id, destroyedOn: duty.destroyedOn})
@@ -62,7 +63,8 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     panelsOf(deps, caller, {subject: dutySubject, id}, lang),
     timelineFor(deps, caller, dutySubject, id, lang, 5),
   ])
-  const [counts, {shown, tabs}] = [tally(all, today), partOf(ctx, id, all)]
+  const counts = tally(all, today)
+  const {shown, tabs} = partOf(ctx, id, all)
   const {changed, wrong} = may.keep ? newsOfList(deps, duty) : {changed: false, wrong: null}
   const link = (offered: boolean, name: string, next = false) =>
     offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyPath(id)}/${name}`, next}] : []

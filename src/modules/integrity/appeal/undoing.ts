@@ -27,7 +27,8 @@ export const penaltyCancelled = stepKind({
   problems: (at, {details: {effect}, onDay}) =>
     filing.problemsOfEffect(at, onDay, {kind: 'annul-penalty', effect}, filing.afterwards(at)),
   paper(at, {details: {effect}, words: text}) {
-    const [old, ruling] = [penaltyOf(at), lastRuling(at)]
+    const old = penaltyOf(at)
+    const ruling = lastRuling(at)
     const order = `คำสั่งลงโทษ${old && `${say.penaltyName(old.details.penalty)} ${filing.citedAs(old)}`}`
     const grounds = ruling ? [say.rulingText(at, ruling)] : []
     return {

@@ -61,7 +61,8 @@ export const registerSection: Section = async (reading) => {
   const notices = []
   for (const who of watched) {
     const isHis = ({officialId}: {officialId: string}) => officialId === who.officialId
-    const [post, leaving] = [held.find(isHis), leavings.find(isHis)]
+    const post = held.find(isHis)
+    const leaving = leavings.find(isHis)
     if (leaving && (leaving.how !== 'retired' || (leaving.on ?? today) <= addMonths(today, foresight)))
       notices.push(await leavingNotice(reading, who, leaving))
     const stated = ever({...opened, who}, 'post-stated', 'accused-moved').flatMap(({details}) => details.before ?? [])

@@ -51,7 +51,8 @@ export const manifest = stepKind({
     if (!absentFrom) return {ground}
     const days = (await numbersInForce(at.deps, at.db))(absenceDays, absentFrom) ?? 0
     // the first day of absence counts, and so do the holidays within
-    const [day, left] = [addDays(absentFrom, days), leftOn(at)]
+    const day = addDays(absentFrom, days)
+    const left = leftOn(at)
     if (at.today < day || (left !== null && left <= day)) refuse('absentFrom', 'branch.problem.tooShort', {days, day})
     return {ground, absentFrom}
   },

@@ -90,7 +90,8 @@ export const clockSection: Section = async ({deps, opened, lang, t}) => {
     return {...shown, accusedId: clock.accusedId, about: who?.name ?? null, href: null}
   })
   if (clocks.length === 0) return null
-  const [open, past] = [clocks.filter(({state}) => isOpen(state)), clocks.filter(({state}) => !isOpen(state))]
+  const open = clocks.filter(({state}) => isOpen(state))
+  const past = clocks.filter(({state}) => !isOpen(state))
   return {view: 'integrity/clock/_section', model: {open, past, pastCount: past.length}}
 }
 

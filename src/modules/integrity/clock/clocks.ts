@@ -3,6 +3,8 @@ import {addYears, type Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {all, ever, last, type Whose} from '../docket/standing.ts'
 import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
+import type {Law} from '../law.ts'
+import {penaltyOf} from '../penalty/course.ts'
 import {type CaseFacts, caseFacts} from '../rule-subject/case-facts.ts'
 import {
   after,
@@ -14,8 +16,6 @@ import {
   penaltyFacts,
   proceedingsOf,
 } from '../rule-subject/facts.ts'
-import type {Law} from '../law.ts'
-import {penaltyOf} from '../penalty/course.ts'
 import {type Clock, type Start, starting} from './clock.ts'
 
 /** All that were ever started in the present proceedings, by their day. */
@@ -108,10 +108,8 @@ function ofObjections({whose, start, today}: On): Clock[] {
 function ofCharge({whose, facts, start}: On): Clock[] {
   const charge = last(whose, 'charged')
   const served = after(whose, charge, 'charge-served').at(-1)
-  const [count, heardOn] = [
-    charge?.details.answerDays,
-    dayOf(after(whose, served, 'heard').find(({details}) => details.answer !== 'waived')),
-  ]
+  const count = charge?.details.answerDays
+  const heardOn = dayOf(after(whose, served, 'heard').find(({details}) => details.answer !== 'waived'))
   return count && (heardOn || !facts.decidedOn) ? start('answerCharge', served?.details.knownOn, heardOn, {count}) : []
 }
 

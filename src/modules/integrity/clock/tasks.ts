@@ -57,7 +57,8 @@ const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
 
 /** Only those that count something. */
 export async function clockTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
-  const [all, today] = [await watched(deps, caller), deps.clock.today()]
+  const all = await watched(deps, caller)
+  const today = deps.clock.today()
   // whoever only inquires does not answer for the office's days
   const owed = all.flatMap(({docket, clocks}) =>
     clocks.filter(({clock}) => isOwed(clock, today) && (docket.edit === docket.inquire || isHis(docket, clock))),

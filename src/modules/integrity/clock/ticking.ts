@@ -47,7 +47,8 @@ const cache = new WeakMap<object, CachedClocks>()
 export async function watchedBy(deps: Deps, caller: Caller): Promise<Watched[]> {
   if (!maySome(caller.ability)) return []
   const {db} = deps
-  const [today, key] = [deps.clock.today(), db.getExecutor().adapter]
+  const today = deps.clock.today()
+  const key = db.getExecutor().adapter
   const rows = await docketsUnderWay(db, caller.ability, addDays(today, -daysAfterClosing))
   if (cache.get(key)?.today !== today) cache.set(key, {today, dockets: new Map()})
   const {dockets} = cache.get(key) as CachedClocks

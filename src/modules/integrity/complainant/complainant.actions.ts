@@ -27,7 +27,8 @@ type Sending = {
 
 /** @returns the id of the sending */
 export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending: Sending): Promise<string> {
-  const [id, {identity, code}] = [newId(), sending]
+  const id = newId()
+  const {identity, code} = sending
   const row = {
     docketId: docket.id,
     identitySealed: identity && sealIdentity(keys, id, identity),
@@ -96,7 +97,8 @@ export async function noteUnsealings(tx: Tx, docketId: string, latestId: string)
 /** The code of a complaint that an officer entered. @throws Refusal conflict: it has one */
 export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
   const {unitId} = (await lockDocketFor(tx, docketId, 'edit')).docket
-  const [row, code] = [await complainants.locked(tx, id, null, {docketId}), newReceiptCode()]
+  const row = await complainants.locked(tx, id, null, {docketId})
+  const code = newReceiptCode()
   if (row.receiptHash !== null) throw conflict('complainant.problem.hasCode')
   await complainants.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'receipt-given', {unitId})
   return code
@@ -107,7 +109,8 @@ export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: stri
   const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
   await assertUnsealed(tx, docketId)
   const rows = await complainantsOf(tx.db, docketId)
-  const [whose, code] = [rows.find((row) => row.id === id), newReceiptCode()]
+  const whose = rows.find((row) => row.id === id)
+  const code = newReceiptCode()
   const identity = whose && identityOf(keys, whose)
   if (!identity) throw notFound()
   for (const row of rows.filter((each) => JSON.stringify(identityOf(keys, each)) === JSON.stringify(identity))) {

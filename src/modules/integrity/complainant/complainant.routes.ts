@@ -125,7 +125,8 @@ async function showNaming(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
 
 async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
   const {docket} = await openDocket(ctx, deps)
-  const [file, rows] = [await fileById(deps.db, String(ctx.params.file)), await complainantsOf(deps.db, docket.id)]
+  const file = await fileById(deps.db, String(ctx.params.file))
+  const rows = await complainantsOf(deps.db, docket.id)
   if (file?.subject !== complainantSubject || !rows.some(({id}) => id === file.subjectId)) throw notFound()
   await transact(deps, ctx.state.caller, async (tx) => {
     await act.assertUnsealed(tx, docket.id)

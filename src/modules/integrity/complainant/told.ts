@@ -12,7 +12,8 @@ const toldIn = (dossier: Dossier) => ever({...dossier, who: null}, 'told').map((
 
 /** What the complainant still has to be told. A docket that was joined has no result of its own. */
 export function owedWord(dossier: Dossier): 'receipt' | 'result' | null {
-  const [{state}, told] = [dossier.docket, toldIn(dossier)]
+  const {state} = dossier.docket
+  const told = toldIn(dossier)
   if (isEnd(state) && state !== 'joined') return told.includes('result') ? null : 'result'
   return told.length > 0 ? null : 'receipt'
 }

@@ -69,7 +69,8 @@ async function accusedIn({db, clock}: Deps, provinceId: string, typed: unknown) 
         .map(cleanText),
     ),
   ].filter(Boolean)
-  const [accused, problems] = [new Map<string | null, PostHeld>(), [] as Problem[]]
+  const accused = new Map<string | null, PostHeld>()
+  const problems = [] as Problem[]
   if (names.length > mostAccused)
     problems.push({field: 'accused', message: {key: 'intake.problem.tooMany', values: {most: mostAccused}}})
   for (const name of names.slice(0, mostAccused)) {
@@ -81,7 +82,9 @@ async function accusedIn({db, clock}: Deps, provinceId: string, typed: unknown) 
 }
 
 async function submitEntry(ctx: Ctx, deps: Deps): Promise<Done> {
-  const [unitId, today, {body, uploads}] = [await ownProvince(ctx, deps), deps.clock.today(), ctx.state]
+  const unitId = await ownProvince(ctx, deps)
+  const today = deps.clock.today()
+  const {body, uploads} = ctx.state
   const {accused, problems} = await accusedIn(deps, unitId, body.accused)
   const wrongFiles = await fileProblems(uploads, await readSetting(deps.db, 'files.megabytes', today))
   const input = readForm(entryInput, body, [...entryProblems(body, today), ...problems, ...wrongFiles])

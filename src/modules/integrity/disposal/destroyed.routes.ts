@@ -18,7 +18,8 @@ async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
 
 /** @returns false unless the docket of the address was destroyed */
 export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean> {
-  const [left, t] = [await opened(ctx, deps), translatorFor(ctx)]
+  const left = await opened(ctx, deps)
+  const t = translatorFor(ctx)
   if (!left) return false
   const {id, reference, destroyedOn} = left.docket
   const place = {

@@ -13,7 +13,8 @@ export const maySome = (ability: Ability, action: Action = 'read'): boolean =>
 type Scope = {table: string; few: boolean}
 
 function has({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', his: Expression<SqlBool>) {
-  const [id, from] = [sql.ref(`${table}.id`), sql.table(rows)]
+  const id = sql.ref(`${table}.id`)
+  const from = sql.table(rows)
   return few
     ? sql`exists (select 1 from ${from} where docket_id = ${id} and ${amongFew(his)})`
     : sql`${id} in (select docket_id from ${from} where ${his})`

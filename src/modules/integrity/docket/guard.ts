@@ -34,7 +34,8 @@ export const deskAmong = (free: readonly Watcher[]): Desk | null =>
  * concerns. @returns the docket as it is afterwards
  */
 export async function guard(tx: Tx, id: string, named: readonly Desk[] = []): Promise<Dossier> {
-  const [dossier, watchers] = [await lockDocket(tx, id), await watchersOn(tx.db, tx.today)]
+  const dossier = await lockDocket(tx, id)
+  const watchers = await watchersOn(tx.db, tx.today)
   const {docket} = dossier
   const people = [...watchers, ...dossier.duties]
   const whys = await concernsOf(tx, dossier, people)

@@ -21,7 +21,8 @@ const attach = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, {uploads
 /** @returns its id. @throws Refusal forbidden, invalid */
 export async function reportGift(tx: Tx, deps: Deps, sent: Sent): Promise<string> {
   const {db, actor, today} = tx
-  const [accountId, {officialId}] = [actor.accountId ?? '', actor]
+  const accountId = actor.accountId ?? ''
+  const {officialId} = actor
   tx.require('report', giftSubject, {accountId, officialId})
   const input = await readReport(db, sent.body, today)
   const [held] = await postsHeldOn(db, officialId ? [officialId] : [], today)

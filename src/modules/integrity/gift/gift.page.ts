@@ -69,7 +69,8 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
 
 export function giftPage(gift: GiftTable, giversAgency: string | null, {ability, lang, t}: PageReader) {
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
-  const [title, path] = [giftName(gift), giftPath(gift.id)]
+  const title = giftName(gift)
+  const path = giftPath(gift.id)
   const {reporter, post, agency, receiver, relation, giver, giverAddress: giverPath, occasion} = gift
   const {
     sentUpTo,

@@ -63,9 +63,11 @@ export function giftRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
-  const [reader, today] = [readerOf(ctx), deps.clock.today()]
+  const reader = readerOf(ctx)
+  const today = deps.clock.today()
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
-  const [kept, now] = [fiscalYearOf((await firstGiftOn(deps.db, reader.ability)) ?? today), fiscalYearOf(today)]
+  const kept = fiscalYearOf((await firstGiftOn(deps.db, reader.ability)) ?? today)
+  const now = fiscalYearOf(today)
   const first = Math.min(kept, (await firstYearDeleted(deps.db, giftSubject)) ?? kept)
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
   const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
@@ -75,7 +77,8 @@ async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, reader] = [ctx.state, readerOf(ctx)]
+  const {caller, lang} = ctx.state
+  const reader = readerOf(ctx)
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
   if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsPath})
   const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
@@ -99,7 +102,8 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showReport(ctx: Ctx, deps: Deps, gift: GiftTable | null, formState: FormState): Promise<void> {
-  const [{ability, t}, today] = [readerOf(ctx), deps.clock.today()]
+  const {ability, t} = readerOf(ctx)
+  const today = deps.clock.today()
   if (!can(ability, 'report', giftSubject, gift ?? ctx.state.caller.actor)) throw forbidden()
   if (gift && formState.values === null && !isChangeable(gift)) throw conflict('gift.problem.movedOn')
   const law = await giftLaw(deps, deps.db)

@@ -31,7 +31,8 @@ export const policyPage: LivePage = async ({deps, db, provinceId, fiscalYear}) =
 }
 
 export const reportPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
-  const [from, end] = [fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)]
+  const from = fiscalYearStart(fiscalYear)
+  const end = fiscalYearEnd(fiscalYear)
   if (on < from) return null
   const all = await giftsOfYear(db, provinceId, fiscalYear)
   const period = `ปีงบประมาณ พ.ศ. ${fiscalYear} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(on < end ? on : end)}`

@@ -72,7 +72,8 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const {ability, t} = readerOf(ctx)
   const unitId = (await provinceUnit(deps.db)) ?? ''
   if (!can(ability, 'propose', policySubject, {unitId})) throw forbidden()
-  const [years, earlier] = [yearsOpen(deps.clock.today()), await policiesOf(deps.db, unitId)]
+  const years = yearsOpen(deps.clock.today())
+  const earlier = await policiesOf(deps.db, unitId)
   const place = {
     title: t('giftPolicy.add'),
     above: [{label: t('giftPolicy.one'), href: policiesPath}],

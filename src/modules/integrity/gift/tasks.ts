@@ -44,7 +44,8 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
         dueOn: days ? addDays(from, law(days, from)) : null,
         cameOn: effectiveOn,
       })
-    const [keeps, isOwn] = [can(ability, 'notify', postChangeSubject, change), change.officialId === actor.officialId]
+    const keeps = can(ability, 'notify', postChangeSubject, change)
+    const isOwn = change.officialId === actor.officialId
     if (keeps && change.naccToldOn === null) add('notify', orderedOn, 'noticeDays')
     if ((keeps || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect', effectiveOn)
     if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))

@@ -23,7 +23,8 @@ function candidatesOf(now: Now): {who: AccusedTable; needed: boolean; serious: b
   const before = sittingOf(now)?.accused ?? []
   return (now.docket.kind === 'complaint' ? now.accused : []).flatMap((who) => {
     const whose = {...now, who}
-    const [state, serious] = [stateOf(whose), isSerious(whose)]
+    const state = stateOf(whose)
+    const serious = isSerious(whose)
     if (before.includes(who)) return {who, needed: false, serious}
     if (basisOf(whose) !== 'inquiry') return []
     // a minor case that has run its course can only become a serious one

@@ -57,7 +57,8 @@ export const charged = stepKind({
   },
   problems: (at) => workProblems(at, sittingOf(at)?.members ?? []),
   async paper(at, {words: wording, details}, input) {
-    const [committee, {governor}] = [sittingOf(at), await provinceOf(at)]
+    const committee = sittingOf(at)
+    const {governor} = await provinceOf(at)
     const who = at.who && withPost(at.who)
     const by = committee ? 'คณะกรรมการสอบสวน' : governor
     const from = committee

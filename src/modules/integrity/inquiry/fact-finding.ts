@@ -42,7 +42,8 @@ export const factFindingOrdered = stepKind({
   problems: (at, {details}) => namingProblems(at, details.members),
   says: (_at, {details}) => describeMembers(details.members),
   async paper(at, {details: {members}, words: wording}) {
-    const [earlier, {province}] = [factFindingOf(at), await provinceOf(at)]
+    const earlier = factFindingOf(at)
+    const {province} = await provinceOf(at)
     const reached = within(at, 'screened').at(-1)?.details.proposedOn
     const due = reached && (await dayAfter(at, reached, 'factFindingDays'))
     const named = members.length > 1 ? 'คณะกรรมการสืบสวนข้อเท็จจริง' : 'ผู้สืบสวนข้อเท็จจริง'
@@ -84,7 +85,8 @@ export const factFindingReported = stepKind({
   details: (_at, {grounds}) => ({grounds: grounds === 'yes'}),
   problems: (at) => workProblems(at, factFindersOf(at)),
   async paper(at, {details, words: wording}, {reasons}) {
-    const [finding, {province, governor}] = [factFindingOf(at), await provinceOf(at)]
+    const finding = factFindingOf(at)
+    const {province, governor} = await provinceOf(at)
     const {order, members} = finding as NonNullable<typeof finding>
     return {
       form: 'memo',

@@ -50,7 +50,8 @@ export const servedSince = (committee: Sitting, who: AccusedTable | null, order 
 /** What he signs when he is handed the order. Its day is left for the pen. */
 export async function receiptOf(at: At): Promise<StepPaper> {
   const committee = sitting(at)
-  const [latest, {province}] = [latestOrder(committee), await provinceOf(at)]
+  const latest = latestOrder(committee)
+  const {province} = await provinceOf(at)
   const changed = latest === committee.order ? '' : ` ต่อมามี${orderCited(province, latest)} เปลี่ยนแปลงกรรมการสอบสวน`
   return {
     form: 'record',

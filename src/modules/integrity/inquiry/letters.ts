@@ -41,7 +41,8 @@ export const extended = stepKind({
   words: 'required',
   own: ['words'],
   async asks(at) {
-    const [kinds, most] = [kindsOfTime(at), await numberOf(at, 'longestExtensionDays')]
+    const kinds = kindsOfTime(at)
+    const most = await numberOf(at, 'longestExtensionDays')
     return {
       of: ask.one(ask.worded('inquiry.time', kinds), {first: kinds[0] ?? ''}),
       days: ask.number(1, most, {help: 'inquiry.help.days', values: {most}}),

@@ -27,7 +27,8 @@ export const meeting = stepKind({
   when(now) {
     const committee = sittingOf(now)
     if (!committee?.fit || within(committee, 'chair-informed').length === 0) return false
-    const [{members, working, order}, {awaited}] = [committee, purposesOf(now, committee)]
+    const {members, working, order} = committee
+    const {awaited} = purposesOf(now, committee)
     const fewest = order.details.fewest ?? order.details.members.length
     return next(awaited && working.length >= quorumOf(awaited, members.length, fewest)) || 'possible'
   },

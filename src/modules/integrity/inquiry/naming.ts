@@ -112,7 +112,8 @@ export type Unfit = {member: Member; why: 'accused' | 'named' | 'kin' | 'recused
 /** Those of them whom the docket concerns or who have left service, as the records say today. */
 export async function unfitAmong(at: At, members: readonly Member[]): Promise<Unfit[]> {
   const ids = members.flatMap(({officialId}) => officialId ?? [])
-  const [concerns, held] = [await concernsOf(at, at, members.map(asSomebody)), await postsHeldOn(at.db, ids, at.today)]
+  const concerns = await concernsOf(at, at, members.map(asSomebody))
+  const held = await postsHeldOn(at.db, ids, at.today)
   return members.flatMap((member, place) => {
     const left = held.some(({officialId, status}) => officialId === member.officialId && status === leftService)
     const why = concerns[place] ?? (left ? 'left' : null)

@@ -9,6 +9,7 @@ const rankOf = ({positionType, positionLevel}: Ranked): number =>
 
 /** Null: the Act orders levels only within one type of post (s.46), so a person has to compare these. */
 export function isBelow(chair: Ranked, accused: Ranked): boolean | null {
-  const [own, other] = [rankOf(chair), rankOf(accused)]
+  const own = rankOf(chair)
+  const other = rankOf(accused)
   return chair.positionType === accused.positionType && own >= 0 && other >= 0 ? own < other : null
 }

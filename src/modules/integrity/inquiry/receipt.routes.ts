@@ -18,7 +18,9 @@ export function receiptRoutes(router: Routes, deps: Deps): void {
 /** It is taken along when the order is served, so it is printed before there is a step. */
 async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
   const opened = await openDocket(ctx, deps)
-  const [{docket}, {caller}, {db}] = [opened, ctx.state, deps]
+  const {docket} = opened
+  const {caller} = ctx.state
+  const {db} = deps
   const who = whoOf(orderServed, opened, queryOf(ctx).accused ?? null)
   const at = {...opened, who, today: deps.clock.today(), deps, db, ability: caller.ability}
   if (!sittingOf(at)) throw notFound()

@@ -52,10 +52,12 @@ export type Sitting = Inquiry & {accused: AccusedTable[]; members: Member[]; wor
 
 /** The committee that has not yet reported; with `who`, only if it inquires into him. */
 export function sittingOf(now: On & {who?: AccusedTable | null}): Sitting | undefined {
-  const [whole, accused] = [{...now, who: null}, inquiredInto(now)]
+  const whole = {...now, who: null}
+  const accused = inquiredInto(now)
   const inquiry = inquiryOf(whole)
   if (!inquiry || !accused.some(({id}) => !now.who || id === now.who.id)) return undefined
-  const [members, resting] = [membersOf(whole, now.today), restingOf(whole, now.today)]
+  const members = membersOf(whole, now.today)
+  const resting = restingOf(whole, now.today)
   const working = members.filter((member) => !resting.includes(member))
   return {
     ...inquiry,

@@ -59,7 +59,8 @@ export const statement = stepKind({
       : workProblems(at, finders, 'present')
   },
   async paper(at, {details: {witness, accusedId, present = []}, words: text}, {place}) {
-    const [committee, questioners] = [sittingOf(at), questionersOf(at)]
+    const committee = sittingOf(at)
+    const questioners = questionersOf(at)
     const who = at.accused.find(({id}) => id === accusedId)
     const role = witness ? 'พยาน' : 'ผู้ถูกกล่าวหา'
     const asked = signing(keyed(questioners, present), questioners)

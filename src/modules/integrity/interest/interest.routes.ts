@@ -63,7 +63,9 @@ const backOf = (ctx: Ctx, from = fromOf(ctx)) => (from ? postChangePath(from) : 
 
 /** Whoever may see only his own finds these here. */
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [reader, ownId, {db}] = [readerOf(ctx), ctx.state.caller.actor.officialId, deps]
+  const reader = readerOf(ctx)
+  const ownId = ctx.state.caller.actor.officialId
+  const {db} = deps
   if (!canSome(reader.ability, 'list', interestSubject)) {
     if (!ownId) throw notFound()
     return showInterests(ctx, deps, ownId)
@@ -79,14 +81,16 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** The address names an official or, as on a disposal list, one of his interests. */
 async function showAsked(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability, t}, id] = [readerOf(ctx), String(ctx.params.id)]
+  const {ability, t} = readerOf(ctx)
+  const id = String(ctx.params.id)
   if (await deletedById(deps.db, interestSubject, id))
     return showDeleted(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsPath})
   await showInterests(ctx, deps, (await interests.one(deps.db, ability, id))?.officialId ?? id)
 }
 
 async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<void> {
-  const [reader, {db}] = [readerOf(ctx), deps]
+  const reader = readerOf(ctx)
+  const {db} = deps
   const {ability, lang, t} = reader
   const holder = await holderOf(db, ability, officialId, deps.clock.today())
   const rows = await ownInterests(db, [officialId])
@@ -110,7 +114,9 @@ async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<
 }
 
 async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
-  const [reader, {caller, lang}, {db}] = [readerOf(ctx), ctx.state, deps]
+  const reader = readerOf(ctx)
+  const {caller, lang} = ctx.state
+  const {db} = deps
   const change = await requestedRow(postChangeForms, ctx, deps)
   const {id, officialId} = change
   const rows = await ownInterests(db, [officialId])
@@ -126,7 +132,8 @@ async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
 const field = fieldsIn('interest')
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability, t}, from] = [readerOf(ctx), fromOf(ctx)]
+  const {ability, t} = readerOf(ctx)
+  const from = fromOf(ctx)
   const holder = await holderOf(deps.db, ability, String(ctx.params.id), deps.clock.today())
   if (!can(ability, 'declare', interestSubject, holder)) throw forbidden()
   const place = {

@@ -22,7 +22,8 @@ export const isListed = (
   held: Pick<PostHeld, 'post' | 'positionType' | 'positionLevel'>,
   listed: readonly string[],
 ) => {
-  const [type, level] = [held.positionType ?? '', held.positionLevel ?? '']
+  const type = held.positionType ?? ''
+  const level = held.positionLevel ?? ''
   const ranks = [searchText(type), searchText(type, level), searchText(type, 'ระดับ', level)]
   return listed.some(
     (line) => ranks.includes(searchText(line)) || searchText(held.post ?? '').startsWith(searchText(line)),

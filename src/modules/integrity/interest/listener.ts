@@ -48,7 +48,8 @@ async function changesBy({db, today}: Tx, {id, effectiveOn}: Order): Promise<Fou
     )
     for (const held of await postsHeldOn(db, ids, effectiveOn)) {
       const {officialId, name} = held
-      const [postTaken, postLeft] = [postOf(held), newcomers.has(officialId) ? null : postOf(before.get(officialId))]
+      const postTaken = postOf(held)
+      const postLeft = newcomers.has(officialId) ? null : postOf(before.get(officialId))
       if (postTaken !== postLeft) found.push({officialId, name, postTaken, postLeft})
     }
   })

@@ -19,7 +19,8 @@ export function ownRoutes(router: Routes, deps: Deps): void {
 }
 
 async function servedOf(ctx: Ctx, deps: Deps): Promise<Served[]> {
-  const [{db}, today] = [deps, deps.clock.today()]
+  const {db} = deps
+  const today = deps.clock.today()
   const {actor} = ctx.state.caller
   const rows = await servedOn(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
   const [dossiers, law, calendar] = await Promise.all([dossiersOf(db, rows), lawOf({deps, db}), holidayCalendar(db)])
@@ -53,7 +54,8 @@ async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const [id, served] = [String(ctx.params.step), await servedOf(ctx, deps)]
+  const id = String(ctx.params.step)
+  const served = await servedOf(ctx, deps)
   const found = served
     .flatMap(({docket, own}) => own.map(({step}) => ({docket, step})))
     .find(({step}) => step.id === id)

@@ -116,6 +116,7 @@ export function servingOf(whose: Whose): Step<'penalty-served'> | undefined {
 
 /** The report on the present decision. */
 export function reportOf(whose: Whose): Step<'reported-up'> | undefined {
-  const [report, decision] = [last(whose, 'reported-up'), decisionOf(whose)]
+  const report = last(whose, 'reported-up')
+  const decision = decisionOf(whose)
   return decision && isAfter(report, decision) ? report : undefined
 }

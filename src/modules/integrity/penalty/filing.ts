@@ -87,7 +87,8 @@ type Returned = {effectiveOn?: Day | null; positionNumber?: string | null}
 
 /** The effect of an order that only ends what keeps him from work, or from his whole salary. */
 export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: Returned): Promise<Effect> {
-  const [becomes, salaryBy] = [afterwards(at), reductionOf(at)]
+  const becomes = afterwards(at)
+  const salaryBy = reductionOf(at)
   const ended = becomes === 'out' ? ever(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
   const order = penaltyOf(at)
   const reducedOn = order && salaryBy > 0 ? firstOfMonth(order.details.since ?? order.onDay) : null

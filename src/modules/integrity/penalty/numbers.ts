@@ -6,7 +6,8 @@ import type {At} from '../step/step.ts'
 
 export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
   const law = await lawOf(at)
-  const [least, most] = [law('leastCutMonths', day), law('mostCutMonths', day)]
+  const least = law('leastCutMonths', day)
+  const most = law('mostCutMonths', day)
   return {
     percents: {
       ตัดเงินเดือน: [law('lowCutPercent', day), law('highCutPercent', day)],

@@ -17,7 +17,8 @@ export const fileSection: Section = async ({deps, opened, t}) => {
   )
   const absent = await unansweredAbsences(deps.db, served)
   const notices = opened.accused.flatMap((who) => {
-    const [whose, {name, officialId}] = [{...opened, who}, who]
+    const whose = {...opened, who}
+    const {name, officialId} = who
     const notice = (what: string, href: string, tone = 'attention') => ({
       tone,
       title: t(`penalty.notice.${what}`, {name, day: suspensionOf(whose)?.onDay ?? ''}),

@@ -34,7 +34,8 @@ export function moneyText(at: At, isReplaced: boolean): string | null {
 export async function penaltyPaper(at: At, {details, words: text}: Draft<'penalty-ordered'>): Promise<StepPaper> {
   const {penalty, serious, effect, leniency, since} = details
   const ruling = owedToRuling(at) ? lastRuling(at) : undefined
-  const [old, suspension] = [penaltyOf(at), suspensionOf(at)]
+  const old = penaltyOf(at)
+  const suspension = suspensionOf(at)
   const wealth = basisOf(at) === 'nacc-unusual-wealth'
   const grounds = ruling ? [say.rulingText(at, ruling)] : say.groundsWords(at)
   const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''

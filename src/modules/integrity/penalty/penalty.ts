@@ -97,7 +97,9 @@ const salaryAsk: ask.Ask<number | null> = {
 }
 
 async function asks(at: At) {
-  const [choices, law, file] = [permitted(at), await numbersOn(at, at.today), await filing.fileOf(at)]
+  const choices = permitted(at)
+  const law = await numbersOn(at, at.today)
+  const file = await filing.fileOf(at)
   const help = `penalty.penalty-ordered.${choices.length === 1 ? 'bound' : 'free'}`
   const isSlight = choices.includes('ภาคทัณฑ์') && choices.length > 1
   const serious = choices.some(isGrave)
@@ -141,7 +143,8 @@ async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Pro
     return [{field: '', message: {key: 'docket.problem.overtaken'}}]
   const plan = await filing.planOf(at, onDay, orderOf(details))
   if (!owedToRuling(at)) {
-    const [lastDay, resolvedOn] = [await lastDayAfterLeaving(at), last(at, 'resolved')?.onDay ?? '']
+    const lastDay = await lastDayAfterLeaving(at)
+    const resolvedOn = last(at, 'resolved')?.onDay ?? ''
     const misread = [...resolutionProblems(at), ...resolvedRateProblems(at, details)]
     if (misread.length > 0) return misread
     if (plan?.hasLeft && leftOn(at) === null) return [problemAt('', 'leftUnrecorded')]

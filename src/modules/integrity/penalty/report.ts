@@ -57,7 +57,8 @@ export const reportedUp = stepKind({
   },
   details: (_at, {to}) => ({to}),
   paper(at, {details: {to}, words: text}, {matter}) {
-    const [decision, ministry] = [decisionOf(at) as Step, at.who?.ministry?.replace(/^กระทรวง/, '') ?? '']
+    const decision = decisionOf(at) as Step
+    const ministry = at.who?.ministry?.replace(/^กระทรวง/, '') ?? ''
     return {
       form: 'letter',
       title: 'รายงานการดำเนินการทางวินัย',

@@ -66,7 +66,8 @@ export function rulingText(now: Now, {by, step}: Ruling): string {
 
 /** The finding and the resolution on which a first decision rests. */
 export function groundsWords(now: Now): string[] {
-  const [finding, resolved] = [findingOf(now), last(now, 'resolved')]
+  const finding = findingOf(now)
+  const resolved = last(now, 'resolved')
   return [
     finding &&
       `มติชี้มูลของคณะกรรมการ ${basisOf(now) === 'pacc' ? 'ป.ป.ท.' : 'ป.ป.ช.'}${finding.letter ? ` ตามหนังสือที่ ${finding.letter}` : ''}`,

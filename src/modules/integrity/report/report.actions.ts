@@ -21,7 +21,9 @@ import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
 
 /** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
 export async function sendLetter(tx: Tx, {keys, clock}: Deps, letter: Letter): Promise<{code: string}> {
-  const [unitId, letterHash, identity] = [await provinceUnit(tx.db), letterHashOf(keys, letter), writerOf(letter)]
+  const unitId = await provinceUnit(tx.db)
+  const letterHash = letterHashOf(keys, letter)
+  const identity = writerOf(letter)
   if (unitId === null) throw notFound()
   const {named, wantsSecrecy} = letter
   const earlier = await docketOfLetter(tx.db, letterHash)

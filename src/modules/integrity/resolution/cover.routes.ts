@@ -52,7 +52,9 @@ function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {
 }
 
 async function showCover(ctx: Ctx, deps: Deps): Promise<void> {
-  const [opened, {db}, today] = [await openDocket(ctx, deps), deps, deps.clock.today()]
+  const opened = await openDocket(ctx, deps)
+  const {db} = deps
+  const today = deps.clock.today()
   const {docket} = opened
   await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
   const rows = await stepRowsOf(db, docket.id)

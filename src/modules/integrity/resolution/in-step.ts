@@ -44,7 +44,8 @@ async function takeBackIfOver(tx: Tx, sent: Step, matter: Matter): Promise<void>
 
 /** A resolution that is corrected before the order must be read anew; after it, the docket only learns of it. */
 async function noteAnswer(tx: Tx, deps: Deps, sent: Step, matter: Matter): Promise<void> {
-  const [whose, answer] = [await whoseOf(tx, sent), answerIn(matter)]
+  const whose = await whoseOf(tx, sent)
+  const answer = answerIn(matter)
   const known = answerTo(whose, sent)
   if (!answer || (known?.details.outcome === answer.outcome && known.words === answer.words)) return
   const at = atWork(tx, deps, whose, sent.accusedId)

@@ -23,7 +23,9 @@ export function itemFileRoutes(router: Routes, deps: Deps): void {
 
 /** @throws Refusal not-found */
 async function openFile(ctx: Ctx, deps: Deps) {
-  const [{db}, {caller}, today] = [deps, ctx.state, deps.clock.today()]
+  const {db} = deps
+  const {caller} = ctx.state
+  const today = deps.clock.today()
   const item = await itemBefore(db, caller.ability, stepSubject, String(ctx.params.item), today)
   const docket = item && (await unbarredDocketOf(db, caller.ability, item.sourceId ?? ''))
   if (!item || !docket) throw notFound()
@@ -44,7 +46,9 @@ async function openFile(ctx: Ctx, deps: Deps) {
 async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
   const {item, who, steps, docket, seen} = await openFile(ctx, deps)
   await seen()
-  const [t, path, ids] = [translatorFor(ctx), itemFilePath(item.id), steps.map(({id}) => id)]
+  const t = translatorFor(ctx)
+  const path = itemFilePath(item.id)
+  const ids = steps.map(({id}) => id)
   const [rows, files] = await Promise.all([stepRowsOf(deps.db, docket.id), filesForMany(deps, stepSubject, ids, t)])
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`

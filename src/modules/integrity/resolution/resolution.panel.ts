@@ -35,7 +35,9 @@ export const beforeCommittee: Section = async ({deps: {db, clock}, caller, opene
   const rows = []
   for (const matter of await mattersOf(db, stepSubject, ids)) {
     const {who, step} = sent[ids.indexOf(matter.offer.subjectId)] as (typeof sent)[number]
-    const [item, standing, whose] = [matter.items.at(-1), standingOf(matter), {...opened, who}]
+    const item = matter.items.at(-1)
+    const standing = standingOf(matter)
+    const whose = {...opened, who}
     const isRead = ever(whose, 'resolved').some(({details}) => details.resolutionId === item?.resolutionId)
     const unattended = await isUnattended({db, today: clock.today()}, opened, matter)
     const warning = unattended ? 'unattended' : isRead && answerTo(whose, step)?.details.late ? 'correctedLate' : null

@@ -41,7 +41,9 @@ async function unattendedOffer(of: {db: Reader; today: Day}, dossier: Dossier, s
 }
 
 async function showPlacing(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [opened, t, today] = [await openDocket(ctx, deps, 'edit'), translatorFor(ctx), deps.clock.today()]
+  const opened = await openDocket(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
   const offer = await unattendedOffer({db: deps.db, today}, opened, ctx.params.step)
   const meetings = await meetingsAhead(deps.db, offer.committeeId, today)
   if (meetings.length === 0) throw conflict('verdict.problem.noMeeting')

@@ -69,7 +69,8 @@ export const sentToCommittee = stepKind({
     return to === 'province' && !(await committeeAt(at)) ? refused('noCommittee') : []
   },
   async paper(at, {details, words: wording}, input) {
-    const [{who}, name] = [at, await nameOf(at, details.to)]
+    const {who} = at
+    const name = await nameOf(at, details.to)
     const report = basisOf(at) === 'inquiry' ? last(at, 'inquiry-reported') : undefined
     const opinion = opinionOf(at)
     return {

@@ -20,7 +20,8 @@ export const matterTies: TiesOf = async (db, actor): Promise<Ties> => {
 }
 
 export const matterAbilities: DefineAbilities = ({forbid, tied}) => {
-  const [offers, items] = [tied(barredOffers), tied(barredItems)]
+  const offers = tied(barredOffers)
+  const items = tied(barredItems)
   if (offers.length > 0) forbid('place', 'AgendaOffer', {id: {$in: offers}})
   if (items.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: items}})

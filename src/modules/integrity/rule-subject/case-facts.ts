@@ -11,10 +11,13 @@ import {after, dayOf} from './facts.ts'
 export type CaseFacts = ReturnType<typeof caseFacts>
 
 export function caseFacts(dossier: Dossier, whose: Whose, today: Day) {
-  const [basis, decision, left] = [basisOf(whose), decisionOf(whose), leftOn(whose)]
+  const basis = basisOf(whose)
+  const decision = decisionOf(whose)
+  const left = leftOn(whose)
   const order = basis === 'inquiry' ? last(whose, 'inquiry-ordered') : undefined
   const grounds = last(whose, 'grounds-decided', 'anew') ?? last(whose, 'manifest')
-  const [finding, review] = [last(whose, 'finding-received'), last(whose, 'review-answered')]
+  const finding = last(whose, 'finding-received')
+  const review = last(whose, 'review-answered')
   const quashed = ever(whose, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
   return {
     // an inquiry keeps its times whatever it finds; whoever has left can only be punished for a serious offence

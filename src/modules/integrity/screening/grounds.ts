@@ -78,7 +78,8 @@ export const groundsDecided = stepKind({
         blocks: [],
         closing: `อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${act} จึงให้ยุติเรื่อง ${filing.returnText(at, effect)}`,
       }
-    const [report, left] = [last(at, 'fact-finding-reported'), leftOn(at)]
+    const report = last(at, 'fact-finding-reported')
+    const left = leftOn(at)
     return {
       form: 'memo',
       title: grounds === 'none' ? 'การยุติเรื่องเพราะกรณีไม่มีมูล' : 'การพิจารณาว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย',

@@ -23,7 +23,8 @@ export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedO
     )
 
 const shown = ['docket.id', 'docket.reference', 'docket.title', 'docket.receivedOn', 'docket.state'] as const
-const [latest, offered] = [200, 6]
+const latest = 200
+const offered = 6
 
 type Received = Pick<DocketTable, 'id' | 'receivedOn'>
 const olderFirst = (one: Received, other: Received) => (one.receivedOn + one.id < other.receivedOn + other.id ? -1 : 1)

@@ -76,7 +76,8 @@ export const sentOn = stepKind({
   words: 'optional',
   own: ['words'],
   async asks(at) {
-    const [first, route] = [await firstLetter(at), screenedTo(at)]
+    const first = await firstLetter(at)
+    const route = screenedTo(at)
     const people = sendable(at).map((who) => ({value: who.id, label: who.name, help: commanderOf(who, thai)}))
     const routes = route ? [route] : (['other-commander', 'anti-corruption'] as const)
     const suggestions = ['เลขาธิการคณะกรรมการ ป.ป.ช.', 'เลขาธิการคณะกรรมการ ป.ป.ท.', aboveGovernor]
@@ -100,7 +101,8 @@ export const sentOn = stepKind({
     return {to, route: route ?? screenedTo(at) ?? 'other-commander', ...(isPart && {accusedIds})}
   },
   async problems(at, {details}) {
-    const [sent, route] = [sentIn(at, details), screenedTo(at)]
+    const sent = sentIn(at, details)
+    const route = screenedTo(at)
     const problem = (field: string, key: string) => [{field, message: {key}}]
     if (!sent.every((who) => sendable(at).includes(who)) || (route && route !== details.route))
       return problem('to', 'docket.problem.overtaken')

@@ -9,7 +9,8 @@ import {publicFigures} from './statistics.store.ts'
 const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const
 
 export const complaintProcedure: LivePage = async ({deps, db, on, t}) => {
-  const [law, office] = [await lawOf({deps, db}), await readSetting(db, 'office.name', on)]
+  const law = await lawOf({deps, db})
+  const office = await readSetting(db, 'office.name', on)
   const days = {
     tell: law('tellComplainantDays', on),
     screening: law('screeningDays', on),

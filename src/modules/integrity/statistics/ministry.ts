@@ -20,9 +20,15 @@ const on = (step: {onDay: string} | undefined): WrittenCell => (step ? {date: st
 function rowOf(docket: DocketOfYear, who: AccusedTable | null): Record<string, WrittenCell | undefined> {
   const whose: Whose = {steps: docket.steps, proposed: [], who}
   const latest = <K extends StepName>(kind: K) => ever(whose, kind).at(-1)
-  const [facts, inquiry, resolved] = [latest('fact-finding-ordered'), latest('inquiry-ordered'), latest('resolved')]
-  const [grounds, order, report] = [latest('grounds-decided'), latest('penalty-ordered'), latest('reported-up')]
-  const [answer, appeal, ruling] = [latest('superior-answered'), latest('appealed'), latest('appeal-decided')]
+  const facts = latest('fact-finding-ordered')
+  const inquiry = latest('inquiry-ordered')
+  const resolved = latest('resolved')
+  const grounds = latest('grounds-decided')
+  const order = latest('penalty-ordered')
+  const report = latest('reported-up')
+  const answer = latest('superior-answered')
+  const appeal = latest('appealed')
+  const ruling = latest('appeal-decided')
   const answered = answer && (answer.details.changes ? 'ให้แก้ไขคำสั่ง' : 'รับทราบ')
   return {
     เลขที่เรื่อง: docket.reference,

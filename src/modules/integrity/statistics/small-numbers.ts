@@ -48,7 +48,8 @@ function corruptionShown({months, ...year}: Figures['corruption'], least: number
 /** The figures for people who may not read the dockets. They may hold all the tables beside each other. */
 export function withoutSmall(figures: Figures, least: number): Figures {
   const {category, channel, outcome, penalty, times, corruption} = figures
-  const [all, corrupt] = [category.total ?? 0, corruption.total ?? 0]
+  const all = category.total ?? 0
+  const corrupt = corruption.total ?? 0
   // the complaints of corruption are published, so the total would tell how few the others are
   const isTold = corrupt >= least && isSmall(all - corrupt, least)
   const shown = <K extends string>(shares: Shares<K>, known?: number) =>

@@ -33,11 +33,14 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(`${statisticsPath}/ministry.xlsx`, (ctx) => sendCases(ctx as Ctx, deps))
 }
 
-const [yearsOffered, yearsKept] = [5, 100]
+const yearsOffered = 5
+const yearsKept = 100
 
 /** What cannot be read, or is not open to him, is replaced by the usual choice. @throws Refusal not-found */
 function readRequest(ctx: Ctx, {clock}: Deps) {
-  const [{ability}, query, now] = [ctx.state.caller, queryOf(ctx), fiscalYearOf(clock.today())]
+  const {ability} = ctx.state.caller
+  const query = queryOf(ctx)
+  const now = fiscalYearOf(clock.today())
   const editions = [...(countsOwn(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
   const edition = editions.find((each) => each === query.edition) ?? editions[0]
   if (!edition) throw notFound()
@@ -55,7 +58,9 @@ async function readFigures(
   params: StatisticsParams,
   t = translatorFor(ctx),
 ): Promise<StatisticsPageData> {
-  const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), params]
+  const {ability} = ctx.state.caller
+  const today = clock.today()
+  const {year} = params
   const unrecorded = await unrecordedIn(db, year, today, t)
   if (params.edition === 'public') return {...params, unrecorded, ...(await publicFigures(db, {ability}, year, today))}
   const least = await readSetting(db, 'integrity.smallestShown', today)
@@ -64,7 +69,8 @@ async function readFigures(
 }
 
 async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{asked: params, ...choices}, t] = [readRequest(ctx, deps), translatorFor(ctx)]
+  const {asked: params, ...choices} = readRequest(ctx, deps)
+  const t = translatorFor(ctx)
   const page = statisticsPage(await readFigures(ctx, deps, params), choices, ctx.state.lang, t)
   const {tabs, tabsLabel} = docketTabs(ctx.state.caller.ability, statisticsPath, t)
   show(ctx, deps, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
@@ -100,7 +106,8 @@ async function workbookOf(sheet: string, {rows, ...written}: Written): Promise<B
 }
 
 async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
-  const [read, t] = [await endedFigures(ctx, deps), translatorFor(ctx)]
+  const read = await endedFigures(ctx, deps)
+  const t = translatorFor(ctx)
   const sheet = {...sheetOf(read, ctx.state.lang, t), widths: [70, 18, 18, 18]}
   sendWorkbook(ctx, sheet.headings[0] ?? '', await workbookOf(String(read.year), sheet))
 }

@@ -51,7 +51,8 @@ async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{doc
 
 /** Others get only a year that has ended, as it stood on its last day: two days' figures would differ by one docket. */
 export async function publicFigures(db: Reader, of: Counting, year: number, today: Day) {
-  const [least, until] = [await readSetting(db, 'integrity.smallestShown', today), fiscalYearEnd(year)]
+  const least = await readSetting(db, 'integrity.smallestShown', today)
+  const until = fiscalYearEnd(year)
   if (until >= today) return {least, until, figures: null}
   const read = await readYear(db, (await commonDockets(db, of, today)).dockets, year, until)
   return {least, until, figures: withoutSmall(figuresOf(read, year, until), least)}

@@ -61,7 +61,8 @@ export async function formOf(kind: StepKind, at: At, t: Translate) {
 
 /** Each answer that can be read, and what is wrong with the others. */
 export async function readAsks(asks: ask.Asks, body: State['body']) {
-  const [answers, problems]: [Record<string, unknown>, Problem[]] = [{}, []]
+  const answers: Record<string, unknown> = {}
+  const problems: Problem[] = []
   for (const [name, {schema}] of Object.entries(asks)) {
     const read = await z.object({[name]: schema}).safeParseAsync({[name]: body[name]})
     if (read.success) answers[name] = read.data[name]

@@ -85,7 +85,9 @@ async function showNewStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const kind = kindOf(String(ctx.params.kind))
   if (!kind?.by) throw notFound()
   const opened = await openDocket(ctx, deps, kind.by)
-  const [{accused = null, from}, t, {id}] = [queryOf(ctx), translatorFor(ctx), opened.docket]
+  const {accused = null, from} = queryOf(ctx)
+  const t = translatorFor(ctx)
+  const {id} = opened.docket
   const {ability} = ctx.state.caller
   const at = {...opened, who: whoOf(kind, opened, accused), today: deps.clock.today(), deps, db: deps.db, ability}
   // whoever came second still gets back what he typed
@@ -118,7 +120,8 @@ async function showChange(
   formState: FormState,
 ): Promise<void> {
   const opened = await openDocket(ctx, deps, 'inquire')
-  const [step, t] = [await stepIn(deps, opened, ctx.params.step), translatorFor(ctx)]
+  const step = await stepIn(deps, opened, ctx.params.step)
+  const t = translatorFor(ctx)
   const place = {
     title: t(`docket.${name}.title`),
     above: docketCrumbs(opened.docket, t),

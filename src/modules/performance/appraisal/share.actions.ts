@@ -78,7 +78,8 @@ export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed,
   const state = share.state === 'agreeing' && agreed && assesses ? 'under-way' : share.state
   const textOf = (all: readonly Pick<AppraisalItemTable, 'name' | 'target' | 'weight'>[]) =>
     all.map(({name, target, weight}) => `${name}${target ? `: ${target}` : ''} (${formatWeight(weight)}%)`).join(', ')
-  const [before, after] = [textOf(old), textOf(rows)]
+  const before = textOf(old)
+  const after = textOf(rows)
   const verb = state === share.state ? 'indicators-written' : `indicators-agreed${fromPaper ? '-on-paper' : ''}`
   await shares.change(tx, share, {state}, verb, {
     ...aboutForm(form),

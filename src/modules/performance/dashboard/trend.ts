@@ -5,13 +5,16 @@ import type {Scale} from '../framework/framework.ts'
 import {highestScore, lowestScore} from '../indicator/score.ts'
 import type {YearResult} from './year.store.ts'
 
-const [width, height, edge] = [72, 24, 4]
+const width = 72
+const height = 24
+const edge = 4
 
 /** Null if nothing was reported. */
 export function trendLine(results: readonly Pick<YearResult, 'period' | 'score'>[], scale: Scale, t: Translate) {
   const last = results.at(-1)
   if (!last) return null
-  const [low, high] = [lowestScore(scale), highestScore(scale)]
+  const low = lowestScore(scale)
+  const high = highestScore(scale)
   const x = (period: number) => Math.round(edge + ((width - 2 * edge) * (period - 3)) / 9)
   const y = (score: number) => Math.round(height - edge - ((height - 2 * edge) * (score - low)) / (high - low))
   return {

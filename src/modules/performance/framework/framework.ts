@@ -42,7 +42,8 @@ export const levelsOf = (framework: string): readonly Level[] => known(framework
  */
 export function frameworkOf(framework: string, fiscalYear: number, on?: Day): FrameworkVersion {
   const versions = known(framework)?.versions ?? []
-  const [first, last] = [fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)]
+  const first = fiscalYearStart(fiscalYear)
+  const last = fiscalYearEnd(fiscalYear)
   const day = on === undefined || on < first ? first : on > last ? last : on
   const found = versions.findLast(({from}) => from <= day) ?? versions[0]
   if (!found) throw new Error(`no such framework: ${framework}`)

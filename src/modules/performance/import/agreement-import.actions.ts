@@ -49,7 +49,8 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
     async take(tx, {id, name, again}, table) {
       const before = again ? await openImport(tx, agreementId, id) : null
       const read = await (draft ? indicatorsRead(tx, agreementId, table) : resultsRead(tx, agreementId, what, table))
-      const [fileName, content] = [name.slice(0, 200).trimEnd(), JSON.stringify(read)]
+      const fileName = name.slice(0, 200).trimEnd()
+      const content = JSON.stringify(read)
       const told = {unitId, after: {rows: read.rows.length, file: fileName}}
       if (before) await imports.change(tx, before, {content}, 'read', told)
       else await imports.add(tx, {agreementId, what, fileName, content, state: 'read'}, 'read', told, id)

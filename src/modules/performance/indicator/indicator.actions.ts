@@ -131,7 +131,8 @@ export async function weighIndicators(
   if (problem) throw invalid([problem])
   await keepDraft(tx, draft, rows)
   const say = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')
-  const [before, after] = [{weight: say(draft.indicators)}, {weight: say(rows)}]
+  const before = {weight: say(draft.indicators)}
+  const after = {weight: say(rows)}
   agreements.tell(tx, draft.agreement, 'weighed', {before, after})
 }
 

@@ -23,8 +23,10 @@ export function scoreOf({scale, direction, targets, value}: Scored): number {
   if (direction === 'yes-no') return value > 0 ? highestScore(scale) : lowestScore(scale)
   const towards = direction === 'falling' ? -1 : 1
   const reached = targets.findLastIndex((target) => (value - target) * towards >= 0)
-  const [from, to] = [targets[reached], targets[reached + 1]]
-  const [low, high] = [points[reached], points[reached + 1]]
+  const from = targets[reached]
+  const to = targets[reached + 1]
+  const low = points[reached]
+  const high = points[reached + 1]
   if (from === undefined || low === undefined) return lowestScore(scale)
   if (to === undefined || high === undefined) return highestScore(scale)
   return low + timesOver(Math.abs(value - from), high - low, Math.abs(to - from))
@@ -51,7 +53,8 @@ export function weightedScore(rows: readonly {weight: number; score: number | nu
   reported: number
   complete: boolean
 } {
-  let [sum, reported] = [0, 0]
+  let sum = 0
+  let reported = 0
   for (const {weight, score} of rows) {
     if (score === null) continue
     sum += weight * score

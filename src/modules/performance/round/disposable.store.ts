@@ -40,7 +40,8 @@ async function lastDayOf(db: Reader, {id, acknowledgedBy}: AppraisalRoundTable):
 
 /** The names of those who were appraised and of their superiors, and all that anybody wrote. */
 async function wordsOf(db: Reader, id: string): Promise<string[]> {
-  const [forms, shares] = [formsOf(db, id), sharesOf(db, id)]
+  const forms = formsOf(db, id)
+  const shares = sharesOf(db, id)
   const people = valuesIn([
     ...(await forms.select(['officialId', 'assessorId', 'reviewerId', 'upperId']).execute()),
     ...(await shares.select('appraisalShare.assessorId').distinct().execute()),

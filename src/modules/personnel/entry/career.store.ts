@@ -53,7 +53,9 @@ export async function careersFor(db: Reader, ability: Ability): Promise<Career[]
       .execute(),
   ])
   const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
-  const [posted, paid, noted] = [byOfficial(postings), byOfficial(salaries), byOfficial(entries)]
+  const posted = byOfficial(postings)
+  const paid = byOfficial(salaries)
+  const noted = byOfficial(entries)
   const statusesById = byOfficial(statuses.reverse())
   return officials.map((row) => {
     const named = (kind: string, field = kind) =>

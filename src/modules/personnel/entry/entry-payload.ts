@@ -4,7 +4,8 @@ import {sayField} from './entry-summary.ts'
 
 /** The kind and the stored details of an entry as labels and values, in Thai. */
 export async function entryInWords(name: string, json: string): Promise<string[][]> {
-  const [t, details] = [translator('th'), JSON.parse(json)]
+  const t = translator('th')
+  const details = JSON.parse(json)
   const fields = (entryKind(name)?.fields ?? []).flatMap((field) => {
     const text = sayField(field, details[field.name] ?? null, {t, lang: 'th'})
     return text === null ? [] : [[t(`entry.field.${name}.${field.name}`), text]]

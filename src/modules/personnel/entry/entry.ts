@@ -56,7 +56,8 @@ export function entriesOn(
  * it.
  */
 function latestFirst(a: Entry, b: Entry): number {
-  const [one, other] = [a.validFrom ?? '', b.validFrom ?? '']
+  const one = a.validFrom ?? ''
+  const other = b.validFrom ?? ''
   if (one !== other) return one < other ? 1 : -1
   return a.entryId < b.entryId ? 1 : a.entryId > b.entryId ? -1 : 0
 }

@@ -85,7 +85,8 @@ const comparisons: Partial<Record<ValueField, (stored: string, written: string) 
 
 /** The same value in another writing is no change. A title may have been stored with its level. */
 function isSame(field: ValueField, stored: OfficialValues, official: OfficialRead): boolean {
-  const [one, other] = [stored[field], official[field]]
+  const one = stored[field]
+  const other = official[field]
   if (one === other || typeof one !== 'string' || typeof other !== 'string') return one === other
   if (field === 'positionTitle' && sameWords(one, other + official.positionLevel)) return true
   return (comparisons[field] ?? sameText)(one, other)

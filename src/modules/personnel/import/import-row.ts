@@ -72,7 +72,8 @@ export type CellChange = {field: ColumnField; before: Value; after: Value}
 export function cellsChanged(changes: readonly FieldChange[], namesOf: UnitNames): CellChange[] {
   return changes.flatMap(({field, before, after}): CellChange[] => {
     if (field !== 'unitId') return [{field, before, after}]
-    const [old, now] = [namesOf(String(before)), namesOf(String(after))]
+    const old = namesOf(String(before))
+    const now = namesOf(String(after))
     const cells: CellChange[] = [
       {field: 'unit', before: old?.office ?? null, after: now?.office ?? null},
       {field: 'group', before: old?.group ?? null, after: now?.group ?? null},

@@ -89,7 +89,8 @@ async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken,
 function onlyHere(kept: OfficialRow[], read: {ours: OfficialRow | undefined}[], covers: string, units: Directory) {
   const met = new Set(read.flatMap(({ours}) => ours ?? []))
   const officeOf = ({unitId}: OfficialRow) => units.get(unitId)?.officeId
-  const [offices, kinds] = [new Set([...met].map(officeOf)), new Set([...met].map((row) => row.personnelType))]
+  const offices = new Set([...met].map(officeOf))
+  const kinds = new Set([...met].map((row) => row.personnelType))
   const isCovered = (row: OfficialRow) =>
     covers === 'all' || (offices.has(officeOf(row)) && kinds.has(row.personnelType))
   return kept.filter((row) => !met.has(row) && row.status !== leftService && isCovered(row))

@@ -57,7 +57,8 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showOne(ctx, deps, formState),
     submit: async (ctx) => {
       const {id} = await comparisonOf(ctx, deps)
-      const [input, {about}] = [readTicks(decision, ctx.state.body), readRequest(ctx)]
+      const input = readTicks(decision, ctx.state.body)
+      const {about} = readRequest(ctx)
       const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, input))
       return {location: viewPath(id, 'open', about), flash: {key: `comparison.said.${input.right}`, values: {count}}}
     },
@@ -80,7 +81,8 @@ async function comparisonOf(ctx: Ctx, {db}: Deps) {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [allowed(ctx).state.caller, translatorFor(ctx)]
+  const {ability} = allowed(ctx).state.caller
+  const t = translatorFor(ctx)
   const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
   const open = await openByComparison(deps.db, ability)
   const place = {
@@ -159,7 +161,9 @@ const unreadCallout = (id: string, t: Translate) => ({
 
 async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, deps)
-  const [{ability, actor}, t, before] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx)]
+  const {ability, actor} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const before = rowsBefore(ctx)
   const {state, about} = readRequest(ctx)
   const which = {comparisonId: id, state, ...(about && {about})}
   const rows = await differencesFor(deps.db, ability, which)

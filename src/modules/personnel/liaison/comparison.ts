@@ -119,6 +119,7 @@ export function agrees(field: Compared, ours: string, theirs: string, directory:
 
 export const differencesOf = (row: OfficialRow, values: Values, directory: Directory) =>
   comparedFields.flatMap((about) => {
-    const [ours, theirs] = [oursOf(row, about), values[about]]
+    const ours = oursOf(row, about)
+    const theirs = values[about]
     return theirs === undefined || agrees(about, ours, theirs, directory) ? [] : [{about, ours, theirs}]
   })

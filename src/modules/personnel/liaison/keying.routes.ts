@@ -87,7 +87,10 @@ function inSection(ctx: Ctx, address: string, total: number, t: Translate) {
 }
 
 async function showOrders(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t, before, view] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const before = rowsBefore(ctx)
+  const view = viewOf(ctx)
   const open = view === 'toKey' ? await ordersToKey(deps.db, ability) : null
   const rows =
     open?.slice(before, before + ticksShown + 1) ??
@@ -128,7 +131,10 @@ const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: b
     .join(' · ')
 
 async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t, before, view] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const before = rowsBefore(ctx)
+  const view = viewOf(ctx)
   const order = await orders.one(deps.db, ability, String(ctx.params.id))
   if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
   const all = (await keyingOf(deps.db, order))[view]
@@ -138,7 +144,8 @@ async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     rows.map(({officialId}) => officialId),
   )
   const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
-  const [number, {issuer, subject, effectiveOn}] = [writtenOrder(order) ?? '', order]
+  const number = writtenOrder(order) ?? ''
+  const {issuer, subject, effectiveOn} = order
   const place = {
     ...listPlace(ctx, keyingOfOrder(order.id), all.length, t),
     title: t('liaison.keying.title', {number}),
@@ -175,7 +182,10 @@ async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
 }
 
 async function showDifferences(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{ability}, t, before, state] = [ctx.state.caller, translatorFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const before = rowsBefore(ctx)
+  const state = viewOf(ctx)
   const rows = await differencesFor(deps.db, ability, {state})
     .limit(ticksShown + 1)
     .offset(before)

@@ -74,7 +74,8 @@ async function letterOf(ctx: Ctx, {db}: Deps): Promise<Letter> {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{ability}, t] = [ctx.state.caller, translatorFor(ctx)]
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
   if (!canSome(ability, 'read', 'CommissionLetter')) throw notFound()
   const rows = await letters.all(deps.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
   const waits = ({dueOn, answeredOn}: Letter) => (answeredOn === null && dueOn) || '9'
@@ -107,7 +108,9 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: lettersPath}]
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
-  const [row, t, {caller, lang}] = [await letterOf(ctx, deps), translatorFor(ctx), ctx.state]
+  const row = await letterOf(ctx, deps)
+  const t = translatorFor(ctx)
+  const {caller, lang} = ctx.state
   const {events, all} = await timelineFor(deps, caller, 'CommissionLetter', row.id, lang)
   const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${letterPath(row.id)}/${step}`})
   const fact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') => ({
@@ -131,7 +134,8 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, step: Step, formState: FormState): Promise<void> {
-  const [{ability, actor}, t] = [ctx.state.caller, translatorFor(ctx)]
+  const {ability, actor} = ctx.state.caller
+  const t = translatorFor(ctx)
   if (!canSome(ability, 'edit', 'CommissionLetter')) throw notFound()
   const row = step === 'new' ? null : await letterOf(ctx, deps)
   const back = row ? letterPath(row.id) : lettersPath

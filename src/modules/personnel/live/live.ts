@@ -20,7 +20,8 @@ const byType = (staff: Staff): string[] =>
 export const structure: LivePage = async (context) => {
   const {db, provinceId, on, t} = context
   const day = dayOf(context)
-  const [directory, staff] = [await directoryOn(db, day), await staffOn(db, provinceId, day, on)]
+  const directory = await directoryOn(db, day)
+  const staff = await staffOn(db, provinceId, day, on)
   const units = [...directory.values()].filter((unit) => unit.provinceId === provinceId)
   const ofOffice = Map.groupBy(staff, ({unitId}) => directory.get(unitId)?.officeId)
   const offices = units.filter((unit) => !isGroup(unit) && (unit.id !== provinceId || ofOffice.has(unit.id)))
@@ -116,7 +117,8 @@ const reported: OrderAction[] = [
 
 export const hrReport: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
-  const [from, day] = [fiscalYearStart(fiscalYear), dayOf(context)]
+  const from = fiscalYearStart(fiscalYear)
+  const day = dayOf(context)
   const staff = from <= on ? await staffOn(db, provinceId, day, on) : []
   if (staff.length === 0) return null
   const moved = await movedBetween(db, provinceId, from, day)

@@ -36,7 +36,8 @@ const textOf = (value: FormValues[string]): string => (typeof value === 'string'
 /** The fields in which the typed values differ from the present ones. */
 export function askedOf(fields: readonly string[], stood: FormValues, typed: FormValues): RequestedChanges | null {
   const differing = fields.flatMap((field) => {
-    const [was, wanted] = [textOf(stood[field]), textOf(typed[field])]
+    const was = textOf(stood[field])
+    const wanted = textOf(typed[field])
     const isSame = field === 'phone' ? samePhone(was, wanted) : arabicDigits(was) === arabicDigits(wanted)
     return isSame || typed[field] === undefined ? [] : [[field, {was, wanted}] as const]
   })

@@ -113,7 +113,8 @@ const splitPositionTitle: Split = (text, beside) => {
 }
 
 /** The ages between which people are likely to stand in an office's table. */
-const [youngest, oldest] = [15, 75]
+const youngest = 15
+const oldest = 75
 
 export function officialsForm(units: readonly Unit[], today: Day): TableForm<TableField> {
   const {unit, group} = unitWords(units)

@@ -76,7 +76,8 @@ export const titleAndLevel = (text: string) =>
 export function levelOffTitle(text: string, own = '') {
   const parts = titleAndLevel(text)
   if (!parts || isNothing(own)) return parts
-  const [one, other] = [readPositionLevel(parts.level, null), readPositionLevel(own, null)]
+  const one = readPositionLevel(parts.level, null)
+  const other = readPositionLevel(own, null)
   return one.ok && other.ok && one.level === other.level ? parts : null
 }
 

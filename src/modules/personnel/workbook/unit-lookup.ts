@@ -80,7 +80,8 @@ function officeKeys(unit: Unit, province: string): string[] {
 
 /** Beside its office, or with another word for group. */
 function groupKeys({name}: Unit, office: Unit): string[] {
-  const [own, its] = [spelledOut(name), spelledOut(office.name)]
+  const own = spelledOut(name)
+  const its = spelledOut(office.name)
   const bare = own.replace(/^กลุ่ม(?:งาน)?/, '')
   return [own + its, its + own, ...(bare === own ? [] : [`กลุ่ม${bare}`, `กลุ่มงาน${bare}`])]
 }

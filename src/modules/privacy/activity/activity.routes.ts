@@ -86,7 +86,9 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
-  const [it, t, {caller, lang}] = [await opened(ctx, deps), translatorFor(ctx), ctx.state]
+  const it = await opened(ctx, deps)
+  const t = translatorFor(ctx)
+  const {caller, lang} = ctx.state
   show(ctx, deps, 'privacy/record', {
     title: it.name,
     crumbs: [...above(t), {label: it.name, href: null}],
@@ -105,7 +107,8 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!keeps(ctx)) throw forbidden()
-  const [it, t] = [ctx.params.key === undefined ? null : await opened(ctx, deps), translatorFor(ctx)]
+  const it = ctx.params.key === undefined ? null : await opened(ctx, deps)
+  const t = translatorFor(ctx)
   const long = (name: string, max: number, more = {}) => field(name, 'textarea', {max, rows: 3, help: true, ...more})
   const fields = [
     ...(it?.isOwn ? [] : [field('name', 'text', {max: 240}), long('whom', 1000), long('held', 2000)]),

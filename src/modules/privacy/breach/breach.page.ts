@@ -47,7 +47,8 @@ export const breachCard: CardFor = async (deps, {ability}, lang) => {
 }
 
 async function calloutOf(row: BreachTable, deps: Deps, t: Translate) {
-  const [open, knownOn] = [owed(row), bangkokDay(row.knownAt)]
+  const open = owed(row)
+  const knownOn = bangkokDay(row.knownAt)
   if (open.length === 0) return null
   const late = open.includes('notice') && isLate(row, deps)
   const lastDay = addDays(knownOn, (await lawOf(deps, deps.db))('lateDays', knownOn))
@@ -70,7 +71,8 @@ async function calloutOf(row: BreachTable, deps: Deps, t: Translate) {
 }
 
 export async function breachPage(deps: Deps, row: BreachTable, ability: Ability, lang: Lang) {
-  const [t, path] = [translator(lang), breachPath(row.id)]
+  const t = translator(lang)
+  const path = breachPath(row.id)
   const at = (instant: string | null) => instant && formatInstant(instant, lang)
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const card = (title: string, values: Record<string, string | null>) => ({

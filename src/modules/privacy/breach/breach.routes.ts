@@ -92,7 +92,8 @@ export function breachRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [name, t] = [stepOf(ctx), translatorFor(ctx)]
+  const name = stepOf(ctx)
+  const t = translatorFor(ctx)
   const {action, offered, fields, values} = steps[name]
   const row = await opened(ctx, deps, action)
   if (!offered(row) && formState.values === null) throw conflict('dataBreach.problem.notNow')
@@ -109,7 +110,8 @@ async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [{caller, lang}, t] = [ctx.state, translatorFor(ctx)]
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   if (!canSome(caller.ability, 'know', breachSubject)) throw notFound()
   const rows = await breaches.all(deps.db, caller.ability).orderBy('knownAt', 'desc').execute()
   const items = rows.map((row) => ({
@@ -142,7 +144,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
-  const [row, {caller, lang}] = [await openedOrRest(ctx, deps), ctx.state]
+  const row = await openedOrRest(ctx, deps)
+  const {caller, lang} = ctx.state
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = translatorFor(ctx)

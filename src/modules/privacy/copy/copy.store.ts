@@ -80,7 +80,8 @@ export async function rowsAbout(deps: Deps, person: Person): Promise<(CopiedTabl
   const tables = await copiedTables(deps.db)
   const found = new Map<CopiedTable, Row[]>()
   for (const it of tables) {
-    const [owner, {copied}] = [ownerOf(it, person), it]
+    const owner = ownerOf(it, person)
+    const {copied} = it
     if (!owner) continue
     if (typeof copied === 'object') {
       const column = `${it.table}.${it.columns.includes(copied.by) ? copied.by : 'id'}`

@@ -52,7 +52,8 @@ export function tableName(deps: Deps, it: CopiedTable, lang: Lang): string {
 }
 
 function columnName(deps: Deps, it: CopiedTable, column: string, lang: Lang): string {
-  const [t, kind] = [translator(lang), kindOf(deps, it)]
+  const t = translator(lang)
+  const kind = kindOf(deps, it)
   if (has(it.table, column)) return t(`held.${it.table}.${column}`)
   const ofPages = fieldLabel(subjectOf(it), column, t, kind)
   const isShared = ofPages === fieldLabel('', column, t)
@@ -101,7 +102,8 @@ const hundredths = /^(score|weight|.+Score|.+Weight)$/
 const flags = /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
 
 function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
-  const [value, t] = [row[column], translator('th')]
+  const value = row[column]
+  const t = translator('th')
   if (value === null || value === '' || value === '[]') return null
   if (column === 'nationalIdSealed') return readableNationalId(deps.keys, {nationalIdSealed: String(value)})
   if (column in named) return names(subjectOfField(column) ?? '', String(value))

@@ -27,7 +27,8 @@ export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant,
   const person = await personOf(deps, caller, officialId)
   const tables = await rowsAbout(deps, person)
   const all = tables.flatMap(({rows}) => rows)
-  const [names, found] = [await namesFor(deps, all), await filesAbout(deps, person, all)]
+  const names = await namesFor(deps, all)
+  const found = await filesAbout(deps, person, all)
   const files = found.map((file, at) => ({...file, name: `${at + 1} ${fileName(deps, file)}`}))
   const blocks: Block[] = [{text: t('held.lead', {name: applicant})}]
   if (person.bearer) blocks.push({text: t('held.byBearer')})

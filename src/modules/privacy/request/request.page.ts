@@ -30,7 +30,8 @@ const itemOf = (row: RequestTable, today: Day, lang: Lang, t = translator(lang))
 /** What officials asked of HR in their files has the same days. Only HR reads what it is. */
 async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   if (!canSome(ability, 'record', requestSubject)) return []
-  const [{db}, t] = [deps, translator(lang)]
+  const {db} = deps
+  const t = translator(lang)
   const law = await lawOf(deps, db)
   return (await correctionsWaiting(db, await ownProvince(db))).map(({askedByName: name, askedAt, state}) => {
     const receivedOn = bangkokDay(askedAt)
@@ -42,7 +43,8 @@ async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
 
 export const requestCard: CardFor = async (deps, caller, lang) => {
   if (!canSome(caller.ability, 'know', requestSubject)) return null
-  const [t, today] = [translator(lang), deps.clock.today()]
+  const t = translator(lang)
+  const today = deps.clock.today()
   const rows = (await requestsUnderWay(deps.db, caller.ability)).filter(({state}) => state === 'waiting')
   const waiting = [...rows.map((row) => itemOf(row, today, lang)), ...(await correctionItems(deps, caller, lang))]
   const items = waiting
@@ -64,7 +66,9 @@ export const requestCard: CardFor = async (deps, caller, lang) => {
 
 /** All that wait, then the answered ones, newest first. */
 export async function requestsPage(deps: Deps, caller: Caller, before: string | null, lang: Lang) {
-  const [{ability, actor}, t, today] = [caller, translator(lang), deps.clock.today()]
+  const {ability, actor} = caller
+  const t = translator(lang)
+  const today = deps.clock.today()
   const all = requests.all(deps.db, ability)
   const waiting = before ? [] : await all.where('state', '=', 'waiting').orderBy('dueOn').execute()
   const answered = await all
@@ -90,7 +94,9 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
 }
 
 export function requestPage(row: RequestTable, {ability}: Caller, today: Day, lang: Lang) {
-  const [t, path, until] = [translator(lang), requestPath(row.id), copyUntil(row)]
+  const t = translator(lang)
+  const path = requestPath(row.id)
+  const until = copyUntil(row)
   const may = (action: Action<'DataRequest'>) => can(ability, action, requestSubject, row)
   const link = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
@@ -101,7 +107,8 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
     ),
   })
   const {applicant, contact, identifiedBy, words: wording, answer, letter, officialId} = row
-  const [waits, channel] = [row.state === 'waiting', t(`dataRequest.channel.${row.channel}`)]
+  const waits = row.state === 'waiting'
+  const channel = t(`dataRequest.channel.${row.channel}`)
   const badge = requestBadge(row, today, t)
   const copy = until && t(`dataRequest.copy.${hasCopy(row, today) ? row.channel : 'over'}`, {day: until})
   const text = waits ? t('dataRequest.due', {day: row.dueOn}) : copy

@@ -12,7 +12,8 @@ export const answerPaper: DocumentTemplate = {
   async draw(deps, db, id) {
     const row = await requestById(db, id)
     if (!row?.answeredOn || row.destroyedOn) return null
-    const [asked, until] = [translator('th')(`dataRequest.kind.${row.kind}`), copyUntil(row)]
+    const asked = translator('th')(`dataRequest.kind.${row.kind}`)
+    const until = copyUntil(row)
     const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
     const outcome = row.state === 'granted' ? 'ได้ดำเนินการตามคำขอของท่าน' : 'ไม่อาจดำเนินการตามคำขอได้ ด้วยเหตุผลดังนี้'
     const texts = [

@@ -55,7 +55,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     back = requestsPath,
     lead = '',
   ) => {
-    const [t, today] = [translatorFor(ctx), formatDay(deps.clock.today(), 'th', 'numeric')]
+    const t = translatorFor(ctx)
+    const today = formatDay(deps.clock.today(), 'th', 'numeric')
     const say = (part: string) => t(`dataRequest.form.${name}.${part}`)
     const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
     const place = {
@@ -116,7 +117,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/answer`,
     async show(ctx, formState) {
-      const [row, t] = [await opened(ctx, deps, 'answer'), translatorFor(ctx)]
+      const row = await opened(ctx, deps, 'answer')
+      const t = translatorFor(ctx)
       if (row.state !== 'waiting' && formState.values === null) throw conflict('dataRequest.problem.answered')
       const what = row.kind === 'correct' ? 'correct' : row.officialId ? 'copy' : 'public'
       const fields = [
@@ -173,13 +175,15 @@ export function requestRoutes(router: Routes, deps: Deps): void {
 }
 
 async function taken(ctx: Ctx, deps: Deps) {
-  const [{id}, {caller}] = [await opened(ctx, deps, 'copy'), ctx.state]
+  const {id} = await opened(ctx, deps, 'copy')
+  const {caller} = ctx.state
   const row = await transact(deps, caller, (tx) => noteCopy(tx, id))
   return copyOf(deps, caller, {...row, back: requestPath(id)})
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const [row, {caller, lang}] = [await opened(ctx, deps), ctx.state]
+  const row = await opened(ctx, deps)
+  const {caller, lang} = ctx.state
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = translatorFor(ctx)

@@ -39,7 +39,8 @@ async function heldAsKind(deps: Deps, db: Reader, kind: string, ids: string[]): 
 
 /** Those of the records that a hold keeps now, or one on what would go with them. */
 export async function heldAmong(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
-  const [held, {takes}] = [await heldAsKind(deps, db, kind, ids), await disposableOf(deps, kind)]
+  const held = await heldAsKind(deps, db, kind, ids)
+  const {takes} = await disposableOf(deps, kind)
   if (!takes) return held
   const taken = await takes.of(db, ids)
   const others = await heldAsKind(deps, db, takes.kind, [...taken.values()].flat())
@@ -60,7 +61,8 @@ async function pastPeriod({db, ability, today}: Asking, kind: string, disposable
 
 /** What has run out, is on no list and is not held: as many as one list takes. */
 export async function runOut(deps: Deps, at: Asking, kind: string) {
-  const [disposable, years] = [await disposableOf(deps, kind), await yearsOf(at.db, kind)]
+  const disposable = await disposableOf(deps, kind)
+  const years = await yearsOf(at.db, kind)
   const listed = await listedIds(at.db)
   const all = (await pastPeriod(at, kind, disposable)).filter(({id}) => !listed.has(id))
   const free: Ended[] = []
@@ -141,7 +143,8 @@ export const destroyListed: JobRunner = async (deps, {payload, caller, progress,
     if (signal.aborted) return null
     progress(at / all.length)
     await onList(async (tx, list) => {
-      const [row, disposable] = [await lines.locked(tx, lineId, null), await disposableOf(deps, list.kind)]
+      const row = await lines.locked(tx, lineId, null)
+      const disposable = await disposableOf(deps, list.kind)
       if (row.fate !== 'listed') return
       await disposable.lock(tx, row.recordId)
       const fate = await fateOf(tx, deps, list, disposable, row)

@@ -40,7 +40,8 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     path: `${one}/destroy`,
     show: (ctx, formState) => showStep(ctx, deps, formState, 'destroy', 'archives'),
     async submit(ctx) {
-      const [{id}, input] = [await openList(ctx, deps, 'edit'), readForm(act.destroyInput, ctx.state.body)]
+      const {id} = await openList(ctx, deps, 'edit')
+      const input = readForm(act.destroyInput, ctx.state.body)
       return {
         location: await transact(
           deps,
@@ -54,7 +55,8 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     path: `${one}/give-up`,
     show: (ctx, formState) => showStep(ctx, deps, formState, 'give-up', 'reason'),
     async submit(ctx) {
-      const [{id}, input] = [await openList(ctx, deps, 'edit'), readForm(act.givingUpInput, ctx.state.body)]
+      const {id} = await openList(ctx, deps, 'edit')
+      const input = readForm(act.givingUpInput, ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, input))
       return {location: disposalPath(id), flash: {key: 'disposal.give-up.said'}}
     },
@@ -64,7 +66,8 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
 const titleOf = (list: DisposalTable, t: Translate) => t('disposal.title', {number: listNumber(list)})
 
 async function showLists(ctx: Ctx, deps: Deps): Promise<void> {
-  const [ability, t] = [mustKnow(ctx), translatorFor(ctx)]
+  const ability = mustKnow(ctx)
+  const t = translatorFor(ctx)
   const items = (await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()).map((list) => ({
     href: disposalPath(list.id),
     name: titleOf(list, t),
@@ -102,14 +105,17 @@ async function standing(deps: Deps, list: DisposalTable, t: Translate) {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const [list, {caller, lang}, t] = [await openList(ctx, deps), ctx.state, translatorFor(ctx)]
+  const list = await openList(ctx, deps)
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   const [{lines, fateOf, said}, [paper], history, {subject}] = await Promise.all([
     standing(deps, list, t),
     decisionsOf(deps.db, disposalSubject, list.id),
     timelineFor(deps, caller, disposalSubject, list.id, lang),
     disposableOf(deps, list.kind),
   ])
-  const [path, keeps] = [disposalPath(list.id), can(caller.ability, 'edit', disposalSubject, list)]
+  const path = disposalPath(list.id)
+  const keeps = can(caller.ability, 'edit', disposalSubject, list)
   const hrefOf = keeps ? deps.modules.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
   const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
@@ -156,10 +162,12 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string, name: 'archives' | 'reason') {
-  const [list, t] = [await openList(ctx, deps, 'edit'), translatorFor(ctx)]
+  const list = await openList(ctx, deps, 'edit')
+  const t = translatorFor(ctx)
   if (formState.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
     throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
-  const [{going, held}, back] = [await standing(deps, list, t), disposalPath(list.id)]
+  const {going, held} = await standing(deps, list, t)
+  const back = disposalPath(list.id)
   const place = {
     title: t(`disposal.${step}.title`),
     above: [...crumbsTo('disposal', t), {label: listNumber(list), href: back}],
@@ -182,7 +190,8 @@ async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const [list, thai] = [await openList(ctx, deps), translator('th')]
+  const list = await openList(ctx, deps)
+  const thai = translator('th')
   const {lines, said} = await standing(deps, list, thai)
   const long = (day: string | null) => day && formatDay(day, 'th', 'long')
   await showDocument(ctx, deps, 'privacy/retention/print', {

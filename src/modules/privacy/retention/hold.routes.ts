@@ -54,7 +54,8 @@ export function holdRoutes(router: Routes, deps: Deps): void {
     path: `${holdPath(':id')}/release`,
     show: (ctx, formState) => showRelease(ctx, deps, formState),
     async submit(ctx) {
-      const [{id}, input] = [await openHold(ctx, deps, 'release'), readForm(releaseInput, ctx.state.body)]
+      const {id} = await openHold(ctx, deps, 'release')
+      const input = readForm(releaseInput, ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => releaseHold(tx, id, input))
       return {location: holdPath(id), flash: {key: 'hold.release.said'}}
     },
@@ -65,7 +66,8 @@ const badgeOf = ({releasedOn}: HoldTable, t: Translate) =>
   releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
 
 async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
-  const [ability, t] = [mustKnow(ctx), translatorFor(ctx)]
+  const ability = mustKnow(ctx)
+  const t = translatorFor(ctx)
   const rows = await holds.all(deps.db, ability).orderBy('id', 'desc').execute()
   const items = rows
     .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
@@ -97,7 +99,8 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState): Promise<void> {
-  const [kinds, t] = [await offeredTo(ctx, deps, scope), translatorFor(ctx)]
+  const kinds = await offeredTo(ctx, deps, scope)
+  const t = translatorFor(ctx)
   if (!kinds) throw notFound()
   const options = kinds.map((value) => ({value, label: t(`retention.kind.${value}`)}))
   const kind = {name: 'kind', kind: 'radios', label: 'hold.field.kind', options} as const
@@ -125,7 +128,9 @@ async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
-  const [hold, {caller, lang}, t] = [await openHold(ctx, deps), ctx.state, translatorFor(ctx)]
+  const hold = await openHold(ctx, deps)
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   const {events} = await timelineFor(deps, caller, holdSubject, hold.id, lang)
   const {reason, releasedOn, releaseReason} = hold
   const facts = {reason, ...(releasedOn && {releasedOn: formatDay(releasedOn, lang, 'long'), releaseReason})}
@@ -149,7 +154,8 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showRelease(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [hold, t] = [await openHold(ctx, deps, 'release'), translatorFor(ctx)]
+  const hold = await openHold(ctx, deps, 'release')
+  const t = translatorFor(ctx)
   if (hold.releasedOn && formState.values === null) throw conflict('hold.problem.released')
   const back = holdPath(hold.id)
   const place = {

@@ -33,7 +33,8 @@ export function listingRoutes(router: Routes, deps: Deps): void {
     path: newDisposalPath(':kind'),
     show: (ctx, formState) => showRunOut(ctx, deps, formState),
     async submit(ctx) {
-      const [kind, input] = [await kindToList(ctx, deps), readForm(act.listInput, ctx.state.body)]
+      const kind = await kindToList(ctx, deps)
+      const input = readForm(act.listInput, ctx.state.body)
       const location = await transact(deps, callerOf(ctx), async (tx) =>
         disposalPath(await act.listForDisposal(tx, deps, kind, input)),
       )
@@ -43,19 +44,23 @@ export function listingRoutes(router: Routes, deps: Deps): void {
 }
 
 async function kindToList(ctx: Ctx, deps: Deps): Promise<string> {
-  const [kind, unitId] = [String(ctx.params.kind), await provinceUnit(deps.db)]
+  const kind = String(ctx.params.kind)
+  const unitId = await provinceUnit(deps.db)
   if (!can(ctx.state.caller.ability, 'edit', disposalSubject, {kind, unitId})) throw notFound()
   return kind
 }
 
 async function showRunOut(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [kind, {caller, lang}, t] = [await kindToList(ctx, deps), ctx.state, translatorFor(ctx)]
+  const kind = await kindToList(ctx, deps)
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   const {years, records} = await act.runOut(
     deps,
     {db: deps.db, ability: caller.ability, today: deps.clock.today()},
     kind,
   )
-  const [title, above] = [t('disposal.new.title', {kind: t(`retention.kind.${kind}`)}), crumbsTo('retention', t)]
+  const title = t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
+  const above = crumbsTo('retention', t)
   if (records.length === 0) {
     const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
     const place = {title, crumbs: [...above, {label: title, href: null}], empty}

@@ -56,7 +56,8 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     path: periodPath(':kind'),
     show: (ctx, formState) => showForm(ctx, deps, formState),
     async submit(ctx) {
-      const [{kind}, {version, ...input}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
+      const {kind} = kindToSet(ctx)
+      const {version, ...input} = readForm(periodInput, ctx.state.body)
       await transact(deps, callerOf(ctx), async (tx) => {
         const unitId = await lockRetention(tx, deps)
         tx.require('edit', periodSubject, {unitId})
@@ -70,7 +71,9 @@ export function periodRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
-  const [ability, t, {db}] = [mustKnow(ctx), translatorFor(ctx), deps]
+  const ability = mustKnow(ctx)
+  const t = translatorFor(ctx)
+  const {db} = deps
   const [own, unitId, held, days] = await Promise.all([
     ownPeriods(db),
     provinceUnit(db),
@@ -110,7 +113,8 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{kind, years}, t] = [kindToSet(ctx), translatorFor(ctx)]
+  const {kind, years} = kindToSet(ctx)
+  const t = translatorFor(ctx)
   const own = (await ownPeriods(deps.db)).find((each) => each.kind === kind)
   const values = {least: law.leastYears, most: mostYears}
   const fields: FieldDefinition[] = [

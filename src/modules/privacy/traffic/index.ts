@@ -21,7 +21,8 @@ const logRuleSubject: RuleSubject = {
   keeper: 'privacy-officer',
   mend: () => '/duties/privacy/retention',
   async facts({db, clock}, which, on = null) {
-    const [log, today] = [await theLog(db), dayNow(clock)]
+    const log = await theLog(db)
+    const today = dayNow(clock)
     // what it held on another day is not known
     if (
       !log ||

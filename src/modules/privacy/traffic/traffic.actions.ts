@@ -27,12 +27,14 @@ export async function openLog(deps: Deps, caller: Caller): Promise<LogTable> {
 /** Deletes the lines of days that have run out, unless they are held. */
 export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
   if ((await provinceUnit(deps.db)) === null) return {forgotten: 0}
-  const [{id}, today] = [await openLog(deps, caller), dayNow(deps.clock)]
+  const {id} = await openLog(deps, caller)
+  const today = dayNow(deps.clock)
   const keptFrom = addDays(today, -(await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())))
   const isHeld = (holds: {scope: string}[]) => holds.some(({scope}) => scope === 'kind')
   const goesOn = await transact(deps, caller, async (tx) => {
     const log = await logs.locked(tx, id, null)
-    const [since, held] = [await wholeSince(tx.db, log, today), isHeld(await holdsOn(tx.db, 'traffic-log'))]
+    const since = await wholeSince(tx.db, log, today)
+    const held = isHeld(await holdsOn(tx.db, 'traffic-log'))
     const wholeFrom = held || since > keptFrom ? since : keptFrom
     const changes = {wholeFrom, oldestOn: await firstDayFrom(tx.db, wholeFrom)}
     if (differs(log, changes)) await logs.change(tx, log, changes, 'shortened')

@@ -46,7 +46,8 @@ export function trafficRoutes(router: Routes, deps: Deps): void {
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   mustTake(ctx)
-  const [t, today] = [translatorFor(ctx), deps.clock.today()]
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
   const lead = t('traffic.lead', {days: await readSetting(deps.db, 'traffic.keptDays', today)})
   const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficPath, back: '/'}
   const typed = formatDay(dayNow(deps.clock), 'th', 'numeric')
@@ -55,13 +56,12 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 
 async function sendLines(ctx: Ctx, deps: Deps): Promise<null> {
   mustTake(ctx)
-  const [{fromDay, toDay, reason}, {caller, lang}, t] = [
-    readForm(takingInput, ctx.state.body),
-    ctx.state,
-    translatorFor(ctx),
-  ]
+  const {fromDay, toDay, reason} = readForm(takingInput, ctx.state.body)
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
   const log = await openLog(deps, caller)
-  const [from, before] = [startOf(fromDay), startOf(addDays(toDay, 1))]
+  const from = startOf(fromDay)
+  const before = startOf(addDays(toDay, 1))
   const count = await countLines(deps.db, from, before)
   if (count === 0) throw invalidField('fromDay', 'traffic.problem.none')
   async function* rows() {

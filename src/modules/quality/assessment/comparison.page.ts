@@ -87,7 +87,8 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
 
 /** The change since the assessment before, as a sign that is readable without colour. */
 function changeOf(averages: readonly (number | null)[], at: number): string | null {
-  const [before, now] = [at > 0 ? averages[at - 1] : null, averages[at]]
+  const before = at > 0 ? averages[at - 1] : null
+  const now = averages[at]
   if (before === null || before === undefined || now === null || now === undefined) return null
   const by = now - before
   if (Math.abs(by) < 0.05) return null

@@ -47,7 +47,8 @@ export async function writeScores(tx: Tx, id: string, items: readonly ScoreLine[
   const assessment = await scoring(tx, id)
   const rows = new Map((await scoresOfAssessments(tx.db, [id])).map((row) => [row.practice, row]))
   const problems: Problem[] = []
-  const [before, after]: [string[], string[]] = [[], []]
+  const before: string[] = []
+  const after: string[] = []
   for (const {practice, seen, ...input} of items) {
     const row = rows.get(practice)
     const version = Number.parseInt(seen, 10)

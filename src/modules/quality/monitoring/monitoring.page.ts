@@ -22,7 +22,8 @@ export function monitoringPage(read: readonly QuarterRead[], {ability, t, today}
         key: {done: t(`monitoring.done.${measure}`), rest: t(`monitoring.rest.${measure}`)},
         columns: columnsOf(measure, read, t, ({grounds}) => {
           const {shows, against} = measures[measure](grounds)
-          const [done, all] = [shows.length, shows.length + against.length]
+          const done = shows.length
+          const all = shows.length + against.length
           return {done, all, value: all === 0 ? null : t('monitoring.share', {count: done, of: all})}
         }),
       })),

@@ -4,7 +4,8 @@ import {type Collector, type Grounds, needed, sort} from './collector.ts'
 
 /** The plans of the fiscal years in the period. */
 function plansOf({conduct: {plans, from, day}}: Grounds) {
-  const [first, last] = [fiscalYearOf(from), fiscalYearOf(day)]
+  const first = fiscalYearOf(from)
+  const last = fiscalYearOf(day)
   return plans.filter(
     ({fiscalYear, approvedOn}) => first <= fiscalYear && fiscalYear <= last && (approvedOn ?? '9') <= day,
   )

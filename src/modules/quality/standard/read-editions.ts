@@ -53,7 +53,8 @@ function checkCodes({file, report}: EditionContext): void {
   once(file.parts, 'parts', report)
   once(file.groups, 'groups', report)
   once(file.standards, 'standards', report)
-  const [parts, groups] = [codesOf(file.parts), codesOf(file.groups)]
+  const parts = codesOf(file.parts)
+  const groups = codesOf(file.groups)
   for (const [at, {part}] of file.groups.entries()) known(part, parts, `groups[${at}].part`, report)
   for (const [at, standard] of file.standards.entries()) {
     known(standard.group, groups, `standards[${at}].group`, report)

@@ -21,7 +21,8 @@ export async function signOnOffer({config, db, clock}: Deps, to: string) {
  * were never linked. @throws Refusal conflict
  */
 export async function admitPassword(deps: Deps, db: Reader, account: {id: string; officialId: string | null}) {
-  const [provider, today] = [offered(deps.config), deps.clock.today()]
+  const provider = offered(deps.config)
+  const today = deps.clock.today()
   if (!provider || !(await passwordsAreOff(db, today))) return
   if ((await holdersOf(db, 'administrator', today)).includes(account.id)) return
   if (account.officialId === null && !(await linkOfAccount(db, account.id, issuerHashOf(deps.keys, provider)))) return

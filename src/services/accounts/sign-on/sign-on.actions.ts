@@ -98,7 +98,8 @@ async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Ma
   const type = proven ? 'identity.account.sign-on-proven' : 'identity.account.sign-on-linked'
   tx.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
   const t = translator((await ownerOf(tx.db, accountId)).lang)
-  const [subject, text] = [t('signOn.mail.subject', {name}), t('signOn.mail.text', {name, at: tx.now})]
+  const subject = t('signOn.mail.subject', {name})
+  const text = t('signOn.mail.text', {name, at: tx.now})
   await queueMail(tx, deps, {to: {accountId}, subject, text})
 }
 

@@ -23,7 +23,8 @@ function providerOf({config}: Deps): Provider {
 const stale = () => conflict('signOn.fault.stale')
 
 export async function leave(ctx: Ctx, deps: Deps): Promise<void> {
-  const [provider, to] = [offered(deps.config), localPath(ctx.query.to)]
+  const provider = offered(deps.config)
+  const to = localPath(ctx.query.to)
   if (!provider || ctx.state.account) return ctx.redirect(ctx.state.account ? to : '/sign-in')
   await explaining(ctx, deps, to, () => beginVisit(ctx, deps, provider, {to}))
 }

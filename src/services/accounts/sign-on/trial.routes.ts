@@ -33,7 +33,8 @@ export function trialRoutes(router: Routes, deps: Deps): void {
 }
 
 async function beginTrial(ctx: Ctx, deps: Deps): Promise<void> {
-  const [trialOf, {provider}] = [administrator(ctx), deps.config]
+  const trialOf = administrator(ctx)
+  const {provider} = deps.config
   if (!provider) return done(ctx, path)
   try {
     await beginVisit(ctx, deps, provider, {to: path, trialOf})

@@ -95,7 +95,8 @@ export const apart = (nodes: readonly DocumentNode[], manner: Manner): Paragraph
 function trimmed(line: Piece[], {white}: Manner): Piece[] {
   if (white === 'all') return line
   const shown = line.filter((piece) => !('text' in piece) || piece.text !== '')
-  const [first, last] = [shown[0], shown.at(-1)]
+  const first = shown[0]
+  const last = shown.at(-1)
   if (first && 'text' in first) first.text = first.text.trimStart()
   if (last && 'text' in last) last.text = last.text.trimEnd()
   return shown.filter((piece) => !('text' in piece) || piece.text !== '')

@@ -28,7 +28,8 @@ export function cleanPdf(bytes: Buffer): Cleaned {
     }
   let room = mostInflated
   const isHarmless = (piece: Piece): boolean => {
-    const [text, {stream}] = [textOf(piece), piece]
+    const text = textOf(piece)
+    const {stream} = piece
     if (stream && /\/Subtype\s{0,9}\/XML/.test(text)) {
       stream.fill(' ')
       bytes.write(text.replace(/\/Filter\s{0,9}(\/\w+|\[[^\]]{0,99}\])/, blanks), piece.begin, 'latin1')
@@ -55,7 +56,8 @@ const withoutTags = (text: string) => text.replaceAll(/\/T\s{0,9}\(\)/g, '')
 /** Every object that is not packed, also those that a later saving replaced. `begin` to `end` is without its stream. */
 function piecesOf(bytes: Buffer, text: string): Piece[] {
   const pieces: Piece[] = []
-  const [opening, closing] = [/\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}obj\b/g, /endobj|(?<=>>\s{0,9})stream\r?\n/g]
+  const opening = /\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}obj\b/g
+  const closing = /endobj|(?<=>>\s{0,9})stream\r?\n/g
   for (let found = opening.exec(text); found; found = opening.exec(text)) {
     const begin = opening.lastIndex
     closing.lastIndex = begin

@@ -1,7 +1,11 @@
 // Pictures are put together anew from the pieces that draw them.
 import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
 
-const [exif, adobe, comment, scan, ending] = [0xe1, 0xee, 0xfe, 0xda, 0xd9]
+const exif = 0xe1
+const adobe = 0xee
+const comment = 0xfe
+const scan = 0xda
+const ending = 0xd9
 
 /** What follows the picture's end goes too: phones put further pictures and films there. */
 export function cleanJpeg(bytes: Buffer): Cleaned {

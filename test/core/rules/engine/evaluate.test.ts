@@ -96,7 +96,8 @@ test('the answer names its version and the numbers used', async (t) => {
 const requiring = (requires: Json, parameters: Json = {}) =>
   catalogueWith({requires, parameters, settings: [], applies: undefined, dueOn: undefined}, plainSentences)
 
-const [yes, no] = [{urgent: true}, {urgent: false}]
+const yes = {urgent: true}
+const no = {urgent: false}
 const urgent = {fact: 'urgent', operator: 'equal', value: true}
 const praise = {fact: 'kind', operator: 'equal', value: 'praise'}
 const noMeeting = {fact: 'meetings', operator: 'equal', value: 0}

@@ -9,7 +9,8 @@ const judged = (facts: Json, asOf: string, catalogue: Catalogue) =>
 const outcomeOf = async (facts: Json, asOf: string, catalogue: Catalogue) =>
   (await judged(facts, asOf, catalogue)).outcome
 
-const [yes, no] = [{urgent: true}, {urgent: false}]
+const yes = {urgent: true}
+const no = {urgent: false}
 const urgent = {fact: 'urgent', operator: 'equal', value: true}
 
 const workingDay = catalogueWith(

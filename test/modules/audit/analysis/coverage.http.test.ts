@@ -70,7 +70,8 @@ test('a voucher line whose money could not be read is not tested for balance', a
 test('the result, its workbook, its working paper and its finding say the same', async (t) => {
   const rows = contracts.with(0, {...contracts[0]!, day: '2026-03-07'})
   const {deps, auditor, address: path, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
-  const [clean, hit] = [await run('doubles'), await run('weekends')]
+  const clean = await run('doubles')
+  const hit = await run('weekends')
   for (const result of [clean, hit]) {
     t.regex(await textOf(auditor, result), threeOfForty)
     const answer = await fetch(`${auditor.client.url}${result}/hits.xlsx`, {headers: {cookie: auditor.cookie}})

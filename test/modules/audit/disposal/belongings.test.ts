@@ -32,7 +32,9 @@ test('the engagements of the example go one without the other, and then all; wha
   const {db} = deps
   const nobody = await serve(t, deps)
   const as = (account: string) => signedIn(deps, nobody, account)
-  const [auditor, chief, governor] = [await as('chief-auditor'), await as('head-of-office'), await as('governor')]
+  const auditor = await as('chief-auditor')
+  const chief = await as('head-of-office')
+  const governor = await as('governor')
   const {listed, offered, hold} = disposalsIn(t, deps, {chief, governor})
   const ended = '2027-01-15'
   await db
@@ -62,7 +64,8 @@ test('the engagements of the example go one without the other, and then all; wha
     t.is(await list.sign(governor, {outcome: 'approve'}), 200)
     t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
   }
-  const [audited, first] = [await lastAudited(), await everyRow(deps)]
+  const audited = await lastAudited()
+  const first = await everyRow(deps)
   const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
 
   const {engagementId} = await db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()

@@ -35,7 +35,8 @@ test('a draft finding may lack parts, which are shown; complete and issued it ch
 
 test('an answered finding is to be remedied once the governor has decided; others wait', async (t) => {
   const {deps, chief, add, rowOf, engagementId} = await audited(t)
-  const [answered, silent] = [await add(), await add()]
+  const answered = await add()
+  const silent = await add()
   const idOf = (each: string) => each.split('/').at(-1) ?? ''
   await deps.db.updateTable('finding').set({state: 'responded'}).where('id', '=', idOf(answered)).execute()
   await deps.db.updateTable('finding').set({state: 'issued'}).where('id', '=', idOf(silent)).execute()
@@ -128,7 +129,8 @@ test('told too late, a serious finding says so for ever', async (t) => {
 test('a finding cites working papers of its engagement, and no others', async (t) => {
   const {deps, auditor, agency, add, engagement} = await audited(t)
   const row = await engagement()
-  const [first, second] = [await paperOf(deps, row, 'A-1'), await paperOf(deps, row, 'A-2')]
+  const first = await paperOf(deps, row, 'A-1')
+  const second = await paperOf(deps, row, 'A-2')
   const made = await add({papers: [first, second]})
   const references = async () => (await read(auditor, made)).papers.map(({reference}: {reference: string}) => reference)
   t.deepEqual(await references(), ['A-1', 'A-2'])

@@ -87,7 +87,8 @@ test('who may be liable is seen by the governor, the head and the auditor in cha
       .map((secret) => all.includes(secret))
       .concat((await client.get(sent.files[0].href)).status === 200)
   }
-  const [all, none] = [Array(4).fill(true), Array(4).fill(false)]
+  const all = Array(4).fill(true)
+  const none = Array(4).fill(false)
   for (const who of [auditor, chief, governor]) t.deepEqual(await sees(who), all)
   for (const who of [second, head, contact, await staff('administrator', 'ผู้ดูแล')]) t.deepEqual(await sees(who), none)
   t.like(await read(second, tort), {outstanding: 60_000_00, ways: {length: 0}, otherWays: {length: 0}})

@@ -186,7 +186,8 @@ test('an edition keeps its title when the list gives its code to something else'
 
 test('wherever demands or check points are ticked, a list that was not read in its source says so', async (t) => {
   const {hr, open, year, list} = await opened(t)
-  const [item, pmqa] = [(await open.item('O1')).address, await year('pmqa')]
+  const item = (await open.item('O1')).address
+  const pmqa = await year('pmqa')
   const point = (await pmqa.item('1.1')).address
   for (const path of [
     item,

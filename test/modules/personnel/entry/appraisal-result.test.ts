@@ -12,7 +12,8 @@ test('the results of a round stand in the files once, and what a grievance chang
   const deps = await testDeps(t)
   const {id} = await province(deps)
   const unitId = id(office)
-  const [one, other] = [await officialIn(deps, 1, unitId), await officialIn(deps, 2, unitId)]
+  const one = await officialIn(deps, 1, unitId)
+  const other = await officialIn(deps, 2, unitId)
   const result = (officialId: string, grade: string, score: string) => ({
     officialId,
     unitId,

@@ -125,7 +125,8 @@ test('factors are changed only after a fresh proof: by password at first, then b
 
 test('the office demands it by role, from the next sign-in', async (t) => {
   const {deps, nobody, asAdmin, demand, signIn, addApp} = await factorOffice(t)
-  const [auditor, clerk] = [await withPassword(deps, ['auditor']), await withPassword(deps, ['front-office'])]
+  const auditor = await withPassword(deps, ['auditor'])
+  const clerk = await withPassword(deps, ['front-office'])
   t.is((await demand(['nobody' as never])).status, 422)
   await demand(['auditor', 'governor'])
   const setting = (await asAdmin.get('/settings/factor.roles')).text

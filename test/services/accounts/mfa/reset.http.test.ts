@@ -35,7 +35,9 @@ test('for a powerful role a second person decides, within three days', async (t)
   const who = await owner(['auditor'])
   const as = async (...roles: ('governor' | 'hr-head' | 'administrator')[]) =>
     nobody.as((await person(deps, {roles, name: 'ผู้ยืนยัน'})).cookie)
-  const [governor, stranger, both] = [await as('governor'), await as('hr-head'), await as('administrator', 'governor')]
+  const governor = await as('governor')
+  const stranger = await as('hr-head')
+  const both = await as('administrator', 'governor')
   async function ask(by = asAdmin): Promise<string> {
     await by.post(`/accounts/${who.accountId}/factor-reset`, {reason})
     return (await governor.getJson('/accounts/confirmations')).json().items[0].href
@@ -66,7 +68,8 @@ test('for a powerful role a second person decides, within three days', async (t)
 
 test('the command line frees an administrator, and is no second person', async (t) => {
   const {deps, owner, signIn, demand, addApp} = await factorOffice(t)
-  const [admin, auditor] = [await owner(['administrator']), await owner(['auditor'])]
+  const admin = await owner(['administrator'])
+  const auditor = await owner(['auditor'])
   await person(deps, {roles: ['governor']})
   await demand(['administrator'])
   const caller = await consoleCaller(deps)

@@ -92,10 +92,12 @@ test('whoever came in by a file is out once the account is tied to another', asy
 
 test('the provider leads only to the gate of the second factor, the first time and again', async (t) => {
   const {deps, client, pid, browser, somchai} = await office(t, ['hr-head'])
-  const [own, gate] = [client.as(somchai.cookie), '/sign-in/factor']
+  const own = client.as(somchai.cookie)
+  const gate = '/sign-in/factor'
   const {key} = (await own.getJson(`${gate}/app`)).json()
   const {codes} = (await own.postJson(`${gate}/app`, {code: codeOf(key, deps.clock.now())})).json()
-  const [first, again] = [browser(), browser()]
+  const first = browser()
+  const again = browser()
   await first.signOn(pid, '/sign-on?to=/account')
   const arrived = [
     [first, await first.go(proof, {accountName: 'somchai', password}), codeOf(key, deps.clock.now(), 30)],
@@ -109,7 +111,9 @@ test('the provider leads only to the gate of the second factor, the first time a
 
 test('a second person with the id of a linked account, and the first after he ended his link, need the password', async (t) => {
   const {deps, provider, pid, browser} = await office(t)
-  const [here, there, late] = [browser(), browser(), browser()]
+  const here = browser()
+  const there = browser()
+  const late = browser()
   await here.signOn(pid)
   await there.signOn(pid)
   provider.people.other = {pid}

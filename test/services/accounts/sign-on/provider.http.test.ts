@@ -53,7 +53,8 @@ once('a provider that hangs is given up, and the sign-in page never asks it', as
 
 test('an answer counts once and only in the browser that asked, even where the provider takes a code twice', async (t) => {
   const {client, provider, pid, browser} = await office(t)
-  const [his, other] = [browser(), browser()]
+  const his = browser()
+  const other = browser()
   const {at} = await his.signOn(pid, '/sign-on', '/sign-on/return')
   const copied = client.as(his.cookies())
   const others = await other.signOn(pid, '/sign-on', '/sign-on/return')

@@ -114,7 +114,8 @@ function tilesOf({counts, replies, torts}: BoardRead, t: Translate) {
   const late = replies.late > 0 ? t('others.board.late', {count: replies.late}) : null
   return [
     ...whats.map((what) => {
-      const [label, href] = [`followUp.what.${what}`, boardPath([['what', what]])]
+      const label = `followUp.what.${what}`
+      const href = boardPath([['what', what]])
       return what === 'reply'
         ? tile(label, replies.all, href, late ? 'attention' : 'info', late)
         : tile(label, counts[what], href, tones[what])

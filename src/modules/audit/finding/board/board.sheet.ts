@@ -46,7 +46,8 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
   const units = await unitsInspected(db, ability)
   const [unitId] = units
   if (unitId === undefined) throw forbidden()
-  const [t, today] = [translator(lang), clock.today()]
+  const t = translator(lang)
+  const today = clock.today()
   const filter = readBoardFilter(query)
   const severities = await severitiesOn(db, today)
   const placeOf = (row: BoardRow) => ({

@@ -187,7 +187,8 @@ async function placeBelow(
   const {edition, finding, engagement, above} = await editionOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
   if (values === null && !fits(edition, finding)) throw conflict('edition.problem.notProposed')
-  const [name, back] = [editionName(edition, translatorFor(ctx)), editionPath(edition.id)]
+  const name = editionName(edition, translatorFor(ctx))
+  const back = editionPath(edition.id)
   return {name, back, above: [...above, {label: name, href: back}], version: edition.version}
 }
 

@@ -10,7 +10,8 @@ const total = (rows: Measure[], of: 'budget' | 'spent') => rows.reduce((sum, row
 const short = (day: string) => formatDay(day, 'th', 'short')
 
 async function planOf(context: LivePageRequest, plan: Plan): Promise<Block[] | null> {
-  const [rows, {t}] = [await ofPlan(context, plan), context]
+  const rows = await ofPlan(context, plan)
+  const {t} = context
   if (rows.length === 0) return null
   return [
     {
@@ -27,10 +28,12 @@ async function planOf(context: LivePageRequest, plan: Plan): Promise<Block[] | n
 const reportOf =
   (plan: Plan): LivePage =>
   async (context) => {
-    const [rows, {t}] = [await ofPlan(context, plan), context]
+    const rows = await ofPlan(context, plan)
+    const {t} = context
     if (rows.every(({result}) => result === null)) return null
     const done = rows.filter(({doneOn}) => doneOn !== null).length
-    const [budget, spent] = [total(rows, 'budget'), total(rows, 'spent')]
+    const budget = total(rows, 'budget')
+    const spent = total(rows, 'spent')
     return [
       {
         text: t('measure.live.report', {count: rows.length, done, budget, spent}),
@@ -54,7 +57,8 @@ export const integrityReport = reportOf('integrity')
 
 export const integrityMeasures: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, t} = context
-  const [plan, result] = [await planOf(context, 'integrity'), await resultOf(db, provinceId, fiscalYear - 1)]
+  const plan = await planOf(context, 'integrity')
+  const result = await resultOf(db, provinceId, fiscalYear - 1)
   if (!plan || !result) return plan
   return [
     {

@@ -91,7 +91,8 @@ const yearsKept = 20
 
 /** This year where none is named. @throws Refusal not-found */
 async function readRequest(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
-  const [unitId, now] = [await provinceUnit(db), fiscalYearOf(clock.today())]
+  const unitId = await provinceUnit(db)
+  const now = fiscalYearOf(clock.today())
   const year = Number(queryOf(ctx).year ?? now)
   const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept
   if (!unitId || !isYear || !can(ctx.state.caller.ability, action, measureSubject, {unitId})) throw notFound()
@@ -130,8 +131,10 @@ const measureInput = z.object({
 
 function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
   const {dueOn, doneOn, result} = measureInput.shape
-  const [due, done] = [dueOn.safeParse(body.dueOn).data, doneOn.safeParse(body.doneOn).data]
-  const [from, until] = [fiscalYearStart(year), fiscalYearEnd(year)]
+  const due = dueOn.safeParse(body.dueOn).data
+  const done = doneOn.safeParse(body.doneOn).data
+  const from = fiscalYearStart(year)
+  const until = fiscalYearEnd(year)
   const wrong = {
     dueOn: due && (due < from || due > until),
     doneOn: done && (done < from || done > today),
@@ -146,7 +149,8 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
 const field = fieldsIn('measure')
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState, row: Measure | null): Promise<void> {
-  const [t, year] = [translatorFor(ctx), row?.fiscalYear ?? (await readRequest(ctx, deps, 'edit')).year]
+  const t = translatorFor(ctx)
+  const year = row?.fiscalYear ?? (await readRequest(ctx, deps, 'edit')).year
   const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const suggestions = [...directory.values()]
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
@@ -198,7 +202,8 @@ const score = requiredText(20)
 const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
 
 async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [{unitId, year}, t] = [await readRequest(ctx, deps, 'edit', 0), translatorFor(ctx)]
+  const {unitId, year} = await readRequest(ctx, deps, 'edit', 0)
+  const t = translatorFor(ctx)
   const row = await resultOf(deps.db, unitId, year)
   const fields = [
     ...resultParts.map((part) => field(part, 'number', {width: 'short'})),

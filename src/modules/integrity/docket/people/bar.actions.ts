@@ -55,7 +55,8 @@ export const lifting = peopleForm({
   about: ({bars, row}) => rowAmong(bars, row).name,
   asks: () => ({reason: ask.lines(1000, {label: 'docket.field.liftedReason'})}),
   async act(tx, at, {reason}) {
-    const [bar, {id, unitId}] = [rowAmong(at.bars, at.row), at.docket]
+    const bar = rowAmong(at.bars, at.row)
+    const {id, unitId} = at.docket
     if (isAccused(at, bar)) throw conflict('dockets.problem.isAccused')
     if (bar.liftedReason !== null) throw conflict('dockets.problem.liftedAlready')
     for (const each of at.bars.filter((other) => other.liftedReason === null && (other === bar || isSame(other, bar))))

@@ -43,7 +43,8 @@ export const reader = peopleForm({
     untilOn: ask.day(),
   }),
   async problems(at, input) {
-    const [{untilOn = at.today}, last] = [input, addYears(at.today, 1)]
+    const {untilOn = at.today} = input
+    const last = addYears(at.today, 1)
     const isWithin = untilOn >= at.today && untilOn <= last
     return [...(await unfit(at, input, 'reader')), ...(isWithin ? [] : [problem('untilOn', 'within', {last})])]
   },

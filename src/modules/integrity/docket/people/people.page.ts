@@ -41,7 +41,8 @@ async function mentioned({opened, deps}: Reading): Promise<string[]> {
     kind === 'statement' || kind === 'heard' ? (text ?? []) : [],
   )
   if (said.length === 0 || !opened.allowed.assign) return []
-  const [written, watchers] = [searchText(...said), await watchersOn(deps.db, deps.clock.today())]
+  const written = searchText(...said)
+  const watchers = await watchersOn(deps.db, deps.clock.today())
   return watchers.filter((one) => standsIn(written, one) && !isBarred(opened, one)).map(({name}) => name)
 }
 

@@ -35,11 +35,14 @@ async function submit(ctx: Ctx, deps: Deps, form: PeopleForm, tx: Tx, id: string
 }
 
 async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, formState: FormState): Promise<void> {
-  const [opened, t, row] = [await openDocket(ctx, deps, form.by), translatorFor(ctx), ctx.params.row ?? '']
+  const opened = await openDocket(ctx, deps, form.by)
+  const t = translatorFor(ctx)
+  const row = ctx.params.row ?? ''
   const {docket} = opened
   const {ability} = ctx.state.caller
   const at = {...opened, who: null, today: deps.clock.today(), deps, db: deps.db, ability, row}
-  const [keyPrefix, asks] = [`dockets.${form.name}`, Object.entries(await form.asks(at))]
+  const keyPrefix = `dockets.${form.name}`
+  const asks = Object.entries(await form.asks(at))
   const place = {
     title: t(`${keyPrefix}.title`),
     above: docketCrumbs(docket, t),

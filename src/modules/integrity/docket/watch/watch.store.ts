@@ -15,10 +15,8 @@ export const docketsAfter = (db: Reader, after: string, of: {officialIds: string
     .where('id', '>', after)
     .where('destroyedOn', 'is', null)
     .$if(of !== null, (query) => {
-      const [officialIds, accountIds] = [
-        ['', ...(of?.officialIds ?? [])],
-        ['', ...(of?.accountIds ?? [])],
-      ]
+      const officialIds = ['', ...(of?.officialIds ?? [])]
+      const accountIds = ['', ...(of?.accountIds ?? [])]
       const held = db.selectFrom('docketDuty').select('docketId').where('endedOn', 'is', null)
       const theirs = db
         .selectFrom('accused')

@@ -10,7 +10,8 @@ const dayOfFiscalYear: Term = {
   gives: 'date',
   params: {year: {from: 'fact', type: 'int'}, monthAndDay: {from: 'parameter', type: 'text'}},
   compute({year, monthAndDay}) {
-    const [from, to] = [fiscalYearStart(year as number), fiscalYearEnd(year as number)]
+    const from = fiscalYearStart(year as number)
+    const to = fiscalYearEnd(year as number)
     return [from, to].map((end) => `${end.slice(0, 4)}-${monthAndDay}` as Day).find((day) => from <= day && day <= to)
   },
 }

@@ -73,7 +73,8 @@ async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<
   const params = formState.values ?? queryOf(ctx)
   const idIn = (name: string) =>
     typeof params[name] === 'string' && idPattern.test(params[name]) ? params[name] : null
-  const [form, unit] = [idIn('form'), idIn('unit')]
+  const form = idIn('form')
+  const unit = idIn('unit')
   const name = form === null ? null : await nameOnForm(db, round.id, form)
   if (name === undefined) throw notFound()
   const read = {

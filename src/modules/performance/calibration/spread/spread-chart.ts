@@ -3,7 +3,8 @@ import type {Band} from '../../round/scheme.ts'
 import {columnsOf, columnWidth, type ScoreCount} from './spread.ts'
 
 const width = 640
-const [top, floor] = [28, 168]
+const top = 28
+const floor = 168
 const height = 196
 
 /** `band`: the index of the announced band a column lies in, from the highest. */

@@ -50,7 +50,8 @@ export function columnsOf(counts: readonly Pick<ScoreCount, 'from' | 'count'>[])
   const byFrom = new Map<number, number>()
   for (const {from, count} of counts) byFrom.set(from, (byFrom.get(from) ?? 0) + count)
   if (byFrom.size === 0) return []
-  const [lowest, highest] = [Math.min(...byFrom.keys()), Math.max(...byFrom.keys())]
+  const lowest = Math.min(...byFrom.keys())
+  const highest = Math.max(...byFrom.keys())
   return Array.from({length: (highest - lowest) / columnWidth + 1}, (_, at) => {
     const from = lowest + at * columnWidth
     return {from, count: byFrom.get(from) ?? 0}

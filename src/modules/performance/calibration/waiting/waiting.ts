@@ -20,6 +20,8 @@ export function waitsFor(step: Step, row: WaitingRow, t: Translate): string | nu
   const place = placeAt(step, row)
   const office = row[`${place}Office`]
   if (office !== null) return t(`role.${office}`)
-  const [title, firstName, surname] = [row[`${place}Title`], row[`${place}FirstName`], row[`${place}Surname`]]
+  const title = row[`${place}Title`]
+  const firstName = row[`${place}FirstName`]
+  const surname = row[`${place}Surname`]
   return title === null || firstName === null || surname === null ? null : fullName({title, firstName, surname})
 }

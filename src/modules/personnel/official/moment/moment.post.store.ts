@@ -30,7 +30,8 @@ export async function postsHeldOn(db: Reader, ids: readonly string[], day: Day):
   const posts = await db.selectFrom('position').selectAll().where('id', 'in', postIds).execute()
   const units = await directoryOn(db)
   return rows.map((row) => {
-    const [post, unit] = [posts.find(({id}) => id === row.positionId), units.get(row.unitId)]
+    const post = posts.find(({id}) => id === row.positionId)
+    const unit = units.get(row.unitId)
     return {
       officialId: row.id,
       name: fullName(row),

@@ -28,7 +28,9 @@ export async function actingProblems(
   return found
 
   function problemsOfLine(line: OrderLineTable): Message[] {
-    const [kind, power, row] = [actsAs(line.action), powerOf(line), people.get(line.officialId)]
+    const kind = actsAs(line.action)
+    const power = powerOf(line)
+    const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
     if (!kind || !power || !row) return [{key: 'order.problem.powerMissing'}]
     if (!accountId) return [{key: 'order.problem.noAccount'}]
@@ -85,7 +87,9 @@ export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly Ord
   const accounts = await accountsOf(tx.db, acting)
   const deciders = order.origin === 'own' ? await decidersOf(tx.db, order.decisionId) : null
   for (const line of acting) {
-    const [kind, power, row] = [actsAs(line.action), powerOf(line), people.get(line.officialId)]
+    const kind = actsAs(line.action)
+    const power = powerOf(line)
+    const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
     if (!kind || !power || !row || !accountId || line.toUnitId === null) continue
     await giveByOrder(tx, {

@@ -31,7 +31,9 @@ export async function actingPanel(
   const t = translator(lang)
   const items = known.map((each) => itemOf(each, of, unitName, t))
   const within = (...states: MandateState[]) => items.filter(({state}) => states.includes(state))
-  const [now, coming, before] = [within('in-force'), within('coming'), within('over', 'ended')]
+  const now = within('in-force')
+  const coming = within('coming')
+  const before = within('over', 'ended')
   if ('officialId' in of && items.length === 0) return []
   const title = t(`order.standIn.${'unitId' in of ? 'ofUnit' : 'ofOfficial'}`)
   const none = now.length === 0 ? t(`order.standIn.${'unitId' in of ? 'nobody' : 'noneNow'}`) : null

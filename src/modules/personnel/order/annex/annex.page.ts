@@ -58,7 +58,8 @@ export function annexPage(
     (TakenRow | CheckedAnnex['refused'][number])[]
   >
   const {view, shown, ...paged} = rowsShown(views, path, query, (each, count) => t(`annex.view.${each}`, {count}))
-  const [count, wrong] = [accepted.length, refused.length]
+  const count = accepted.length
+  const wrong = refused.length
   return {
     title: file.name,
     crumbs: [

@@ -98,7 +98,8 @@ export async function correctLine(
   } else if (line) await orderLines.remove(tx, line, 'line-removed', more)
   else if (row) await orderLines.add(tx, row, 'line-added', more, row.id)
   await orders.update(tx, order, {heldUp: null})
-  const [wrong, right] = [line ? [line] : [], row ? [row] : []]
+  const wrong = line ? [line] : []
+  const right = row ? [row] : []
   await follow(tx, {order, wasApplied: order.state === 'applied', wrong, right, reason}, fieldOfLine)
 }
 

@@ -106,7 +106,8 @@ async function tell(tx: Tx, {order, wrong, right, reason}: Redo, files: Awaited<
   const [was, is] = [wrong, right].map((lines) => new Map(lines.map((line) => [line.officialId, line.toSalary])))
   for (const [id, next] of await lockOfficials(tx.db, [...files.keys()])) {
     const {before, after} = fieldsChanged(files.get(id) ?? next, next)
-    const [typed, meant] = [was?.get(id) ?? null, is?.get(id) ?? null]
+    const typed = was?.get(id) ?? null
+    const meant = is?.get(id) ?? null
     tx.record({
       ...happened('corrected', next),
       before: {...(typed !== meant && {salary: typed}), ...before},

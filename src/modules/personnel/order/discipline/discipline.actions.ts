@@ -39,7 +39,9 @@ export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input
   const people = await lockOfficials(tx.db, [input.officialId])
   const {row, line, plan} = await planned(tx.db, input)
   if (plan.problems[0]) throw new Refusal('conflict', plan.problems[0].message)
-  const [id, {effectiveOn}, [signer = '', ...post]] = [line.orderId, plan, input.signature]
+  const id = line.orderId
+  const {effectiveOn} = plan
+  const [signer = '', ...post] = input.signature
   const holder = {subject: 'Order', subjectId: id, label: subject, on: orderedOn}
   const taken = await takeNumber(tx, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
   const issuer = (await unitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''

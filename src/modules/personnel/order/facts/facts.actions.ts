@@ -17,7 +17,8 @@ export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts):
   if (order.version !== input.version) throw conflict('order.problem.changedMeanwhile')
   if ((input.submittedOn ?? '') > tx.today) throw invalidField('submittedOn', 'order.problem.notYet')
   const {orderedBy, delegationCited, version: _, ...facts} = input
-  const [ofLine, ofOrder] = [stored(facts), stored({orderedBy, delegationCited})]
+  const ofLine = stored(facts)
+  const ofOrder = stored({orderedBy, delegationCited})
   if (!differs(line, ofLine) && !differs(order, ofOrder)) return
   const {before, after}: More = differs(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}
   await orders.change(tx, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})

@@ -82,7 +82,8 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
 function waysOf(order: OrderTable, {id}: OrderLineTable, name: string, {may, t}: Reading) {
   const inDraft = may && order.state === 'draft'
   const at = `${inDraft ? orderPath(order.id) : correctionPath(order.id)}/lines/${id}`
-  const [change, removal] = [`${at}/change`, `${at}/removal`]
+  const change = `${at}/change`
+  const removal = `${at}/removal`
   return {
     change: inDraft ? change : null,
     removal: inDraft

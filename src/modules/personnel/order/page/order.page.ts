@@ -83,7 +83,8 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
 }
 
 function menuOf({order, aboutReader}: OrderRead, t: Translate) {
-  const [path, correction] = [orderPath(order.id), correctionPath(order.id)]
+  const path = orderPath(order.id)
+  const correction = correctionPath(order.id)
   const item = (label: string, href: string, icon: string) => ({label: t(`order.${label}`), href, icon})
   if (isCorrectable(order))
     return [

@@ -52,7 +52,8 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
   const files = {postings: await postingsOf(db, officialIds), statuses: await statusesOf(db, bound)}
   const posts = await postStates(db, bound, files.postings)
   return bound.flatMap((line) => {
-    const [order, person] = [orders.get(line.orderId), people.get(line.officialId)]
+    const order = orders.get(line.orderId)
+    const person = people.get(line.officialId)
     if (!order || !person) return []
     const {effectiveOn, unitId, orderedBy, orderedOn, delegationCited} = order
     const posting = heldBefore(files.postings.get(line.officialId), line.id, effectiveOn)

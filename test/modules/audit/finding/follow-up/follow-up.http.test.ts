@@ -302,7 +302,8 @@ test('no sequence closes a finding that was not verified, nor judges one its age
             .values({...template, id, number: 0, version: 1, state: 'issued', respondedOn: null})
             .execute(),
         )
-        const [agencySide, audit] = [`/audits/findings/${id}`, `/audit/findings/${id}`]
+        const agencySide = `/audits/findings/${id}`
+        const audit = `/audit/findings/${id}`
         let verified = false
         for (const [step, who] of sequence) {
           const before = await rowOf(id)

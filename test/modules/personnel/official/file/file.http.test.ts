@@ -195,7 +195,8 @@ test('a file costs the same number of queries however long its history is', asyn
     return queries.count()
   }
   await cost('')
-  const [short, then] = [await cost(''), await cost('?asOf=2020-01-01')]
+  const short = await cost('')
+  const then = await cost('?asOf=2020-01-01')
   const rows = Array.from({length: 60}, (_, n) => ({
     id: newId(),
     officialId: at.here.id,

@@ -66,10 +66,8 @@ test('an order gives exactly its scope from its first to its last day, once a se
   await office.confirmed(id)
   for (let day = '2027-01-05'; day < '2027-02-06'; day = addDays(day, 1))
     t.is((await inForce(here, day)).length, day >= '2027-01-10' && day <= '2027-01-31' ? 1 : 0, day)
-  const [paper, elsewhere] = [
-    await office.proposed({unit: office.id(treasury)}),
-    await office.proposed({unit: office.home}),
-  ]
+  const paper = await office.proposed({unit: office.id(treasury)})
+  const elsewhere = await office.proposed({unit: office.home})
   t.is((await sign(office, delegate, elsewhere, {outcome: 'approve'})).status, 404)
   t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
   t.deepEqual(await lastLines(office, paper), [

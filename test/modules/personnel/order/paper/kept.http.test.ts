@@ -23,7 +23,9 @@ async function issued(t: ExecutionContext) {
   const nobody = await serve(t, deps)
   const as = async (role: 'hr-head' | 'governor' | 'deputy-governor') =>
     nobody.as((await person(deps, {roles: [role], ...home})).cookie)
-  const [hr, governor, deputy] = [await as('hr-head'), await as('governor'), await as('deputy-governor')]
+  const hr = await as('hr-head')
+  const governor = await as('governor')
+  const deputy = await as('deputy-governor')
   const officials = [await officialIn(deps, 1, id(office)), await officialIn(deps, 2, id(office))]
   const heading = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
   const {location: order = ''} = await hr.post('/personnel/orders', heading)

@@ -73,7 +73,8 @@ test('a draft promotion by the governor says that it cites no delegation, and is
 test('who decides an order is told on its paper what speaks against it', async (t) => {
   const all = await house(t)
   const {deps, hr, as} = all
-  const [governor, deputy] = [await as('governor'), await as('deputy-governor')]
+  const governor = await as('governor')
+  const deputy = await as('deputy-governor')
   const order = await drafted(
     all,
     {kind: 'promote', delegationCited: 'no', secret: 'yes'},
