@@ -6,10 +6,14 @@ import {houseFor} from './support.ts'
 import {walk} from './walk.ts'
 
 /**
- * Elements with values for scripts are as these make them only where the page itself was opened. `data-label`, which
- * most tables have, is for the stylesheet.
+ * An element's name with its values for scripts, if it has any: scripts act on it only where the page itself was opened.
+ * `data-label`, which most tables have, is for the stylesheet.
  */
-const isOfScripts = (kind: string): boolean => /^[^<]* data-(?!label )/.test(kind)
+function scriptedElementOf(kind: string): string[] {
+  const [tag, ...marks] = kind.split(' < ')[0]?.split(' ') ?? []
+  const values = marks.filter((mark) => mark.startsWith('data-') && mark !== 'data-label')
+  return values.length > 0 ? [[tag, ...values].join(' ')] : []
+}
 
 /**
  * One test for each who goes everywhere his pages lead to. The first who comes to a page looks at it, and another if it
@@ -20,6 +24,7 @@ export function everyPage(lang: 'th' | 'en'): void {
   const house = houseFor()
   const opened = new Set<string>()
   const seen = new Set<string>()
+  const scripted = new Set<string>()
   // what the governor sees more than others stands in both languages in the papers themselves: one walk is enough
   const accounts = [
     'admin',
@@ -42,7 +47,10 @@ export function everyPage(lang: 'th' | 'en'): void {
         const hasNew = kinds.length > 0
         if (!isFirst && !hasNew && opened.has(pattern)) continue
         opened.add(pattern)
-        const isWhole = isFirst || kinds.some(isOfScripts)
+        // opening a page and loading axe into it costs four times as much, so it is done once for each scripted element
+        const known = scripted.size
+        for (const element of kinds.flatMap(scriptedElementOf)) scripted.add(element)
+        const isWhole = isFirst || scripted.size > known
         const brought = isWhole ? undefined : marked
         const forAxe = hasNew ? (isFirst ? 'all' : 'content') : 'nothing'
 

@@ -30,8 +30,9 @@ const linksOf = (html: string): string[] =>
 export async function* walk(as: APIRequestContext, parts: Parts, lang: string): AsyncGenerator<Place> {
   const routeOf = await routeFinder(parts)
   const seen = new Set<string>()
-  const ahead = ['/']
-  for (let href = ahead.shift(); href !== undefined; href = ahead.shift()) {
+  // a set, because every page repeats the links of the menu and finding a link's route is slow
+  const ahead = new Set(['/'])
+  for (const href of ahead) {
     const {pathname, searchParams} = new URL(href, 'http://here')
     searchParams.delete('lang')
     const pattern = routeOf(pathname) + (searchParams.size > 0 ? '?' : '')
@@ -42,7 +43,7 @@ export async function* walk(as: APIRequestContext, parts: Parts, lang: string): 
     const answer = await as.get(address, {headers: {accept: 'text/html'}})
     if (!answer.headers()['content-type']?.startsWith('text/html')) continue
     const html = await answer.text()
-    ahead.push(...linksOf(html))
+    for (const link of linksOf(html)) ahead.add(link)
     yield {address, pattern, status: answer.status(), html}
   }
 }
