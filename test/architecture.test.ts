@@ -164,7 +164,9 @@ test('no file is longer than 250 lines', (t) => {
 })
 
 test('each declaration has a line of its own', (t) => {
-  const packed = sources.filter(({text}) => /\b(const|let) \[[\w, ]+\] = \[[^\]\n.]*,[^\n]*\]$/m.test(text))
+  const packed = sources.filter(({text}) =>
+    /\b(const|let) \[[^.\n]*\] = \[(?!.*(\.\.\.|\]\.)).*\]( as const)?$/m.test(text),
+  )
   t.is(list(packed.map(({path}) => path)), '')
 })
 

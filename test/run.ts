@@ -110,6 +110,7 @@ function quick(): Promise<unknown> {
   return Promise.all([
     start({title: 'types', command: bin('tsc'), args: ['-p', '.', '--singleThreaded'], env: {GOGC: '800'}}),
     start({title: 'style', command: bin('biome'), args: ['check', '--error-on-warnings']}),
+    start({title: 'unused code', command: bin('knip'), args: []}),
     browser(inBrowser.filter(isQuick)),
     together('embedded database', inNode, {TEST_SLOW: 'skip', TEST_RECORDS: records}),
   ])

@@ -10,11 +10,9 @@ import {openSession} from '#services/accounts/session.store.ts'
 import {searchText, sortKey} from '#thai'
 import {idOf, surnameBegins, surnameEnds, surnameMiddles} from '../invented.ts'
 
-export const unitCount = 51
-/** The unit at the top, to which all others report. */
-export const provinceId = idOf('V', 0)
+const unitCount = 51
 /** The three units whose people the reader may see. */
-export const readersUnits = [8, 19, 37].map((at) => idOf('V', at))
+const readersUnits = [8, 19, 37].map((at) => idOf('V', at))
 
 /** Some hundred given names made of two parts, as most are, so that many begin alike. */
 const givenBegins = [

@@ -47,7 +47,7 @@ async function fromModules<T>(ctx: Ctx, deps: Deps, ask: (module: Module) => Pro
   return {all, incomplete: failed.length > 0}
 }
 
-export type RoleHeld = {role: string; place: string | null}
+type RoleHeld = {role: string; place: string | null}
 
 /** The roles one holds today and where, in the reader's words; the place is named by whoever owns its kind. */
 async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHeld[]> {
@@ -83,7 +83,7 @@ type Home = {
 }
 
 /** First what waits for the reader, then the numbers, then links: tiles without a number. */
-export function homePage({tiles, tasks, incomplete, office, roles, entries, name, today, lang}: Home, t: Translate) {
+function homePage({tiles, tasks, incomplete, office, roles, entries, name, today, lang}: Home, t: Translate) {
   const awaiting = tiles.filter(waits)
   const counted = tiles.filter((tile) => !awaiting.includes(tile) && tile.count !== null)
   const links = tiles.filter((tile) => !awaiting.includes(tile) && tile.count === null)

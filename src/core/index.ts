@@ -5,6 +5,8 @@ export type {MailConfig} from './config/mail-config.ts'
 export {offered, type Provider} from './config/provider-config.ts'
 export {atOnce} from './db/at-once.ts'
 export {allDone, inBatches, letOthersIn, oneAhead} from './db/batches.ts'
+export {bucketsIn, bytesOf, type TrigramTable} from './db/bucket-index.ts'
+export type {Buckets} from './db/buckets.ts'
 export {batchRows, changeMany, insertMany, overwriteMany} from './db/cached-insert.ts'
 export {askPlainly, cachedQuery} from './db/cached-query.ts'
 export type {Database, Reader, Writer} from './db/database.ts'
@@ -33,8 +35,6 @@ export {inSnapshot, type Row} from './db/dialect-snapshot.ts'
 export {confirmTables, tablesOf} from './db/dialect-tables.ts'
 export {columnsOfTable, gathered} from './db/gathered.ts'
 export {LaterVersion, migrate, pendingMigrations, seenMigrations} from './db/migrator.ts'
-export {bucketsIn, bytesOf, type TrigramTable} from './db/bucket-index.ts'
-export type {Buckets} from './db/buckets.ts'
 export {askTexts, cachedTextsQuery, type Shown, textsQuery} from './db/texts.ts'
 export {together} from './db/together.ts'
 export {tryAgain} from './db/try-again.ts'
@@ -42,6 +42,8 @@ export {unlessThere} from './db/unless-there.ts'
 export {entity, namesFrom} from './entity.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
 export type {Deps, Module, ResolveScope, TiesOf} from './module.ts'
+/** @public Modules add to these with `declare module '#core'`. */
+export type {Permissions, TieLists} from './permissions/ability.ts'
 export {
   type Abilities,
   type Ability,
@@ -51,10 +53,8 @@ export {
   canOn,
   canSome,
   type DefineAbilities,
-  type Permissions,
   provinceOfGrant,
   type Subject,
-  type TieLists,
   type TieName,
   type Ties,
 } from './permissions/ability.ts'

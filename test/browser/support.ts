@@ -19,7 +19,7 @@ export type HouseOptions = {
 }
 
 /** `scripts: 'aborted'`: the page asks for scripts and gets none, so that a test can still look into it. */
-export type Visit = BrowserContextOptions & {scripts?: 'aborted'; refusals?: 'expected'}
+type Visit = BrowserContextOptions & {scripts?: 'aborted'; refusals?: 'expected'}
 
 export type House = {
   deps: Deps

@@ -5,7 +5,7 @@ import {auditOffice, type Staff} from './audit-office.ts'
 import {officialIn} from './officials.ts'
 import {sign} from './paper-office.ts'
 
-export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 /** One indicator of each kind: rising, falling, yes or no. The weights add up to 100. */
 export const indicators: Record<string, string>[] = [

@@ -25,7 +25,7 @@ export const problemsOf = (html: string): string =>
 /** The id at the end of an address. */
 export const idIn = (address: string): string => address.split('/').at(-1) ?? ''
 
-export const auditorsOf = async (who: Staff): Promise<string[]> =>
+const auditorsOf = async (who: Staff): Promise<string[]> =>
   (await read(who, '/audit/auditors')).items.map(({id}: {id: string}) => id)
 
 /** The form of one item of a plan; `more` replaces single values. */

@@ -54,7 +54,7 @@ export async function fill(
 }
 
 /** Presses a button that asks for confirmation. */
-export const press = (
+const press = (
   t: ExecutionContext,
   who: Staff,
   button: {action: string; form: {version?: number | string}} | null,

@@ -9,7 +9,7 @@ const table = (head: string[], rows: string[][]) =>
     .join('')}</tbody></table></div>`
 
 /** Stands in the text before the closing words. */
-export const lastWords = 'END'
+const lastWords = 'END'
 
 const rows = table(
   ['ลำดับ', 'รายการ'],

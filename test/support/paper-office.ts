@@ -48,7 +48,7 @@ export async function paperOffice(t: ExecutionContext, options: {today?: string}
 
 export type PaperOffice = Awaited<ReturnType<typeof paperOffice>>
 
-export const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> = {}): NewMandate => ({
+const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> = {}): NewMandate => ({
   kind: 'delegated',
   office: 'governor',
   unitId,

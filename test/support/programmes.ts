@@ -43,13 +43,7 @@ export const set = async (deps: Deps, act: (tx: Tx) => Promise<unknown>) => {
 }
 
 /** Puts an official on the team of an engagement. */
-export const join = (
-  deps: Deps,
-  engagementId: string,
-  officialId: string,
-  role: 'lead' | 'member',
-  from = '2027-01-01',
-) =>
+const join = (deps: Deps, engagementId: string, officialId: string, role: 'lead' | 'member', from = '2027-01-01') =>
   set(deps, (tx) =>
     tx.db
       .insertInto('engagementMember')

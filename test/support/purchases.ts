@@ -18,7 +18,7 @@ const opinion = (office: RouteStep['office']): RouteStep => ({office, kind: 'opi
 const governor: RouteStep = {office: 'governor', kind: 'decision'}
 const route = (id: string, ...steps: RouteStep[]): RouteTemplate => ({id, label: 'audit.route.governor', steps})
 
-export const usualRoutes: ApprovalKind['routes'] = [
+const usualRoutes: ApprovalKind['routes'] = [
   route('governor', governor),
   route('deputy', opinion('deputy-governor'), governor),
   route('long', opinion('unit-head'), opinion('head-of-office'), opinion('deputy-governor'), governor),

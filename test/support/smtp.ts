@@ -16,7 +16,7 @@ export type Received = ParsedMail & {rcpt: string; links: string[]; secure: bool
 let made: {key: string; cert: string} | undefined
 
 /** For 127.0.0.1, signed by itself. */
-export function certificate() {
+function certificate() {
   if (made) return made
   const ask = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout - -subj /CN=test
     -addext subjectAltName=IP:127.0.0.1`
@@ -28,7 +28,7 @@ export function certificate() {
 
 const answer = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
 
-export async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPServerOptions = {}) {
+async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPServerOptions = {}) {
   const smtp = {
     received: [] as Received[],
     /** `down` drops connections, `hang` never greets, `hang-after-data` takes a mail and never says so. */

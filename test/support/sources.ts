@@ -4,7 +4,7 @@ import {dirname, join, relative} from 'node:path'
 import {fileURLToPath} from 'node:url'
 
 /** `name` is as written; `target` is the file it leads to, or the name of a package. */
-export type Import = {name: string; target: string; kind: 'value' | 'type' | 'lazy'}
+type Import = {name: string; target: string; kind: 'value' | 'type' | 'lazy'}
 
 export type Source = {path: string; text: string; imports: Import[]}
 

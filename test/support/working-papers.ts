@@ -70,7 +70,7 @@ export const comeTo = async (deps: Deps, id: string, state: EngagementTable['sta
     tx.record({type: 'test.engagement.moved', subject: 'Engagement', subjectId: id})
   })
 
-export const join = (deps: Deps, engagementId: string, officialId: string) =>
+const join = (deps: Deps, engagementId: string, officialId: string) =>
   deps.db
     .insertInto('engagementMember')
     .values({

@@ -5,7 +5,7 @@ import {housekeeping} from '#core/transaction.ts'
 import {unreadable} from './readable.ts'
 
 /** A column that was filled in a new row, or changed in an old one, while no event of the same work told its value. */
-export type Untold = {column: string; how: 'filled' | 'changed'; value: unknown; events: string[]}
+type Untold = {column: string; how: 'filled' | 'changed'; value: unknown; events: string[]}
 
 /** What was found, as lists that grow. */
 export type Found = {untold: Untold[]; unread: string[]}

@@ -22,7 +22,7 @@ export const unsuitable = (version: string): string | null =>
     ? `DATABASE_URL leads to ${version}, which cannot hold the tables of Mukda. Use MariaDB, or leave DATABASE_URL out for a file`
     : null
 
-export type TableSize = {table: string; rows: number}
+type TableSize = {table: string; rows: number}
 export type DatabaseSize = {bytes: number; tables: TableSize[]}
 
 /** The size of the database on disk, and roughly how many rows each table has. No rows are counted for this. */

@@ -12,7 +12,7 @@ type Address = {
 }
 
 /** Reads `mysql://user:pass@host1:3306,host2:3306/name?socketPath=`. `new URL` would refuse several hosts. */
-export function readAddress(url: string): Address {
+function readAddress(url: string): Address {
   const match = /^mysql:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^/]*)\/([^?]+)(?:\?(.*))?$/.exec(url)
   if (!match) throw new Error('DATABASE_URL is not mysql://USER:PASSWORD@HOST:PORT/NAME')
   const [, user = '', password = '', hosts = '', database = '', query = ''] = match

@@ -62,7 +62,7 @@ export type Arguments = Record<string, Known | readonly Known[]>
 export type Subject = {name: string; label: Bilingual; facts: Record<string, Fact>; terms?: Record<string, Term>}
 
 /** The day of the check, which every rule may name like a fact. */
-export const asOfFact: Fact = {type: 'date', plan: true, label: {th: 'วันที่ตรวจสอบ', en: 'day of the check'}}
+const asOfFact: Fact = {type: 'date', plan: true, label: {th: 'วันที่ตรวจสอบ', en: 'day of the check'}}
 
 /** What every subject has besides its facts; no rule may look at it. */
 export const carried: readonly string[] = ['id', 'label', 'unitId']

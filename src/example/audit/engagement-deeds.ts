@@ -9,7 +9,7 @@ import {kits} from './engagement-kits.ts'
 import type {Story} from './engagement-story.ts'
 
 export type Deed = {on: Day; does: () => Promise<unknown>}
-export type Act = (tx: Tx, deps: Deps, self: string) => Promise<unknown>
+type Act = (tx: Tx, deps: Deps, self: string) => Promise<unknown>
 
 /** Who answers for an agency: the account of its head and, if there is one, that of its contact. */
 export type Desk = {head: string; contact: string}

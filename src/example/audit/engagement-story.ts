@@ -48,7 +48,7 @@ export type DemoFinding = {
 export type DemoRequest = {what: string; on: number; dueOn: number; deliveredOn: number | null}
 
 /** In days from the first day of fieldwork or, as `inYear`, from the first day of the fiscal year. */
-export type DemoSlot = {
+type DemoSlot = {
   who: 'chief' | 'auditor' | 'second'
   from: number
   to: number

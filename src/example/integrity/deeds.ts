@@ -24,7 +24,7 @@ import type {State} from '#web'
 import {readForm} from '#web/fields'
 
 /** `deps` are those of the deed's day; `docketId` is set by the first deed of a story. */
-export type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string}
+type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string}
 export type Deed = (scene: Scene) => Promise<unknown>
 
 /** What happened, so many days ago. */

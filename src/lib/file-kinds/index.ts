@@ -37,7 +37,7 @@ const kinds = {
 } satisfies Record<string, Kind>
 
 export type FileKind = keyof typeof kinds
-export const fileKinds = Object.keys(kinds) as FileKind[]
+const fileKinds = Object.keys(kinds) as FileKind[]
 
 /** What people call a media type, such as `PDF`; the type itself when files of it are not accepted. */
 export const kindWord = (mediaType: string): string =>

@@ -4,8 +4,6 @@ import {ZipFile} from 'yazl'
 import {sheetHead, workbookFrame} from './workbook-frame.ts'
 import {columnName, rowXml, styleOf, type WrittenCell} from './written-cell.ts'
 
-export type {WrittenCell} from './written-cell.ts'
-
 type Workbook = {
   sheet: string
   headings: readonly string[]

@@ -9,7 +9,7 @@ import type {Matched} from './match-columns.ts'
 import {cleanCell, isEmpty, shown} from './texts.ts'
 
 /** Words from the lines above, by field. */
-export type Carried = Readonly<Record<string, string>>
+type Carried = Readonly<Record<string, string>>
 
 /** `waits`: the places of cells that may go on in the row beneath, until somebody says whether they do. */
 export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: Carried}

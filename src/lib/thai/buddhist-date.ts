@@ -5,9 +5,6 @@ import {bangkokMinute, buddhistOffset, type Day, dayOf, monthOf, yearOf} from '.
 import type {Lang} from './lang.ts'
 import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './months.ts'
 
-export {buddhistOffset} from './day.ts'
-export {type ReadDate, readThaiDate} from './read-thai-date.ts'
-
 export type DayStyle = 'short' | 'long' | 'numeric'
 
 const months = {

@@ -5,7 +5,7 @@ import {arabicDigits, thaiDigits} from './digits.ts'
 export const hiddenMark = '[ปกปิด]'
 
 /** Fewer signs would take parts of other words with them. */
-export const fewestSigns = 3
+const fewestSigns = 3
 
 export const longestPhrases = 2000
 

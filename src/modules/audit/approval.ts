@@ -24,7 +24,7 @@ export const throughDeputy: RouteTemplate = {
 }
 
 /** A decision signed on delegated authority counts as the governor's. */
-export const approverOf = ({office}: Pick<Ended, 'office'>): Approver => (office === 'governor' ? 'governor' : 'other')
+const approverOf = ({office}: Pick<Ended, 'office'>): Approver => (office === 'governor' ? 'governor' : 'other')
 
 /** The state of a paper after the decision. If it was sent back or recalled, it is a draft again. */
 export function changesOf(ended: Ended): {

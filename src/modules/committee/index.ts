@@ -4,19 +4,19 @@ import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
 import {itemSubject} from './agenda/agenda-item.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
+import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, followSeatsJob} from './committee/committee.ts'
-import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
+import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
 import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
-import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
 import {oversightRecords} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
 import {resolutionsPath} from './register/register.ts'
+import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
-import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {committeeTies} from './ties.ts'
 
 export {namesTyped} from './agenda/agenda-item.ts'
@@ -25,8 +25,6 @@ export type {Reached} from './offer/source.actions.ts'
 export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} from './offer/source.store.ts'
 export {noPenalty, type Penalty, penalties, penaltiesIn} from './resolution/penalty.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
-
-export const conflictsAmong = lazy(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
 
 export const meetingEntry = lazy(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntry)
 

@@ -4,12 +4,11 @@ import {exportJob} from '#services/exports'
 import {planJob} from '#services/jobs'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
-import {mayKnowResults} from './rule-subject.ts'
 import {checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
 import {records} from './records.ts'
+import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
-export type {CheckOptions, CheckReport} from './check-steps.ts'
 export {provinceUnit} from './office-parameter.store.ts'
 
 /** @throws CatalogueError when a file of rules that came with the program is wrong */

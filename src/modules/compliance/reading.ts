@@ -5,9 +5,9 @@ import type {Lang} from '#thai'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 
 /** Who reads results and in which language, with what is needed to put them into words. */
 export type Reading = {
@@ -50,8 +50,6 @@ export const outcomeOf = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed
   missed: missed === 1,
   outcomeName: outcomeName(outcome, missed),
 })
-
-export type Line = ReturnType<typeof lineOf>
 
 /** One result as lists show it. */
 export function lineOf(reading: Reading, row: ResultRow) {

@@ -85,7 +85,7 @@ export type CheckedDayTable = {day: string; checkedAt: string}
  * A single row, `all`: the law by which everything was judged (rule id to fingerprint, as JSON), when, and on which day
  * for the first time. `turn` counts writes.
  */
-export type CheckStateTable = {
+type CheckStateTable = {
   name: string
   law: string
   asOf: string | null

@@ -6,7 +6,7 @@ import type {CheckedDayTable} from './tables.ts'
  * What a fiscal year's page is based on: the current results (this year), those kept since checks began, a separate
  * check of the year's last day, or nothing.
  */
-export type Source = 'standing' | 'kept' | 'checked' | 'none'
+type Source = 'standing' | 'kept' | 'checked' | 'none'
 
 /** What is known of the past: since when results are kept, and which days were checked separately. */
 export type Reach = {firstOn: CheckState['firstOn']; days: readonly CheckedDayTable[]; today: Day}

@@ -24,7 +24,7 @@ export type Components = Record<
 >
 
 /** What became of an improvement or a measure. */
-export type Progress = {progress: 'done' | 'under-way' | 'not-begun' | null; progressWords: string | null}
+type Progress = {progress: 'done' | 'under-way' | 'not-begun' | null; progressWords: string | null}
 
 /** The province's report of a year. `dueOn` is the agencies' last day; `content` is JSON of `Merged`. */
 export type ReportTable = Recorded &

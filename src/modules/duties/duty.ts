@@ -19,9 +19,9 @@ export const keepersOf: Record<DutyKind, Role[]> = {
 }
 
 /** `waived`: not done, for a reason that is told. `dropped`: the year's list no longer has it. */
-export type ItemState = 'open' | 'done' | 'waived' | 'dropped'
+type ItemState = 'open' | 'done' | 'waived' | 'dropped'
 
-export const evidenceForms = ['file', 'link', 'page'] as const
+const evidenceForms = ['file', 'link', 'page'] as const
 
 declare module '#core' {
   interface Database {

@@ -11,11 +11,11 @@ import {ethicsPath} from './ethics/ethics.ts'
 import {completionsOf} from './item/completion.ts'
 import {yearRuleSubject} from './office-year.ts'
 import {openness} from './openness/index.ts'
-import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
+import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
-export {type DutyKind, dutiesPath, dutyPath, dutySubject} from './duty.ts'
+export {type DutyKind, dutyPath, dutySubject} from './duty.ts'
 export type {Completion} from './item/completion.ts'
 
 export const openDuty = lazy(async () => (await import('./year/year.actions.ts')).openDuty)

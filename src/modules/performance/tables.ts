@@ -12,7 +12,7 @@ declare module '#core' {
   }
 }
 
-export type Recorded = {recordedAt: string; recordedByName: string}
+type Recorded = {recordedAt: string; recordedByName: string}
 
 /** `half-signed`: the other side does not use this program, and has not signed yet. */
 export type AgreementState = 'draft' | 'proposed' | 'half-signed' | 'signed' | 'cancelled'

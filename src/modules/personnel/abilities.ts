@@ -22,7 +22,7 @@ declare module '#core' {
  * `career` includes most kinds of entries (`entry/entry-kind.ts`). His family is a subject of its own, for the head
  * of HR and the official himself.
  */
-export const fieldGroups = {
+const fieldGroups = {
   basic: [
     'id',
     'title',
@@ -62,7 +62,7 @@ export const documentsField = 'documents'
 /** The kind of job that writes a long export. */
 export const exportOfficialsJob = 'personnel.export-officials'
 
-export type FieldGroup = keyof typeof fieldGroups
+type FieldGroup = keyof typeof fieldGroups
 
 const fieldsOf = (...groups: FieldGroup[]): string[] => groups.flatMap((group) => fieldGroups[group])
 

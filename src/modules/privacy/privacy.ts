@@ -9,7 +9,7 @@ export const privacyPath = '/duties/privacy'
 export const privacyCrumb = (t: Translate): Crumb => ({label: t('privacy.title'), href: privacyPath})
 
 /** A card of the first page. `items`: what waits there, or further pages. */
-export type Card = {
+type Card = {
   title: string
   lead: string
   href: string

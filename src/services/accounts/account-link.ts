@@ -4,7 +4,7 @@ import {isOfOneRecord, isPowerful} from './role-grant.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 /** Days for which a link can be used after it was made or, if it needs a second person, after it was confirmed. */
-export const linkDays = 3
+const linkDays = 3
 
 export const linkEnd = (from: string): string => new Date(Date.parse(from) + linkDays * 86_400_000).toISOString()
 

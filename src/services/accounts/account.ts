@@ -41,7 +41,7 @@ export const accountClosure = z.object({reason: requiredText(2000)})
 export const accountReopening = z.object({})
 
 export const accountStates = ['open', 'closed'] as const
-export type AccountState = (typeof accountStates)[number]
+type AccountState = (typeof accountStates)[number]
 
 export const accountSearch = z.object({
   q: optionalText(100).catch(null),

@@ -6,7 +6,7 @@ import {removeOldFailures} from './sign-in-failure.store.ts'
 import {removeOldSubmissions} from './submission.store.ts'
 
 /** Days for which a submitted form is recognised. */
-export const submissionDays = 30
+const submissionDays = 30
 
 /** Removes them and returns how many of each. These tables need no events. */
 export async function forgetOld(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {

@@ -3,7 +3,7 @@ import {z} from 'zod'
 import type {Problem} from '#lib'
 
 export const shortest = 12
-export const longest = 200
+const longest = 200
 
 /** Words that anybody would try first; they do not count towards a password, wherever they are in it. */
 const obvious =

@@ -9,7 +9,7 @@ export type DescribedList = {
   place?: 'after' | 'before'
 }
 
-export type Programs = {
+type Programs = {
   /** The area of a token's scope to which the module's pages belong. Its words are `token.areas.<area>`. */
   area: string
   /** Addresses, in small letters, at which people sign or see what is sealed. */

@@ -37,7 +37,7 @@ export type DecisionTable = {
 }
 
 export type Outcome = 'agree' | 'disagree' | 'sign' | 'decline' | 'approve' | 'reject' | 'note' | 'order' | 'return'
-export type StepState = 'coming' | 'current' | 'done' | 'passed-over' | 'dropped'
+type StepState = 'coming' | 'current' | 'done' | 'passed-over' | 'dropped'
 export type Capacity = 'holder' | MandateKind
 
 /** One office on the route. A paper returned to an earlier office goes up again in another round. */

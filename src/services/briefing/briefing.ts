@@ -7,10 +7,10 @@ import type {Day} from '#thai'
 export const briefingSections = ['sign', 'late', 'risks', 'meetings'] as const
 
 /** Today and the six days after it. */
-export type Week = {from: Day; to: Day}
+type Week = {from: Day; to: Day}
 
 /** `count`: how many things it stands for, if not one. `note` is a few letters: a day, a number. */
-export type BriefingLine = {text: Message; note: Message; href: string; count?: number}
+type BriefingLine = {text: Message; note: Message; href: string; count?: number}
 
 /** `count` things in all, in the list at `href`, whose name is the message `list`. The gravest `lines` come first. */
 export type BriefingNews = {

@@ -28,7 +28,7 @@ export type CalendarEntry = {
   sequence?: number
 }
 
-export type CalendarSource = {
+type CalendarSource = {
   /** Words for one of the module's tasks that has a day. Without this, or for null, the task stands in no calendar. */
   deadline?(task: Task): {label: Message; href?: string} | null
   /** Those outside the days are dropped afterwards. */

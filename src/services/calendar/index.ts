@@ -7,7 +7,6 @@ import type {Ctx} from '#web'
 
 export {type CalendarEntry, type Days, plainDeadline} from './entry.ts'
 
-export const entriesBetween = lazy(async () => (await import('./entries.ts')).entriesBetween)
 export const entryForMail = lazy(async () => (await import('./ics.ts')).entryForMail)
 
 const sendFeed = lazy(async () => (await import('./feed.routes.ts')).sendFeed)

@@ -66,7 +66,7 @@ export type Outgoing = {
 }
 
 /** The server took a paper for these recipients. */
-export type Taken = {id: string; paper: string; recipients: string[]; on: Day}
+type Taken = {id: string; paper: string; recipients: string[]; on: Day}
 
 /** The papers of one kind of record that may go by mail. */
 export type Dispatching = {

@@ -10,7 +10,7 @@ export {unarchivedIn} from './issued.store.ts'
 export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
 export {qrPicture} from './qr.ts'
 export {readSheet, write} from './sheet-html.ts'
-export {type DocumentPage, fileName, type Note, noFrame, showDocument, wordType} from './show-document.ts'
+export {fileName, type Note, noFrame, showDocument, wordType} from './show-document.ts'
 export {filledIn, withheld} from './withheld.ts'
 
 export const wordFile = lazy(async () => (await import('./word/word.ts')).wordFile)

@@ -9,7 +9,7 @@ declare module '#core' {
 
 export {exportRoutes} from './export.routes.ts'
 export {exportJob} from './export-job.ts'
-export {mostDirect, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from './sheet.ts'
+export {mostDirect, type Sheet, type SheetOf} from './sheet.ts'
 export {takeSheet} from './take-sheet.ts'
 
 /** Each module allows `read` of `Export` to the people for whom its jobs write files. */

@@ -1,6 +1,7 @@
 // Encrypts the files that a record had before it became secret.
+
 import {createHash} from 'node:crypto'
-import {letOthersIn, type Tx, transact} from '#core'
+import {letOthersIn, type Module, type Reader, type Tx, transact} from '#core'
 import {type Keys, release, sealBytes} from '#lib'
 import {recordKinds} from '#services/history'
 import type {JobRunner} from '#services/jobs'
@@ -8,6 +9,15 @@ import {type NewFile, placeOf, sealedName} from './file.actions.ts'
 import {chunkOf} from './file.store.ts'
 import {lockPlainFiles, markSealed, recordsWithFiles, replaceChunk, showsFileNames} from './seal.store.ts'
 import type {FileTable} from './tables.ts'
+
+declare module '#core' {
+  interface RecordKind {
+    /** Downloads of its files are recorded in the trail. */
+    confidential?: true
+    /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */
+    isSecret?(deps: {db: Reader; modules: Module[]}, id: string): Promise<boolean>
+  }
+}
 
 export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string | null}
 

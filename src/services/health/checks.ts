@@ -102,7 +102,7 @@ const node: Ask = async () => {
 }
 
 const checks = {database, migrations, guard, disk, secret, backup, jobs, mail: mailCheck, clock, node}
-export type CheckName = keyof typeof checks
+type CheckName = keyof typeof checks
 
 /** All checks with their answers in words. A check that cannot be made counts as failed. */
 export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {

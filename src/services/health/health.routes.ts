@@ -54,7 +54,7 @@ type Health = {
 const mostTables = 8
 const countedBy = 1000
 
-export function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
+function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
   const title = t('health.title')
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
   const wrong = checks.filter(({ok}) => !ok).length

@@ -9,7 +9,7 @@ declare module '#core' {
 
 const firstSteps = lazy(async () => (await import('./first-steps.ts')).firstSteps)
 
-export {type Check, doctor} from './checks.ts'
+export {doctor} from './checks.ts'
 
 export const health: Module = {
   name: 'health',

@@ -6,14 +6,13 @@ declare module '#core' {
   }
 }
 
-export {latestEvents, newestEvent} from '#core'
 export {isSealedSince} from './file-names.store.ts'
 export {eventFilter, readBefore} from './filter.ts'
 export {reachOf, readableOf, recordKinds} from './reach.store.ts'
+export {eventText, fieldLabel, type RecordNames, sayValue, subjectOfField} from './text.ts'
 export {type TimelineEvent, timelineFor} from './timeline.ts'
 export {eventsReached, readableAmong} from './trail-list.store.ts'
-export {type TrailProblem, type Verification, verifyTrail} from './verify.ts'
-export {eventText, fieldLabel, type RecordNames, sayValue, subjectOfField} from './text.ts'
+export {verifyTrail} from './verify.ts'
 
 export const history: Module = {
   name: 'trail',

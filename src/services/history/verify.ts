@@ -5,7 +5,7 @@ import {hashPayload, type Module, type Reader} from '#core'
 import {disposedAmong, nextEvents, unloggedRows, type VerifiedEvent} from './verify.store.ts'
 
 /** The texts are the messages `trail.problem.<problem>`. */
-export type TrailProblem = 'payload-changed' | 'payload-added' | 'payload-gone' | 'time' | 'untold'
+type TrailProblem = 'payload-changed' | 'payload-added' | 'payload-gone' | 'time' | 'untold'
 
 export type Verification = {
   events: number

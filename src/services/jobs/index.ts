@@ -10,11 +10,11 @@ declare module '#core' {
 
 export {jobRow, type SeenJob} from './job.page.ts'
 export {jobCounts, jobsInTrouble, planJob, unfinishedJobs} from './job.store.ts'
-export type {JobPlan, JobResult, JobRun, JobRunner} from './job.ts'
+export type {JobResult, JobRun, JobRunner} from './job.ts'
 export {type JobProgress, jobProgress} from './job-progress.ts'
 export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'
 export {renewKeys} from './renew-keys.ts'
-export {type Jobs, runJobs, startJobs} from './start-jobs.ts'
+export {runJobs, startJobs} from './start-jobs.ts'
 
 const retentionDays = 90
 

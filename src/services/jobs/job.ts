@@ -4,7 +4,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
 
-export const jobStates = ['waiting', 'running', 'done', 'failed'] as const
+const jobStates = ['waiting', 'running', 'done', 'failed'] as const
 export type JobState = (typeof jobStates)[number]
 
 /**

@@ -7,7 +7,7 @@ import {forgetMailAbout, queueMail} from './mail.store.ts'
 import {after, dayMs, mailLink} from './mail.ts'
 import {tryAgainFor} from './trouble.store.ts'
 
-export const linksPerDay = 5
+const linksPerDay = 5
 export const confirmationPath = '/account/mail/confirmation'
 export const aboutWish = (accountId: string) => ({subject: 'MailConfirmation', id: accountId})
 

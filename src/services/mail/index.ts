@@ -8,12 +8,11 @@ import {keepSending} from './keep-sending.ts'
 import {hasMail} from './mail.ts'
 import {forgetOldMail} from './outbox.store.ts'
 
-export {isMailAddress, longestAddress} from '#lib'
 export {accountOfConfirmedAddress, addressesOf, putAddress, withoutAddress} from './address.store.ts'
 export {mailCheck} from './check.ts'
 export {sendDue} from './keep-sending.ts'
 export {forgetMailAbout, mailAbout, queueMail} from './mail.store.ts'
-export {asRestored, hasMail, type Mail, type MailState, mailLink, mostMailBytes, type Why} from './mail.ts'
+export {asRestored, hasMail, type Mail, mailLink, mostMailBytes} from './mail.ts'
 
 const addressCard = lazy(async () => (await import('./address.page.ts')).addressCard)
 

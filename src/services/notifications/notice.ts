@@ -2,7 +2,7 @@
 import type {Day} from '#thai'
 
 export const kinds = ['meeting', 'decide', 'returned', 'asked', 'deadline', 'other'] as const
-export type Kind = (typeof kinds)[number]
+type Kind = (typeof kinds)[number]
 
 export const paces = ['now', 'day', 'week', 'never'] as const
 export type Pace = (typeof paces)[number]

@@ -19,7 +19,7 @@ function bare(key: string, lang: Lang): string {
   return message.replace(/\s*(\$t\(|\{\{).*/s, ' …').replace(/(^|[:·]) …$/, '')
 }
 
-export function textOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
+function textOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
   const t = translator(lang)
   const what = (label && bare(label, lang)) || t('notice.for.something')
   return day === null ? what : t(`notice.day.${when ?? 'plain'}`, {what, day})

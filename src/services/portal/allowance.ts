@@ -27,8 +27,6 @@ export function allowance({most, seconds}: Rate) {
   }
 }
 
-export type Limit = ReturnType<typeof limit>
-
 /** An allowance for each sender, and one for all of them together. */
 export function limit(each: Rate, together: Rate) {
   const own = allowance(each)

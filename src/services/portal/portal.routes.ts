@@ -27,7 +27,7 @@ import {strangersFiles} from './strangers-files.ts'
 import {type Visit, visitsAt} from './visit.ts'
 
 /** What he adds, as it is kept, and what he is then told. */
-export type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
+type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
 export type Counter<S extends Sender> = {
   door: Omit<Portal, 'read'>

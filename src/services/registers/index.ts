@@ -8,11 +8,10 @@ export {
   freeOutsideNumber,
   type Holder,
   keepOutsideNumber,
-  type NumberInput,
   takeNumber,
   type WantedNumber,
 } from './number.actions.ts'
-export {beginYear} from './register.actions.ts'
+
 export {nextOrderNumber} from './register.store.ts'
 export {
   announcementRegister,

@@ -13,7 +13,7 @@ export const numberStates = Object.keys(tones) as NumberState[]
 const nameOf = ({nameTh, nameEn}: Pick<RegisterRow, 'nameTh' | 'nameEn'>, lang: Lang): string =>
   lang === 'th' ? nameTh : nameEn
 
-export const registerTitle = (row: RegisterRow, lang: Lang): string => `${nameOf(row, lang)} ${row.year}`
+const registerTitle = (row: RegisterRow, lang: Lang): string => `${nameOf(row, lang)} ${row.year}`
 
 type Listed = {
   rows: readonly RegisterRow[]

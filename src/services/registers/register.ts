@@ -1,7 +1,7 @@
 // Registers of numbers (ทะเบียน): one for each kind of paper and calendar year, starting at 1 in January.
 import {z} from 'zod'
 import {buddhistOffset, type Day, plainNumber, searchText, yearOf} from '#thai'
-import {optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import {requiredText, thaiDate, wholeNumber} from '#web/fields'
 
 export const registersPath = '/registers'
 export const registerPath = (id: string): string => `${registersPath}/${id}`
@@ -82,5 +82,3 @@ export const standingOf = z.object({
 })
 
 export const newKind = z.object({nameTh: requiredText(120), nameEn: requiredText(120)})
-
-export const release = z.object({version: z.coerce.number().int().catch(0), reason: optionalText(1000)})

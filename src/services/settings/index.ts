@@ -16,8 +16,7 @@ export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.
 export {changeSetting} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
 export {isSettingStored, readSetting, readSettings, settingFrom, storedSetting} from './setting.store.ts'
-export type {SettingKey, SettingValue} from './setting.ts'
-export {wrongDays} from './setting.ts'
+export {type SettingKey, wrongDays} from './setting.ts'
 
 export const settings: Module = {
   name: 'settings',

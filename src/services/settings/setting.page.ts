@@ -8,7 +8,7 @@ import type {SettingTable} from './tables.ts'
 const textOf = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
 
 /** A value as people read it, with its unit. */
-export function settingValue(key: SettingKey, value: unknown, t: Translate): string {
+function settingValue(key: SettingKey, value: unknown, t: Translate): string {
   if (Array.isArray(value) && definitionOf(key).kind === 'roles')
     return value.map((role) => t(`role.${role}`)).join(' · ') || t('setting.noRole')
   if (Array.isArray(value)) return value.join(' · ')

@@ -6,7 +6,7 @@ import type {Day, Lang} from '#thai'
 import type {Panel} from '#web'
 
 /** What a task or a tile may say of its notice. One that says nothing is of the kind `other`. */
-export type Noticed = {
+type Noticed = {
   /** `none`: tasks tell of the same. */
   notice?: 'meeting' | 'decide' | 'returned' | 'asked' | 'none'
   /** Neither its label nor its address leaves the program. */

@@ -18,8 +18,8 @@ const years = (day: string, count: number) =>
 const isClosed = (day: string) => /^S/.test(new Date(day).toUTCString()) || holidays.includes(day)
 const ofPerson = (day: string): string => (isClosed(day) ? ofPerson(plus(day, 1)) : day)
 
-export type Written = {name: string; lastDay: string; metOn: string | null}
-export type Told = {id: string; kind: StepName; onDay: string; details: object}
+type Written = {name: string; lastDay: string; metOn: string | null}
+type Told = {id: string; kind: StepName; onDay: string; details: object}
 export type Story = {receivedOn: string; steps: Told[]; written: Written[]; today: string}
 
 const members = ['chair', 'member', 'secretary'].map((capacity) => ({

@@ -7,7 +7,7 @@ import {type Answer, type Client, serve, testDay, testDeps} from '../../support/
 import {person} from '../../support/people.ts'
 
 /** A clock that stands still until the test moves it. */
-export type MovedClock = Clock & {forward(seconds: number): void}
+type MovedClock = Clock & {forward(seconds: number): void}
 
 function movedClock(): MovedClock {
   let instant = Date.parse(`${testDay}T02:00:00.000Z`)

@@ -11,7 +11,7 @@ import {isMissed, outcomeName} from './missed.ts'
  * `actual`: the outcome found instead, or the deadline or next day when only that differs. `problems`: why the case
  * could not run.
  */
-export type FailedCase = {
+type FailedCase = {
   rule: string
   case: string
   expected: string

@@ -10,7 +10,7 @@ import {type Numbers, type Sorted, sorter} from './sorter.ts'
  * that should have a debit balance and -1 for a credit; `difference` is what opening, debit and credit leave
  * unexplained of the closing balance; `net` is debit less credit. `empty` and `unread` are 1 for rows with such a cell.
  */
-export const columns = [
+const columns = [
   'amount',
   'day',
   'dueOn',

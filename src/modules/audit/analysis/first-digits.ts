@@ -3,7 +3,7 @@ import type {Hit, Part} from './analysis.ts'
 import {type Book, countWhere, type LedgerTest, partsOf, transactions} from './book.ts'
 
 /** With fewer amounts, chance alone makes a book look wrong. */
-export const fewestForDigits = 1000
+const fewestForDigits = 1000
 
 /** The share of amounts that begin with a digit, by the law. */
 export const expectedShare = (digit: number): number => Math.log10(1 + 1 / digit)

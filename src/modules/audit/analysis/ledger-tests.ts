@@ -1,6 +1,6 @@
 // All tests by name, and which of them a ledger allows.
 import type {LedgerField} from '../ledger/ledger.ts'
-import * as amounts from './amounts.ts'
+import {notPositive, oneTime, roundSums, splitting, underLimit, unusual} from './amounts.ts'
 import {type TestKind, testKinds} from './analysis.ts'
 import {abnormalBalances, unbalanced, unfooted} from './balances.ts'
 import {fieldsFor, type LedgerTest, type Shape} from './book.ts'
@@ -14,7 +14,13 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
   ...{doubles, nearDoubles, nearAmounts, sameReference, otherParty},
   ...{gaps, repeatedNumbers, reusedNumbers, outOfOrder},
   ...{outsidePeriod, weekends, holidays, paidLate, ageing},
-  ...{...amounts, firstDigits},
+  notPositive,
+  oneTime,
+  roundSums,
+  splitting,
+  underLimit,
+  unusual,
+  firstDigits,
   ...{abnormalBalances, unfooted, unbalanced},
   ...{emptyCells, unreadCells},
 }

@@ -41,7 +41,7 @@ export function annualReportDocument(row: AnnualAuditReportTable, figures: Figur
 }
 
 /** How the year's work was reviewed. Second looks are named as such. */
-export const reviewSentence = ({colleagueReviews, peerReviews, secondLooks}: Figures): string =>
+const reviewSentence = ({colleagueReviews, peerReviews, secondLooks}: Figures): string =>
   `สอบทานโดยผู้ตรวจสอบภายในคนอื่น ${colleagueReviews} ครั้ง โดยผู้ตรวจสอบจากหน่วยงานอื่น ${peerReviews} ครั้ง และโดยการทบทวนซ้ำด้วยตนเองเนื่องจากไม่มีผู้อื่นสอบทานได้ ${secondLooks} ครั้ง`
 
 const workRows = (figures: Figures) => [

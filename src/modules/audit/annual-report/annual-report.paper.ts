@@ -43,11 +43,11 @@ async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest
   return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}
 }
 
-export const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
+const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
   `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** The report as it was proposed or, before that, as it would be today. */
-export async function documentToday(db: Reader, row: AnnualAuditReportTable, today: Day): Promise<DocumentBody> {
+async function documentToday(db: Reader, row: AnnualAuditReportTable, today: Day): Promise<DocumentBody> {
   if (row.document) return JSON.parse(row.document) as DocumentBody
   return annualReportDocument(row, await figuresOf(db, row.unitId, row.fiscalYear, today))
 }

@@ -10,7 +10,6 @@ import {chartersConducted, plansConducted} from './planning.store.ts'
 export type ConductRows = Awaited<ReturnType<typeof conductRows>>
 export type EngagementRow = Awaited<ReturnType<typeof engagementsSince>>[number]
 export type FindingRow = Awaited<ReturnType<typeof findingsSince>>[number]
-export type AuditorRow = ConductRows['auditors'][number]
 
 const mostAuditors = 200
 

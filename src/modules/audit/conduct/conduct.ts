@@ -1,14 +1,13 @@
 // How an audit unit worked as of any day, from its own records. Used by those who assess its quality.
 import type {Day} from '#thai'
-import type {AuditorRecords, AuditUnit} from '../auditor/auditor.store.ts'
 import type {AtReport} from '../engagement/at-report.ts'
 import {standingThen} from '../finding/rule-subject/rule-subject.store.ts'
 import type {ConductRows, EngagementRow, FindingRow} from './conduct.store.ts'
 
 /** An engagement with the facts that were frozen when its report went up. */
-export type EngagementDone = EngagementRow & {report: AtReport}
+type EngagementDone = EngagementRow & {report: AtReport}
 
-export type FindingStanding = FindingRow & {
+type FindingStanding = FindingRow & {
   dueThen: Day | null
   /** The latest day on which an auditor checked it. */
   lookedOn: Day | null
@@ -40,9 +39,9 @@ export type Conduct = Omit<ConductRows, 'engagements' | 'findings' | 'looks'> & 
   others: FindingStanding[]
 }
 
-export type {AuditorRecords, AuditUnit, ConductRows, EngagementRow, FindingRow}
+export type {ConductRows}
 
-export const consulting = 'consulting'
+const consulting = 'consulting'
 
 export function conductOn({engagements, findings, looks, ...rows}: ConductRows, from: Day, day: Day): Conduct {
   const within = (on: Day | null): on is Day => on !== null && from <= on && on <= day

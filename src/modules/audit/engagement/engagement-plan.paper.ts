@@ -18,7 +18,7 @@ const long = (day: Day | null): string => (day === null ? '-' : formatDay(day, '
 const short = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'short'))
 const text = (text: string | null): DocumentBlock => ({kind: 'text', text: text ?? '-'})
 
-export type Signer = {name: string; post: string; when: string | null; how: string | null}
+type Signer = {name: string; post: string; when: string | null; how: string | null}
 
 /** An A4 paper of the audit unit: heading, content, and who signed it or is to sign. */
 export type Sheet = {

@@ -167,7 +167,7 @@ function gateOf(
   }
 }
 
-export const sayBlocks = (blocks: Block[], t: Translate) =>
+const sayBlocks = (blocks: Block[], t: Translate) =>
   blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
 
 function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: Translate) {

@@ -67,7 +67,7 @@ export async function comeBack(tx: Tx, engagement: EngagementTable, text: string
 }
 
 /** The latest day on which anything happened in it. */
-export const lastDay = (of: EngagementTable): Day | null =>
+const lastDay = (of: EngagementTable): Day | null =>
   stepDays
     .map((name) => of[name])
     .filter((day) => day !== null)

@@ -77,7 +77,7 @@ export type EngagementTable = Recorded & {
 }
 
 /** Each state an engagement has entered. Rows are only added. */
-export type EngagementStepTable = Recorded & {
+type EngagementStepTable = Recorded & {
   id: string
   engagementId: string
   state: EngagementState

@@ -11,7 +11,7 @@ export const findingPath = (id: string): string => `${findingsPath}/${id}`
 export const findingsOfPath = (engagementId: string): string => `${engagementPath(engagementId)}/findings`
 
 /** The parts a finding needs before it is issued (internal audit practice). Words `finding.field.<part>`. */
-export const findingParts = [
+const findingParts = [
   'criteria',
   'conditionFound',
   'cause',
@@ -82,7 +82,7 @@ type FindingValues = z.output<typeof findingInput>
 export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValues, Part>>
 
 /** Nobody can have repaid more than was to be repaid. */
-export const moneyProblems = ({
+const moneyProblems = ({
   toReturn,
   returned,
 }: {

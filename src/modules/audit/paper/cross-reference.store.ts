@@ -1,7 +1,7 @@
 import {type Ability, type Reader, visible, type Writer} from '#core'
 import type {CrossReferenceTable} from '../engagement/tables.ts'
 
-export type EndKind = CrossReferenceTable['toKind']
+type EndKind = CrossReferenceTable['toKind']
 
 /** One end of a reference. `label` is its number in the file; `paperId` is set where it is shown on a paper's page. */
 export type ReferenceEnd = {

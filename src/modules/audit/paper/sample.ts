@@ -3,7 +3,7 @@
 import {createHash, randomInt} from 'node:crypto'
 
 export const sampleMethods = ['random', 'interval'] as const
-export type SampleMethod = (typeof sampleMethods)[number]
+type SampleMethod = (typeof sampleMethods)[number]
 
 export const mostInPopulation = 1_000_000
 export const mostInSample = 2000

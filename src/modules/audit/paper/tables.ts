@@ -121,7 +121,7 @@ export type CrossReferenceTable = Recorded & {
   toId: string
 }
 
-export type WorkHoursTable = Recorded & {
+type WorkHoursTable = Recorded & {
   id: string
   engagementId: string
   unitId: string

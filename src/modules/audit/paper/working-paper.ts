@@ -25,7 +25,7 @@ export function whyNotWritten({kind, state}: Pick<EngagementTable, 'kind' | 'sta
 const form = /^([A-Z]{1,4})-?(\d{1,4})(?:[./](\d{1,3}))?$/
 
 /** Brings a reference into its usual form: `a 01.2` becomes `A-1.2`. Null if it is not a reference. */
-export function readReference(text: string): string | null {
+function readReference(text: string): string | null {
   const [, letters, number, part] = form.exec(arabicDigits(text).replaceAll(/\s/g, '').toUpperCase()) ?? []
   if (!letters || Number(number) === 0) return null
   return `${letters}-${Number(number)}${part === undefined ? '' : `.${Number(part)}`}`

@@ -93,7 +93,7 @@ async function innerOf(
   }
 }
 
-export type ComparedItem = PlanItemRow & Matched
+type ComparedItem = PlanItemRow & Matched
 export type Compared = {plan: AnnualAuditPlanTable; items: ComparedItem[]} | null
 
 /** The items of this year beside those of the previous one. */

@@ -16,7 +16,7 @@ type DistributionPageData = {
 }
 
 /** The usual recipients by name; the agency under its own name. */
-export const namedRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
+const namedRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
   usual.map((name) => (name === theAgency ? agencyName : name))
 
 /** Those who have not received a paper yet. Usual recipients are named without the province. */

@@ -17,7 +17,7 @@ export function requestBadge(row: DocumentRequestTable, today: Day, t: Translate
   return {tone: requestTones[state], label: t(`auditee.request.standing.${key}`, {days})}
 }
 
-export const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
+const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
   {label: t('auditee.request.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
 ]

@@ -10,7 +10,7 @@ export const requestsPath = (engagementId: string): string => `${engagementPath(
 export const requestSubject = 'DocumentRequest'
 
 /** How many documents can be requested at once. */
-export const mostLines = 50
+const mostLines = 50
 const longestLine = 1000
 
 /** One request for each line that is not blank. */

@@ -150,7 +150,7 @@ const awayOf = ({leave, span}: Away, lang: Lang, t: Translate) => ({
 })
 
 /** `3–14 พ.ย. 2570`. A month or year that both dates share is written once. */
-export function sayWhen({fromDay, toDay}: Span, lang: Lang): string {
+function sayWhen({fromDay, toDay}: Span, lang: Lang): string {
   const to = formatDay(toDay, lang, 'short')
   if (fromDay === toDay) return to
   const from =

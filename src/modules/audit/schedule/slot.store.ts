@@ -13,7 +13,7 @@ export const slots = withEvents('engagementSlot', {
 })
 
 /** The longest a slot can be: from the start of its engagement's year to the end of the next. */
-export const longestSlot = 731
+const longestSlot = 731
 
 const withNames = (db: Reader) =>
   db

@@ -8,15 +8,15 @@ import type {SmallRecord} from '../engagement/engagement-file.store.ts'
 export const hoursPath = (engagementId: string): string => `${engagementPath(engagementId)}/hours`
 
 /** A working day of one person: seven hours, from 8.30 to 16.30 with an hour's break. */
-export const minutesOfDay = 7 * 60
+const minutesOfDay = 7 * 60
 
 /** For how many days after the day worked its hours can be deleted. */
-export const removableDays = 30
+const removableDays = 30
 
 const mostHours = 24
 
 /** Hours as typed (`1.5`, `0:45`, `๒.๒๕`), in steps of a quarter; read as minutes. */
-export const quarters = () =>
+const quarters = () =>
   requiredText(8).transform((text, context) => {
     const minutes = readQuarters(arabicDigits(text).replace(',', '.'))
     if (minutes !== null) return minutes

@@ -35,7 +35,7 @@ export type Posting = {
 }
 
 /** An official's time on the team of a consulting engagement. */
-export type Advised = {
+type Advised = {
   officialId: string
   engagementId: string
   title: string

@@ -22,7 +22,7 @@ export function daysText(day: Day, today: Day, t: Translate): string {
   return t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)})
 }
 
-export const isLate = ({due}: Pick<Standing, 'due'>, today: Day): boolean => due !== null && due.on < today
+const isLate = ({due}: Pick<Standing, 'due'>, today: Day): boolean => due !== null && due.on < today
 
 export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Day, t: Translate) {
   if (tort.next === null) return {tone: 'good', label: t('tort.state.closed')}

@@ -119,7 +119,7 @@ export function possibleSteps(finding: Pick<Damaged, 'damage'>, steps: readonly 
 export type Limitation = {limit: Limit; from: Day; endsOn: Day}
 
 /** The limitation periods that run, the one that ends first at the front. They stop with the order. */
-export function limitationsOf(steps: readonly Step[], limits: Limits): Limitation[] {
+function limitationsOf(steps: readonly Step[], limits: Limits): Limitation[] {
   if (lastOf(steps, 'closed') || decisionOf(steps)?.kind === 'order') return []
   if (reachedIn(steps)?.kind === 'no-liability') return []
   const ruling = lastOf(steps, 'ruling')

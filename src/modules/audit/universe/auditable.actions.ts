@@ -65,7 +65,7 @@ export async function addAuditable(tx: Tx, unitId: string, year: number, input: 
 }
 
 /** The item, locked, if the actor may do this. @throws Refusal not-found, forbidden, conflict */
-export async function auditableFor(tx: Tx, id: string, version: number | null): Promise<AuditableTable> {
+async function auditableFor(tx: Tx, id: string, version: number | null): Promise<AuditableTable> {
   const row = await auditables.lockForUpdate(tx, id, 'draft', version)
   await openYear(tx, row.unitId, row.fiscalYear)
   return row

@@ -15,7 +15,7 @@ import {dutyWords} from './office-duties.ts'
 import {trackCards} from './track-record.page.ts'
 import type {TrackRecord} from './track-record.ts'
 
-export const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as const
+const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as const
 
 export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translate) {
   if (risk === null) return null

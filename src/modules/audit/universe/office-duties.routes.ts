@@ -21,7 +21,7 @@ import {pathWith, readUniverseFilter, universePath, yearForm} from './auditable.
 import {addOfficeDuties} from './office-duties.actions.ts'
 import {type DutyGroup, officeDuties} from './office-duties.ts'
 
-export const dutiesPath = `${universePath}/duties`
+const dutiesPath = `${universePath}/duties`
 
 /**
  * Adds several duties of the Provincial Office in one step. Register before the routes of a single item, whose `:id`

@@ -6,7 +6,7 @@ import type {AuditableTable} from '../tables.ts'
 import {lineOf, sameness} from './auditable.ts'
 
 export type Known = Pick<AuditableTable, 'id' | 'originId' | 'agencyId' | 'kind' | 'name'>
-export type Tracked = Known & Pick<AuditableTable, 'lastAuditedOn' | 'openFindings'>
+type Tracked = Known & Pick<AuditableTable, 'lastAuditedOn' | 'openFindings'>
 
 /** An engagement. `auditedOn`: the end of its fieldwork; `open`: how many of its findings are open. */
 export type Audit = {id: string; title: string; fiscalYear: number; auditedOn: Day | null; open: number}

@@ -3,7 +3,7 @@ import type {Subject} from '#core/rules'
 /** The kinds that the rules know. Kinds without a law of their own are `other`. */
 export const judgedKinds = ['ocsc-subcommittee', 'good-governance', 'ethics', 'audit', 'fact-finding', 'other'] as const
 const chairRoles = ['governor', 'inspector', 'other'] as const
-export const expertFields = ['human-resources', 'management', 'law'] as const
+const expertFields = ['human-resources', 'management', 'law'] as const
 
 const keysOf = (values: readonly string[], area: string) =>
   Object.fromEntries(values.map((value) => [value, `committee.${area}.${value}`]))

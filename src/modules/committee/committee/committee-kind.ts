@@ -6,7 +6,7 @@ import type {Day, Lang} from '#thai'
 /**
  * `most` is null if there is no limit. A secretary has a seat but counts neither as a member nor towards the quorum.
  */
-export type Seat = {capacity: string; least: number; most: number | null}
+type Seat = {capacity: string; least: number; most: number | null}
 
 /**
  * The requirements of a kind from a day on. `certainty` is `office` if they come from the letter that set the committee

@@ -49,7 +49,7 @@ export type NewMember = {
 }
 
 /** Fields that only some capacities have. */
-export function capacityFields({way, capacity}: MemberFormQuery, {expertFields}: KindVersion) {
+function capacityFields({way, capacity}: MemberFormQuery, {expertFields}: KindVersion) {
   return {
     ...(capacity === 'expert' && expertFields.length > 0
       ? {

@@ -3,7 +3,7 @@ import type {Day} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 
 /** In the order in which members are listed. Messages `committee.capacity.<capacity>`. */
-export const capacities = [
+const capacities = [
   'chair',
   'vice-chair',
   'expert',
@@ -17,7 +17,7 @@ export const capacities = [
   'member-secretary',
   'secretary',
 ] as const
-export type Capacity = (typeof capacities)[number]
+type Capacity = (typeof capacities)[number]
 
 /** A secretary has a seat but is not a member. */
 export const counts = (capacity: string): boolean => capacity !== 'secretary'

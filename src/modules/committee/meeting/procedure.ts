@@ -4,7 +4,7 @@
 /**
  * The least number of members that must be there: half of those entitled, or a third when a meeting is repeated (s.79).
  */
-export const quorumOf = (members: number, {recalled = false} = {}): number => Math.ceil(members / (recalled ? 3 : 2))
+const quorumOf = (members: number, {recalled = false} = {}): number => Math.ceil(members / (recalled ? 3 : 2))
 
 export type Sitting = {
   /** All members, without secretaries. */

@@ -12,7 +12,7 @@ const thai = translator('th')
 export type Half = 1 | 2
 
 /** 1 October to 31 March, 1 April to 30 September. */
-export function halfOf(year: number, half: Half): {from: Day; to: Day} {
+function halfOf(year: number, half: Half): {from: Day; to: Day} {
   const middle = addMonths(fiscalYearStart(year), 6)
   return half === 1 ? {from: fiscalYearStart(year), to: addDays(middle, -1)} : {from: middle, to: fiscalYearEnd(year)}
 }

@@ -14,7 +14,7 @@ import {voteWays} from './vote.ts'
 
 export const resolutionSubject = 'Resolution'
 
-export const resolutionsPath = '/resolutions'
+const resolutionsPath = '/resolutions'
 export const resolutionPath = (id: string): string => `${resolutionsPath}/${id}`
 
 const version = z.coerce.number().int().catch(0)

@@ -10,7 +10,7 @@ declare module '#core' {
 
 /** The posts that the forms offer, the highest first. */
 export const posts = [...desks.toReversed(), 'centre-head'] as const
-export type Post = (typeof posts)[number]
+type Post = (typeof posts)[number]
 
 export const centreRoles = ['centre-head', 'centre-officer'] as const
 export const readerRoles = [...centreRoles, 'governor', 'deputy-governor', 'head-of-office'] as const
@@ -62,7 +62,7 @@ export function unbarred(holders: readonly Holder[], bars: readonly Bar[]): Hold
   return holders.filter(({accountId}) => !out.includes(accountId))
 }
 
-export const isOfCentre = ({role}: Holder): boolean => centreRoles.some((each) => each === role)
+const isOfCentre = ({role}: Holder): boolean => centreRoles.some((each) => each === role)
 
 /** Whether these bars leave nobody of the centre who could work on the matter. */
 export const leavesNobody = (holders: readonly Holder[], bars: readonly Bar[]): boolean =>

@@ -16,7 +16,7 @@ export const linksPath = `${deskPath}/links`
 export const linkPath = (id: string): string => `${linksPath}/${id}`
 export const newLinkPath = (matterId: string): string => `${matterPath(matterId)}/links/new`
 
-export const draftStates: readonly LinkState[] = ['proposed', 'returned']
+const draftStates: readonly LinkState[] = ['proposed', 'returned']
 export const liveStates: readonly LinkState[] = [...draftStates, 'sent', 'answered', 'not-ours']
 /** The next step is the centre's. */
 export const centreStates: readonly LinkState[] = ['returned', 'answered', 'not-ours']

@@ -83,7 +83,7 @@ const counted = (rows: {need: string; officialId: string}[]) =>
     .sort((a, b) => b.people - a.people || a.need.localeCompare(b.need, 'th'))
 
 /** With how many were named, went and passed. */
-export async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
+async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
   const ofYear = db.selectFrom('course').where('course.unitId', '=', unitId).where('fiscalYear', '=', fiscalYear)
   const [all, counts] = await Promise.all([
     ofYear.selectAll().orderBy('startsOn').orderBy('id').execute(),

@@ -41,7 +41,7 @@ export type ActivityTable = Own & {
   words: string | null
 }
 
-export type QuestionTable = Own & {
+type QuestionTable = Own & {
   accountId: string
   askedOn: Day
   question: string

@@ -8,7 +8,7 @@ import {evidenceSubject, type ItemTable} from '../duty.ts'
 import {lockItem, reopened} from '../item/item.actions.ts'
 import {drawLive} from './live.ts'
 
-export const mostEvidence = 100
+const mostEvidence = 100
 
 /** A link may come with files: a picture of the page on its day. */
 export type NewEvidence =

@@ -39,10 +39,6 @@ export async function assignItems(tx: Tx, dutyId: string, ids: string[], ownerId
     await items.change(tx, item, {ownerId, dueOn: dueOn ?? item.dueOn}, 'assigned', {after: {owner: name}})
 }
 
-export async function assignItem(tx: Tx, id: string, ownerId: string, dueOn: Day | null = null) {
-  await assignItems(tx, (await lockItem(tx, id, 'edit')).dutyId, [id], ownerId, dueOn)
-}
-
 type Own = {title: string; demands: string[]; ownerId: string; dueOn: Day}
 
 /** An item that no list has. Such codes begin with `+`, which those of a list cannot. */

@@ -15,7 +15,7 @@ declare module '#core' {
 type OfItem = {id: string; itemId: string; dutyId: string; recordedAt: string; recordedByName: string; version: number}
 
 /** One edition. An item has at most one that stands, and only that one is public. */
-export type DisclosureTable = OfItem & {
+type DisclosureTable = OfItem & {
   edition: number
   /** The item's on that day: a changed list may give its code to something else. */
   title: string | null

@@ -16,7 +16,7 @@ import {scoresOf} from './standing.ts'
 const thai = translator('th')
 
 /** The stages at which each step can be taken. */
-export const takenAt = {
+const takenAt = {
   profile: ['profile', 'drafting'],
   owners: ['profile', 'drafting'],
   review: ['drafting'],

@@ -16,7 +16,7 @@ export const exact = (over: number, under = 1): Exact => ({over: BigInt(over), u
 const sum = (scores: readonly Exact[]): Exact =>
   scores.reduce((a, b) => ({over: a.over * b.under + b.over * a.under, under: a.under * b.under}), exact(0))
 
-export function mean(scores: readonly Exact[]): Exact {
+function mean(scores: readonly Exact[]): Exact {
   const {over, under} = sum(scores)
   return {over, under: under * BigInt(scores.length || 1)}
 }

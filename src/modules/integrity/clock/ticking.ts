@@ -29,7 +29,7 @@ export function linkOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): 
 }
 
 /** `place`: of the accused, where there are several. */
-export type Ticking = {clock: Clock; way: NextStep | null; place: number | null}
+type Ticking = {clock: Clock; way: NextStep | null; place: number | null}
 /** `payerUntold`: the accused whose payer has still to be told of an order. */
 export type Watched = {docket: UnderWay; clocks: Ticking[]; payerUntold: string[]}
 

@@ -7,7 +7,7 @@ import type {ComplainantTable} from './tables.ts'
 /** Of the files on the sealed side. */
 export const complainantSubject = 'Complainant'
 
-export const reportPath = '/report'
+const reportPath = '/report'
 export const followPath = `${reportPath}/follow`
 export const sealedPath = (docketId: string, below: string): string => `${docketPath(docketId)}/complainant/${below}`
 

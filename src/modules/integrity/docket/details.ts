@@ -11,8 +11,6 @@ export type Service = 'hand' | 'refused' | 'post' | 'post-abroad'
 export type Subcommittee = 'province' | 'department' | 'ministry'
 export type Superior = 'ministry-subcommittee' | 'ocsc'
 
-export {type Penalty, penalties} from '#modules/committee'
-
 /** Somebody named by an order to find facts or to inquire. `key` stays his through later orders. */
 export type Member = {
   key: string

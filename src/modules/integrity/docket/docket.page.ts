@@ -15,7 +15,7 @@ export const stateBadge = (state: DocketState, t: Translate) => ({
   label: t(`docket.state.${state}`),
 })
 
-export const listCrumb = ({caseOn}: Pick<DocketTable, 'caseOn'>, t: Translate) =>
+const listCrumb = ({caseOn}: Pick<DocketTable, 'caseOn'>, t: Translate) =>
   caseOn === null ? {label: t('docket.complaints'), href: complaintsPath} : {label: t('docket.cases'), href: casesPath}
 
 /** The pages above one that belongs to a docket. */

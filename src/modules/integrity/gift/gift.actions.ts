@@ -52,7 +52,7 @@ export async function correctGift(tx: Tx, id: string, sent: Sent): Promise<void>
   await attach(tx, gift, sent)
 }
 
-export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
+const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
   giverIs === 'relative' || amount <= law('customaryBaht', receivedOn) * 100
 
 /** What was given back or handed over already can only be approved of. */

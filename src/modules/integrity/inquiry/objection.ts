@@ -77,7 +77,7 @@ export const objection = stepKind({
   withdrawn: (tx, at) => followMembers(tx, at),
 })
 
-export function openObjections(now: Now): Objection[] {
+function openObjections(now: Now): Objection[] {
   const members = sittingOf({...now, who: null})?.members ?? []
   return objectionsOf({...now, who: null}, now.today).filter(
     ({state, member}) => state === 'open' && members.some(({key}) => key === member?.key),

@@ -27,7 +27,7 @@ function withoutAccused({accused}: Dossier, text: string): string {
 }
 
 /** The name, post or address of a witness of the docket that stands in a text. */
-export function witnessIn(dossier: Dossier, text: string): string | undefined {
+function witnessIn(dossier: Dossier, text: string): string | undefined {
   const heard = within(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
   const names = [...heard.map(({name}) => bareName(name)), ...namesIn(dossier.docket.witnesses ?? '')]
   const rest = withoutAccused(dossier, text)

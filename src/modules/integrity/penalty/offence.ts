@@ -26,8 +26,7 @@ export function sectionsIn(text: string): string[] {
 }
 
 /** A serious offence may cite the duty that was broken as well, so one serious section decides. */
-export const citesSerious = (text: string): boolean =>
-  sectionsIn(text).some((each) => each.split(' ')[0] === seriousSection)
+const citesSerious = (text: string): boolean => sectionsIn(text).some((each) => each.split(' ')[0] === seriousSection)
 
 /** Those of the office's list that fit; none while it has listed none. */
 export async function listedSections({db, today}: Pick<At, 'db' | 'today'>, serious: boolean): Promise<string[]> {

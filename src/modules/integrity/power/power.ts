@@ -10,13 +10,7 @@ type Belonging = Placed & Pick<AccusedTable, 'ministry' | 'department' | 'agency
 export const civilServant = 'ข้าราชการ'
 
 /** `other-governor`: of the province in which he serves. `outside-act`: his discipline has rules of its own. */
-export type Holder =
-  | 'governor'
-  | 'other-governor'
-  | 'director-general'
-  | 'permanent-secretary'
-  | 'minister'
-  | 'outside-act'
+type Holder = 'governor' | 'other-governor' | 'director-general' | 'permanent-secretary' | 'minister' | 'outside-act'
 
 export type Power = {
   /** Null until the officer has stated what is `missing`. */

@@ -70,7 +70,8 @@ export async function progressPage(
   t: Translate,
 ) {
   const way = await docketsOnWay(db, sender.docketId)
-  const [own, now] = [way[0], way.at(-1)] as [DocketTable, DocketTable]
+  const own = way[0] as DocketTable
+  const now = way.at(-1) as DocketTable
   const progress = progressOf(now)
   const elsewhere = own.desk === null ? 'nobody' : sender.namesGovernor === 1 ? 'governor' : null
   const words: FieldDefinition[] = [

@@ -17,7 +17,7 @@ export const mayCount = (ability: Ability): boolean => canSome(ability, 'count',
 /** Whether he gets the figures of the dockets that he may read: by his office, not by a duty in some of them. */
 export const countsOwn = (ability: Ability): boolean => canSome(ability, 'read', docketSubject)
 
-export const outcomes = [
+const outcomes = [
   'pending',
   'closed-no-accusation',
   'handed-over',
@@ -35,7 +35,7 @@ export type Counted = Pick<DocketTable, 'category' | 'channel' | 'receivedOn'> &
 }
 
 /** The order of penalty that was neither replaced, quashed nor cancelled. */
-export const standingPenalty = (whose: Whose): Step<'penalty-ordered'> | undefined =>
+const standingPenalty = (whose: Whose): Step<'penalty-ordered'> | undefined =>
   all(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<Step<'penalty-ordered'> | undefined>(
     (order, step) => {
       if (step.kind === 'penalty-ordered') return step

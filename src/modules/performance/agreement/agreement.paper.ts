@@ -80,7 +80,7 @@ function factsOf(row: NamedAgreement): DocumentBlock {
 }
 
 /** The table of indicators, for the paper and for printed pages. */
-export const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
+const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
   kind: 'table',
   head: [figure('ที่'), cell('ตัวชี้วัด'), cell('หน่วยวัด'), figure('น้ำหนัก (ร้อยละ)'), cell('เป้าหมายตามระดับคะแนน')],
   rows: rows

@@ -110,7 +110,7 @@ const filterFields = ({framework, state}: AgreementFilter, {lang, t}: PageReader
 }
 
 /** The kinds of agreement that the reader may draft somewhere. An official without a role may only draft their own. */
-export const kindsFor = ({ability, actor}: PageReader, unitIds: readonly string[]) =>
+const kindsFor = ({ability, actor}: PageReader, unitIds: readonly string[]) =>
   agreementKinds.filter(({level}) =>
     [...unitIds.map((unitId) => ({unitId, officialId: null})), {unitId: '', officialId: actor.officialId}].some(
       (side) => (side.officialId === null || isPersonal(level)) && can(ability, 'draft', 'Agreement', {...side, level}),

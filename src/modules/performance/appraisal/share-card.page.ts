@@ -98,7 +98,7 @@ export function shareShown(
 }
 
 /** Indicators and competencies as two lists. `sees`: whether to include the assessor's levels. */
-export function itemsShown(items: readonly AppraisalItemTable[], sees: boolean) {
+function itemsShown(items: readonly AppraisalItemTable[], sees: boolean) {
   const shown = (kind: AppraisalItemTable['kind']) =>
     items
       .filter((item) => item.kind === kind)

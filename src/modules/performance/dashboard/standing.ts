@@ -34,7 +34,7 @@ export function standingOf(results: readonly YearResult[], ended: number | null,
   return last.score < middleScore(scale) ? 'behind' : 'on-way'
 }
 
-export type Weakness = 'behind' | 'no-data'
+type Weakness = 'behind' | 'no-data'
 
 /** What is wrong with the latest result, even if a later one is overdue. */
 function weaknessOf(results: readonly YearResult[], scale: Scale): Weakness | null {

@@ -14,7 +14,7 @@ export type Scale = (typeof scales)[number]
 export const possiblePeriods = [3, 6, 9, 12] as const
 
 /** `outside`: somebody who does not use this program. `head`: the head of the agency. */
-export type Receiver = {side: 'outside' | 'governor' | 'head'; post: string}
+type Receiver = {side: 'outside' | 'governor' | 'head'; post: string}
 
 /** What a framework requires from a day on. Agreements may deviate from it where its `certainty` is `doubtful`. */
 export type FrameworkVersion = {
@@ -33,8 +33,6 @@ export const frameworks = table as readonly Framework[]
 const known = (framework: string): Framework | undefined => frameworks.find((each) => each.framework === framework)
 
 export const frameworkName = (framework: string, lang: Lang): string => known(framework)?.name[lang] ?? framework
-
-export const levelsOf = (framework: string): readonly Level[] => known(framework)?.levels ?? []
 
 /**
  * What a framework requires on a day of a fiscal year (by default the first). Days before its first version get that

@@ -9,7 +9,7 @@ declare module '#core' {
 export type CertificateState = 'waiting' | 'issued' | 'refused'
 
 /** `said` is the text as it was issued, as JSON (`Said`). `reason` is why it was refused. */
-export type CertificateTable = {
+type CertificateTable = {
   id: string
   officialId: string
   purpose: string | null

@@ -89,7 +89,7 @@ const headingNamed = (field: string): string => columns.find((column) => column.
 const tones = {created: 'good', changed: 'info', unchanged: 'neutral', refused: 'attention'} as const
 const icons = {created: 'plus', changed: 'pencil', unchanged: 'minus', refused: 'alert-triangle'} as const
 
-export const outcomeBadge = (outcome: ImportOutcome, t: Translate) => ({
+const outcomeBadge = (outcome: ImportOutcome, t: Translate) => ({
   word: outcome,
   label: t(`import.outcome.${outcome}`),
   tone: tones[outcome],
@@ -101,11 +101,7 @@ type Row = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'>
 type Shown = {state: ImportState; sheets: readonly string[]; namesOf: UnitNames; lang: Lang}
 
 /** One row. National ids are always masked. A new official has a page only once he is imported. */
-export function rowModel(
-  {sheetRow, outcome, officialId}: Row,
-  content: RowContent,
-  {state, sheets, namesOf, lang}: Shown,
-) {
+function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {state, sheets, namesOf, lang}: Shown) {
   const t = translator(lang)
   const say = (message: Message | null | undefined) => (message ? t(message.key, message.values) : null)
   const exists = outcome === 'created' ? state === 'applied' : outcome !== 'refused'

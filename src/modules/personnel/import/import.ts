@@ -17,11 +17,11 @@ export const importOutcomes = ['created', 'changed', 'unchanged', 'refused'] as 
 export type ImportOutcome = (typeof importOutcomes)[number]
 
 /** `unreadable`: the headings are wrong, or the file is no workbook. */
-export const importStates = ['reading', 'unreadable', 'previewed', 'applied', 'reversed'] as const
+const importStates = ['reading', 'unreadable', 'previewed', 'applied', 'reversed'] as const
 export type ImportState = (typeof importStates)[number]
 
 /** The states in which each action is allowed. The job that does the work sets the next state. */
-export const allowedIn = {
+const allowedIn = {
   preview: ['reading', 'unreadable', 'previewed'],
   apply: ['previewed'],
   reverse: ['applied'],

@@ -29,7 +29,7 @@ export const decision = z.object({
 type Decision = z.output<typeof decision> & {ticks: Ticks}
 
 /** So many files are corrected at once. More are the work of an import. */
-export const mostCorrected = 200
+const mostCorrected = 200
 
 /**
  * All or nothing, and nobody decides of himself. `since`: the day on which post, pay or status changed; without it the

@@ -9,7 +9,7 @@ import type {Difference} from './tables.ts'
 
 export type Locale = {directory: Directory; lang: Lang; t: Translate}
 
-export function valueText(about: string, value: string | null, {directory, lang}: Locale): string {
+function valueText(about: string, value: string | null, {directory, lang}: Locale): string {
   if (!value) return ''
   if (about === 'salary') return formatBaht(Number(value))
   if (about === 'unitId') return directory.get(value)?.label ?? ''

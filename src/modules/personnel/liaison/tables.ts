@@ -12,7 +12,7 @@ declare module '#core' {
 type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
 /** The register held against one export. `alike`: how many of its `people` show no difference. `compared`: a list. */
-export type Comparison = Recorded & {
+type Comparison = Recorded & {
   system: string
   covers: string
   fileName: string

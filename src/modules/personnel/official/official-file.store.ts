@@ -22,7 +22,7 @@ export const datedTables = {posting: 'officialPosting', salary: 'officialSalary'
 export type DatedKind = keyof typeof datedTables
 
 export type PostingRow = Dated & PostingColumns
-export type SalaryRow = Dated & {salary: number | null}
+type SalaryRow = Dated & {salary: number | null}
 export type StatusRow = Dated & {status: string}
 export type DatedRows = {posting: PostingRow[]; salary: SalaryRow[]; status: StatusRow[]}
 

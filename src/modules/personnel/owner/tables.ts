@@ -17,7 +17,7 @@ export type CertificationTable = {
  * `about` is the part of the file: a kind of entry, or 'file'. `entryId` is the entry, null if one is missing from
  * the file. `asked` has the wanted values as JSON (`Asked`), null if the request is only in words.
  */
-export type CorrectionRequestTable = {
+type CorrectionRequestTable = {
   id: string
   officialId: string
   about: string

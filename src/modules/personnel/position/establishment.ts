@@ -24,8 +24,8 @@ export type EstablishmentRow = {
 }
 
 export type Counted = {posts: number; occupied: number; vacant: number; frozen: number}
-export type Open = {id: string; number: string; title: string; rank: string; frozen: boolean; since: Day | null}
-export type Line = Counted & {kind: string; type: string | null; levels: string | null}
+type Open = {id: string; number: string; title: string; rank: string; frozen: boolean; since: Day | null}
+type Line = Counted & {kind: string; type: string | null; levels: string | null}
 export type UnitEstablishment = {unitId: string; total: Counted; lines: Line[]; open: Open[]}
 
 const none = (): Counted => ({posts: 0, occupied: 0, vacant: 0, frozen: 0})

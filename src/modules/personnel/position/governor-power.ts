@@ -6,7 +6,7 @@ import type {Administration} from './position.ts'
  * `opinion`: he is asked for his opinion, or does a part of the appraisal. `agency`: the head of the agency decides,
  * by contract or delegation. `told`: he is informed.
  */
-export type Power = 'orders' | 'delegated' | 'opinion' | 'agency' | 'told'
+type Power = 'orders' | 'delegated' | 'opinion' | 'agency' | 'told'
 
 export const governorActs = ['appointment', 'promotion', 'salary', 'discipline'] as const
 export type GovernorPower = Record<(typeof governorActs)[number], Power>

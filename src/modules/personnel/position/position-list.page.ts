@@ -22,7 +22,7 @@ export const stateBadge = (state: Occupancy, t: Translate) => ({
 })
 
 /** A type and its range of levels in words. */
-export const rankOf = ({row}: Pick<ShownPosition, 'row'>): string =>
+const rankOf = ({row}: Pick<ShownPosition, 'row'>): string =>
   [row.positionType, levelsName(row)].filter(Boolean).join(' ')
 
 type PositionListPageData = {

@@ -123,7 +123,7 @@ async function write(tx: Tx, row: PositionTable, changes: Changes, {since, reaso
 }
 
 /** @throws Refusal invalid at `number` */
-export async function unlessTaken<T>(done: Promise<T>): Promise<T> {
+async function unlessTaken<T>(done: Promise<T>): Promise<T> {
   try {
     return await done
   } catch (error) {

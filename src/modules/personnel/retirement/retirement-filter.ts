@@ -27,7 +27,7 @@ export const spanOf = (first: number, last = first): Span => ({
 export const yearOfLeaving = (retiresOn: Day): number => fiscalYearOf(addDays(retiresOn, -1))
 
 /** Filters with fixed values, by their names in the address. */
-export const choices = {kind: personnelTypes, type: positionTypes, level: positionLevels} as const
+const choices = {kind: personnelTypes, type: positionTypes, level: positionLevels} as const
 export type Choice = keyof typeof choices
 
 /** What the table of years can be broken down by. */

@@ -37,7 +37,7 @@ const orderOf = ({filter, directory}: Shown): readonly string[] => {
 }
 
 /** The table of years for the page and the print page. */
-export function yearsShown(read: Shown, t: Translate) {
+function yearsShown(read: Shown, t: Translate) {
   const {filter, directory} = read
   const table: YearsTable = yearsTable(read.counted, read.years, orderOf(read))
   const most = Math.max(1, ...table.years.map(({count}) => count))
@@ -66,7 +66,7 @@ export function yearsShown(read: Shown, t: Translate) {
 const yearHref = ({filter, years}: Shown, year: number): string =>
   pathOf(retirementsPath, fieldsOf({...filter, from: year, to: year}, years))
 
-export function rowShown(row: Retirement, {directory, today}: {directory: Directory; today: Day}, t: Translate) {
+function rowShown(row: Retirement, {directory, today}: {directory: Directory; today: Day}, t: Translate) {
   return {
     id: row.id,
     href: officialPath(row.id),
@@ -157,7 +157,7 @@ function without(filter: RetirementFilter, years: readonly number[], names: read
   return {...filter, from, to, unit: names.includes('unit') ? '' : filter.unit, only}
 }
 
-export const rangeText = ({from, to}: RetirementFilter, t: Translate): string =>
+const rangeText = ({from, to}: RetirementFilter, t: Translate): string =>
   from === to ? t('personnel.retirement.oneYear', {year: from}) : t('personnel.retirement.range', {from, to})
 
 export function retirementsPaper(read: RetirementsRead, t: Translate) {

@@ -44,7 +44,7 @@ async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {
 const single = (value: string | string[] | undefined): string => (Array.isArray(value) ? value[0] : value) ?? ''
 
 /** The number of people in service in each unit whose people the reader may see; null if he sees nobody. */
-export async function peopleSeen({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
+async function peopleSeen({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
   const {units} = scopeOf(ability, 'read')
   if (units?.length === 0) return null
   const {byUnit} = await countsOf(db)

@@ -25,8 +25,6 @@ const everyday: readonly [RegExp, string][] = [
 export const spelledOut = (text: string): string =>
   wordKey(everyday.reduce((word, [short, whole]) => word.replace(short, whole), cleanText(text)))
 
-export type UnitLookup = ReturnType<typeof unitLookup>
-
 export function unitLookup(units: readonly Unit[]) {
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   function above(unit: Unit): Unit[] {

@@ -28,7 +28,7 @@ const himself = 'himself'
 const inFile = {subjects: ['OfficialDocument'], by: 'officialId'}
 
 /** In the order of a copy. The longest beginning that fits decides. Each activity has its words in `processing.own`. */
-export const ownActivities = {
+const ownActivities = {
   personnel: {
     official: inFile,
     official_trigram: 'passing',

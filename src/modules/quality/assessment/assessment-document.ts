@@ -20,7 +20,7 @@ export type Reported = {
 
 type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
 
-export const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
+const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
   isSelf(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${externalKind(row.kind)?.name.th ?? row.kind}`
 
 export const assessmentTitle = (row: QualityAssessmentTable): string =>

@@ -160,7 +160,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
 /**
  * Offers the edition that has come into force while the assessment uses an older one. It may also keep the older one.
  */
-export function replaced(
+function replaced(
   row: QualityAssessmentTable,
   by: Edition,
   {ability, lang, today, t}: PageReader,

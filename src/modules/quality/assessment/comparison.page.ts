@@ -7,7 +7,7 @@ import {concluded, type Standing, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /** How many assessments fit side by side. */
-export const mostCompared = 5
+const mostCompared = 5
 
 export const comparisons = ['all', 'external', 'self'] as const
 export type Comparison = (typeof comparisons)[number]

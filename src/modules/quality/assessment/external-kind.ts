@@ -7,7 +7,7 @@ import type {Lang} from '#thai'
  * `monthsBefore`: how many months before the assessment is due the step has to be done. `documents`: what has to be
  * ready. `tx`: the page on which the step is worked at, 'self-assessment' or 'readiness'.
  */
-export type KindStep = {
+type KindStep = {
   monthsBefore: number
   name: Record<Lang, string>
   documents: Record<Lang, string[]>

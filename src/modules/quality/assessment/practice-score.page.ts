@@ -12,7 +12,7 @@ import {practicePath} from './practice-rows.page.ts'
 import {type Practised, practicesOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-export const texts = ['reason', 'evidence', 'gap', 'remedy'] as const
+const texts = ['reason', 'evidence', 'gap', 'remedy'] as const
 
 export type PracticeRead = {
   row: QualityAssessmentTable

@@ -17,7 +17,7 @@ import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import {tiesOn} from './tie.store.ts'
 
 /** The role that lets an account see one assessment. */
-export const assessorGrant = (assessmentId: string) =>
+const assessorGrant = (assessmentId: string) =>
   ({role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: assessmentId}) as const
 
 /**

@@ -6,7 +6,7 @@ import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
 
 /** The qualifications that this kind of assessment needs and the assessor lacks. */
-export function qualificationsMissing(kind: string, assessor: Pick<AssessorTable, 'qualifications'>): Qualification[] {
+function qualificationsMissing(kind: string, assessor: Pick<AssessorTable, 'qualifications'>): Qualification[] {
   const has: readonly string[] = qualificationsOf(assessor)
   return (externalKind(kind)?.assessors.needs ?? []).filter((each): each is Qualification => !has.includes(each))
 }

@@ -111,7 +111,7 @@ export const stepRows = (
     }
   })
 
-export const stepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
+const stepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
   `${assessmentPath(assessmentId)}/steps/${id}`
 
 type CycleParams = {

@@ -1,7 +1,7 @@
 import type {Subject} from '#core/rules'
 
 /** The forms of external assessment that count: a full one, or a self-assessment validated by somebody independent. */
-export const countedTypes = ['full', 'validated-self-assessment'] as const
+const countedTypes = ['full', 'validated-self-assessment'] as const
 
 export const qualityProgramme: Subject = {
   name: 'quality-programme',

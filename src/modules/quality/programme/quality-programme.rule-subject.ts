@@ -6,7 +6,7 @@ import {assessmentsPath, selfKind} from '../assessment/assessment.ts'
 import {assessmentsBy, unitsWithProgramme, visibleProgrammeIds} from './quality-programme.store.ts'
 import {qualityProgramme} from './quality-programme-facts.ts'
 
-export const programmeSubject = 'QualityProgramme'
+const programmeSubject = 'QualityProgramme'
 
 type Done = Awaited<ReturnType<typeof assessmentsBy>>[number]
 
@@ -14,7 +14,7 @@ type Done = Awaited<ReturnType<typeof assessmentsBy>>[number]
  * What is on record of a unit: the last assessment of each kind, and the last day on which results went to the
  * governor.
  */
-export function programmeFacts(openedOn: Day | null, done: readonly Done[]) {
+function programmeFacts(openedOn: Day | null, done: readonly Done[]) {
   const external = done.findLast(({kind}) => kind !== selfKind)
   const reported = done.flatMap(({reportedOn}) => reportedOn ?? []).sort()
   return {

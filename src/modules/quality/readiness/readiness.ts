@@ -28,7 +28,7 @@ const shareOf = ({shows, against, missing}: Sight): number | null => {
 }
 
 /** The mean of the known percentages; null when none is known. */
-export function meanOf(percents: readonly (number | null)[]): number | null {
+function meanOf(percents: readonly (number | null)[]): number | null {
   const said = percents.filter((percent) => percent !== null)
   return said.length === 0 ? null : said.reduce((sum, percent) => sum + percent, 0) / said.length
 }

@@ -4,7 +4,7 @@ import {addMonths, type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type Collector, type Grounds, needed} from './collector.ts'
 
 /** Whether something happened within this many months before the day; null when no rule gives the number. */
-export const within = (on: Day | null | undefined, months: number | null, day: Day): boolean | null =>
+const within = (on: Day | null | undefined, months: number | null, day: Day): boolean | null =>
   months === null ? null : on != null && on <= day && day <= addMonths(on, months)
 
 const latest = (days: readonly (Day | null)[], until: Day): Day | null =>

@@ -11,7 +11,7 @@ export const samplePath = (assessmentId: string): string => `${assessmentPath(as
 export const strataKinds = ['kind', 'year'] as const
 export type Strata = (typeof strataKinds)[number]
 
-export const mostSampled = 200
+const mostSampled = 200
 
 const version = z.coerce.number().int().catch(0)
 

@@ -9,7 +9,6 @@ export type Edition = ReturnType<typeof loadEditions>[number]
 export type Standard = Edition['standards'][number]
 export type Practice = Standard['practices'][number]
 export type Scale = Edition['scale']
-export type Band = Scale['conclusion']['bands'][number]
 
 export const standardsPath = '/audit/quality/standards'
 export const standardPath = (code: string): string => `${standardsPath}/${code}`

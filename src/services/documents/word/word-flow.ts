@@ -13,9 +13,9 @@ import {
 } from 'docx'
 
 /** `splits`: so long that it may go on overleaf; Word cuts off a row that neither fits a page nor may be split. */
-export type Row = {cells: Block[][]; head?: boolean; splits?: boolean}
+type Row = {cells: Block[][]; head?: boolean; splits?: boolean}
 
-export type Grid = {widths: number[]; rows: Row[]; lined: boolean}
+type Grid = {widths: number[]; rows: Row[]; lined: boolean}
 
 /** `clings`: never begins a page, like a signature, but takes the end of the text with it. */
 export type Block = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: boolean}

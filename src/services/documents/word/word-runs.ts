@@ -6,7 +6,7 @@ import {size as sizes, typeface} from '../page-setup.ts'
 export const font = {ascii: typeface, hAnsi: typeface, eastAsia: typeface, cs: typeface}
 
 /** How white space in a template is treated: `lines` keeps the line ends a person typed, `all` keeps the spaces too. */
-export type White = 'collapsed' | 'lines' | 'all'
+type White = 'collapsed' | 'lines' | 'all'
 
 export type Manner = {size: number; bold?: boolean; white?: White}
 

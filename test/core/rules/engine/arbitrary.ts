@@ -8,7 +8,7 @@ import type {Json} from './matter.ts'
  */
 export const middle = '2027-06-15'
 
-export const someDay = fc.integer({min: -300, max: 300}).map((days) => addDays(middle, days))
+const someDay = fc.integer({min: -300, max: 300}).map((days) => addDays(middle, days))
 
 const someInstant = fc
   .integer({min: -400, max: 400})
@@ -90,7 +90,7 @@ const leafOn = (name: string, fact: Fact): fc.Arbitrary<unknown> => {
 }
 
 /** Any condition on a subject with the facts of `matter`. */
-export function someCondition(subject: Subject): fc.Arbitrary<unknown> {
+function someCondition(subject: Subject): fc.Arbitrary<unknown> {
   const leaf = fc.oneof(...Object.entries(subject.facts).map(([name, fact]) => leafOn(name, fact)))
   const {group} = fc.letrec((tie) => ({
     group: fc.oneof(

@@ -13,7 +13,7 @@ export type Order = (typeof orders)[number]
 
 /** Only open findings, unless a state is asked for. */
 export const boardStates = [...openStates, 'closed'] as const
-export type BoardState = (typeof boardStates)[number]
+type BoardState = (typeof boardStates)[number]
 
 /** `origin`: found by the audit unit, or registered from other bodies. */
 export type BoardFilter = {

@@ -20,10 +20,7 @@ type FollowUpPageData = {
 }
 
 /** The agency's answer, the history of the follow-up, and what this reader can do next. */
-export function followUpPanel(
-  {finding, responses, steps, files}: FollowUpPageData,
-  {ability, lang, today, t}: PageReader,
-) {
+function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ability, lang, today, t}: PageReader) {
   const path = findingPath(finding.id)
   const open = isFollowedUp(finding)
   const way = (action: Action<'Finding'>, end: string, holds: boolean) =>
@@ -97,7 +94,7 @@ function notYetOf(toVerify: boolean, waiting: Message | null, t: Translate): str
  * The follow-up panel of a finding (view `audit/follow-up/_panel`), for those who may see all of the finding. Null if
  * it is not issued or does not exist.
  */
-export async function followUpOf(
+async function followUpOf(
   deps: Deps,
   {ability}: Pick<Caller, 'ability'>,
   id: string,

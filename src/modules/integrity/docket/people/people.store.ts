@@ -14,7 +14,7 @@ export const accountsHolding = (db: Reader, roles: readonly Role[], day: Day) =>
     .execute()
 
 /** Duties in the dockets that he may assign which open nothing now, with the account that could be admitted to them. */
-export const awaitingAdmission = (db: Reader, ability: Ability) =>
+const awaitingAdmission = (db: Reader, ability: Ability) =>
   db
     .selectFrom('docketDuty')
     .innerJoin('docket', 'docket.id', 'docketDuty.docketId')

@@ -19,7 +19,7 @@ export type ProgressRead = {
 type Tally = {total: number; done: number; waiting: Record<Step, number>}
 
 /** How many forms wait at each step. */
-export function tallyOf(counts: readonly FormCount[]): Tally {
+function tallyOf(counts: readonly FormCount[]): Tally {
   const tally: Tally = {total: 0, done: 0, waiting: {agree: 0, score: 0, review: 0, tell: 0, acknowledge: 0}}
   for (const {state, count, agreeing} of counts) {
     tally.total += count

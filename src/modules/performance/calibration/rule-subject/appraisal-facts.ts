@@ -2,9 +2,6 @@ import type {Subject, Term} from '#core/rules'
 import {personnelTypeFact} from '#modules/personnel'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 
-/** The grades of ว 20/2552, the lowest first (AP-04). */
-export const grades = ['ต้องปรับปรุง', 'พอใช้', 'ดี', 'ดีมาก', 'ดีเด่น'] as const
-
 /** The date of a day and month (`MM-DD`) within a fiscal year; undefined if the year has no such day. */
 const dayOfFiscalYear: Term = {
   gives: 'date',

@@ -52,7 +52,7 @@ export function assessorGroups(counts: readonly ScoreCount[], bands: readonly Ba
     .sort((a, b) => Math.abs(b.mean - all) - Math.abs(a.mean - all) || (a.who ?? '').localeCompare(b.who ?? ''))
 }
 
-export const assessorName = ({who, office}: Who, names: ReadonlyMap<string, string>, {t}: Pick<PageReader, 't'>) =>
+const assessorName = ({who, office}: Who, names: ReadonlyMap<string, string>, {t}: Pick<PageReader, 't'>) =>
   who === null ? t(office === null ? 'calibration.spread.nobody' : `role.${office}`) : (names.get(who) ?? '')
 
 export function groupsOf(

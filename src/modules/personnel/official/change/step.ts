@@ -8,7 +8,7 @@ import type {DatedKind} from '../official-file.store.ts'
 
 /** A change happened on a day; a correction replaces what was never true. */
 export const manners = ['change', 'correction'] as const
-export type Manner = (typeof manners)[number]
+type Manner = (typeof manners)[number]
 
 /** How the new values of one kind are meant, and from which day they count. */
 export type ChangeStepQuery = {manner: Manner | null; since: Day | null}

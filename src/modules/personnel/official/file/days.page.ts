@@ -61,7 +61,7 @@ function servedSince(since: Day, breaks: readonly Break[], today: Day, t: Transl
 
 const yearsOf = (from: Day, to: Day): number => Math.max(0, Math.floor(monthsBetween(from, to) / 12))
 
-export function stretchOf(from: Day, to: Day, t: Translate): string {
+function stretchOf(from: Day, to: Day, t: Translate): string {
   const months = monthsBetween(from, to)
   const years = Math.floor(months / 12)
   if (years === 0) return t('official.days.months', {months})

@@ -11,7 +11,7 @@ import type {OfficialsRead} from './list.read.ts'
 import {cursorOf, type Filter, filterNames, pageSize} from './list.ts'
 
 /** One official in a list. It never has more than the `basic` fields. */
-export const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then = '') => ({
+const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then = '') => ({
   id: row.id,
   href: `${officialsPath}/${row.id}${then}`,
   name: row.name,

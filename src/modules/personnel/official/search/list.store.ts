@@ -20,7 +20,7 @@ export type OfficialListRow = {
 }
 
 /** The columns that a list can be filtered by. They are all in the indexes that lists use. */
-export const kinds = ['personnelType', 'positionType', 'positionLevel', 'status'] as const
+const kinds = ['personnelType', 'positionType', 'positionLevel', 'status'] as const
 export type Kind = (typeof kinds)[number]
 
 export type OfficialListQuestion = {

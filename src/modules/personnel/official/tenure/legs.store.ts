@@ -41,7 +41,7 @@ type Posted = {validFrom: Day | null; unitId: string; positionType: string | nul
 type Stood = {validFrom: Day | null; status: string}
 
 /** A row applies until the next one begins. Both lists must be in order of day. */
-export function legsOf(postings: readonly Posted[], statuses: readonly Stood[], from: Day, to: Day): Leg[] {
+function legsOf(postings: readonly Posted[], statuses: readonly Stood[], from: Day, to: Day): Leg[] {
   const begins = [from, ...[...postings, ...statuses].flatMap(({validFrom}) => validFrom ?? [])]
     .filter((day) => day >= from && day <= to)
     .sort()

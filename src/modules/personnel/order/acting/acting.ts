@@ -9,7 +9,7 @@ import {type NewLine, openLine} from '../line/line.ts'
 import type {OrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
-export const actingKinds = {
+const actingKinds = {
   'act-in': 'acting-in',
   'act-for': 'acting-for',
   delegate: 'delegated',

@@ -69,7 +69,7 @@ const wrong = (field: 'nationalId' | 'name', key: string, todo: string): RowProb
 const columns = ['id', 'title', 'firstName', 'surname', 'unitId', 'nationalIdIndex', 'sortKey'] as const
 
 /** The officials with one of these values, whoever asks. The caller must check what the reader may know. */
-export async function officialsWith(db: Reader, column: 'nationalIdIndex' | 'sortKey', values: Iterable<string>) {
+async function officialsWith(db: Reader, column: 'nationalIdIndex' | 'sortKey', values: Iterable<string>) {
   const found: Person[] = []
   await inBatches([...new Set(values)], async (batch) => {
     found.push(...(await db.selectFrom('official').select(columns).where(column, 'in', batch).execute()))
@@ -77,4 +77,4 @@ export async function officialsWith(db: Reader, column: 'nationalIdIndex' | 'sor
   return found
 }
 
-export type Person = Record<(typeof columns)[number], string>
+type Person = Record<(typeof columns)[number], string>

@@ -6,7 +6,7 @@ import type {DisciplineAction, DisciplineKind} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /** What is withheld from the pay of some months, in satang. It leaves the salary as it is. */
-export type Cut = {aMonth: number; months: number}
+type Cut = {aMonth: number; months: number}
 
 /** What an order of discipline is meant to do. */
 export type Discipline = {

@@ -4,13 +4,13 @@ import {insertMany, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {endOfOfficials} from '#services/mandates'
-import {keepCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import {happened} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {fieldsChanged} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
 import {derivedAnew, type OfficialRow, postingOf, valuesOf} from '../../official/official-row.ts'
 import {overwriteRows} from '../../official/official-write.store.ts'
+import {keepCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import type {Dated} from '../../tables.ts'
 import {withPosts} from '../line/line.posts.store.ts'
 import {dueOrders, linesOf, markLines, orderById, orderLines, orders} from '../order.store.ts'
@@ -88,7 +88,7 @@ export class HeldUp extends Refusal {
 }
 
 /** Stores with the order why it could not be applied, for HR to correct it. It is tried again every night. */
-export async function holdUp(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
+async function holdUp(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
   const order = await orders.locked(tx, id, null)
   const text = JSON.stringify(problems)
   if (order.state !== 'in-force' || order.heldUp === text) return

@@ -111,7 +111,7 @@ async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[
 type Standing = {row: OfficialRow | undefined; latest: LatestDays; on: Day}
 
 /** What prevents a line from taking effect, worded so that HR knows what to do. */
-export function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[] {
+function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[] {
   if (!row) return [{key: 'order.problem.unknownOfficial'}]
   const problems: Message[] = []
   const add = (key: string, values?: Message['values']) =>

@@ -3,7 +3,6 @@
 
 import {inBatches, type Reader, type Tx, type Writer} from '#core'
 import {keyAnew} from '../../liaison/keying.store.ts'
-import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
@@ -11,6 +10,7 @@ import {fieldsChanged} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
 import {derivedAnew, type OfficialRow} from '../../official/official-row.ts'
 import {overwriteRows} from '../../official/official-write.store.ts'
+import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import {linesOf, orders} from '../order.store.ts'
 import {backOn, kindsWritten, type LineProblem, writtenOrder} from '../order.ts'
 import {restingOnRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
@@ -131,7 +131,7 @@ async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<M
 }
 
 /** Dated rows that an order wrote and that another one takes back. */
-export const supersedeRows = (db: Writer, kind: DatedKind, ids: string[], now: string) =>
+const supersedeRows = (db: Writer, kind: DatedKind, ids: string[], now: string) =>
   inBatches(ids, (batch) =>
     db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
   )

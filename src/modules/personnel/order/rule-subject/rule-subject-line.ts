@@ -5,7 +5,7 @@ import {levelRank, type PositionLevel, type PositionType} from '../../position/p
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /** What the file says about the day before the order takes effect; null where it is unknown. */
-export type Before = {positionType: string | null; positionLevel: string | null; hadLeft: boolean}
+type Before = {positionType: string | null; positionLevel: string | null; hadLeft: boolean}
 
 export type JudgedLine = Pick<
   OrderLineTable,

@@ -3,7 +3,7 @@ import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../offi
 import {orderPowers} from '../order.ts'
 
 /** What an order does with somebody's post. `reinstate` appoints somebody who had left the service. */
-export const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
+const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
 
 /**
  * One official whom an order appoints. `orderedOn` decides which version of the law applies; without it, the day of
