@@ -1,10 +1,10 @@
 // An entity: records that have a page and a history of their own, seen as far as the reader's ability reaches.
 import type {SelectQueryBuilder} from 'kysely'
-import {cacheFor, notFound} from '#lib'
+import {cacheFor, forbidden, notFound} from '#lib'
 import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
-import {type Ability, type Action, canSome, type Subject} from './permissions/ability.ts'
+import {type Ability, type Action, can, canSome, type Subject} from './permissions/ability.ts'
 import {visible} from './permissions/visible.ts'
 import type {RecordKind} from './record-kind.ts'
 import type {Tx} from './transaction.ts'
@@ -85,6 +85,14 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
       seen(db, ability).selectAll() as unknown as SelectQueryBuilder<Database, T, Row>,
 
     one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
+
+    /** The record, for somebody who may do this with it. @throws Refusal not-found; forbidden */
+    async require(db: Reader, ability: Ability, id: string, action: Action<S>): Promise<Row> {
+      const [row] = (await oneFor(ability)(db, {id})) as Row[]
+      if (!row) throw notFound()
+      if (!can(ability, action, about.subject, row)) throw forbidden()
+      return row
+    },
 
     /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
     async lockForUpdate(tx: Tx, id: string, action: Action<S>, version: number | null) {

@@ -1,3 +1,5 @@
+export * as field from './forms/field.ts'
+export type {Input} from './forms/field-set.ts'
 export {
   type FieldDefinition,
   type FieldKind,
@@ -8,6 +10,7 @@ export {
   type Option,
   optionsOf,
 } from './forms/form.ts'
+export {formGroup, loadById} from './forms/form-group.ts'
 export {confirmButton, type FormPlace, formPage} from './forms/form-page.ts'
 export {
   actionRoute,
@@ -17,7 +20,7 @@ export {
   type FormRoute,
   type FormState,
   formRoute,
-  formShownAt,
+  formSentTo,
   fresh,
 } from './forms/form-route.ts'
 export {

@@ -2,9 +2,7 @@ import type {Middleware} from 'koa'
 import type {Deps} from '#core'
 import {once} from '#lib'
 import type {Ctx, State} from './http/context.ts'
-import {Router} from './http/router.ts'
-
-export type Routes = Router
+import {Router, type Routes} from './http/router.ts'
 
 export type DefinePages = (router: Routes, deps: Deps) => void
 

@@ -12,7 +12,10 @@ import {argumentsOn, definedBy, read, seeker, shown} from './calls.ts'
 import {anyOf, type Schema, schemasBy} from './schemas.ts'
 
 const db = openDatabase('sqlite::memory:')
-const stacks = await definedBy(() => allRoutes(depsOn(db)))
+const declared = new Set<string>()
+const stacks = await definedBy(async () => {
+  for (const {path, form} of await allRoutes(depsOn(db))) if (form?.takes) declared.add(`POST ${path}`)
+})
 await db.destroy()
 
 const api = new API({cwd: process.cwd()})
@@ -31,7 +34,7 @@ function fieldsTaken({found, handed}: ReturnType<typeof forms>): Schema[] {
 }
 
 const routes: [string, Schema][] = []
-for (const address of [...stacks.keys()].sort()) {
+for (const address of [...stacks.keys()].filter((each) => !declared.has(each)).sort()) {
   const roots = argumentsOn(project, stacks.get(address) ?? [])
   const all = address.startsWith('GET') ? typesAt(pages(roots).found).map(schemaOf) : fieldsTaken(forms(roots))
   if (all.length > 0) routes.push([address, anyOf(all)])

@@ -7,9 +7,9 @@ import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {completions} from './completions.ts'
 import {assessmentSubject, controlPath, matters, reportSubject} from './control.ts'
-import {planRuleSubject, reportRuleSubject} from './rule-subject.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports, reviews} from './report/report.store.ts'
+import {planRuleSubject, reportRuleSubject} from './rule-subject.ts'
 
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 

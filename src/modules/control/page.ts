@@ -4,7 +4,7 @@ import type {Deps, Translate} from '#core'
 import {decisionPath, decisionsOf, lastWords, stateBadge} from '#services/approvals'
 import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, show, translatorFor} from '#web'
-import {firstCrumb} from './step.ts'
+import {firstCrumb} from './forms.ts'
 import type {AssessmentTable, PlanTable, ReportTable, ReviewTable} from './tables.ts'
 
 type Badge = {tone: string; label: string}

@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs'
 import {z} from 'zod'
 import {type Deps, langs} from '#core'
 import {type RefusalKind, statusOf} from '#lib'
-import {formShownAt, portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
+import {type FormRoute, formSentTo, portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
 import type {DescribedList} from './programs.ts'
 import {areaOf, descriptionPath} from './reach.ts'
 import * as shapes from './shapes.ts'
@@ -12,7 +12,7 @@ const about = `Every page answers with its view model for \`Accept: application/
 A change is a POST of the fields of its form, and is answered with the page it leads to.
 
 **Described:** every address with its path parameters, who is let in, and the refusals; the JSON of its page, and the
-fields that it takes, both read from the types of the program. Where addresses share their code, \`anyOf\` names the shapes
+fields that it takes, read from the declaration of its form or else from the types of the program. Where addresses share their code, \`anyOf\` names the shapes
 of them all. Operations tagged \`lists\` also have their query parameters, paging and the meaning of their fields.
 
 **Not described:** the query parameters of other addresses; what a text means (a day, an id); values given as \`{}\` or as
@@ -49,7 +49,7 @@ function schemaOf(shape: z.ZodType) {
   return schema
 }
 
-type Route = {method: string; path: string; names: string[]; shownAt: string | undefined; isPublic: boolean}
+type Route = {method: string; path: string; names: string[]; form: FormRoute | undefined; isPublic: boolean}
 
 const routesIn = (router: Router, isPublic: boolean): Route[] =>
   router.stack.flatMap(({methods, path, paramNames}) =>
@@ -58,7 +58,7 @@ const routesIn = (router: Router, isPublic: boolean): Route[] =>
       .map((method) => ({
         ...{method, isPublic, path: String(path)},
         names: paramNames.map(({name}) => String(name)),
-        shownAt: method === 'POST' ? formShownAt(router, String(path)) : undefined,
+        form: method === 'POST' ? formSentTo(router, String(path)) : undefined,
       })),
   )
 
@@ -83,7 +83,12 @@ export async function describe(deps: Deps) {
   for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
     const list = route.method === 'GET' ? lists[route.path] : undefined
     const template = templateOf(route.path)
-    const operation = operationOf(deps, route, list, typed.get(`${route.method} ${route.path}`))
+    const operation = operationOf(
+      deps,
+      route,
+      list,
+      route.form?.takes?.() ?? typed.get(`${route.method} ${route.path}`),
+    )
     paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
   }
   const info = {title: 'Mukda', version: '1', description: about}
@@ -98,7 +103,8 @@ export async function describe(deps: Deps) {
 }
 
 function operationOf({modules}: Deps, route: Route, list: DescribedList | undefined, typed: object | undefined) {
-  const {method, path, names, shownAt, isPublic} = route
+  const {method, path, names, form, isPublic} = route
+  const shownAt = form?.path
   const changes = method === 'POST'
   const area = areaOf(modules, method, path)
   const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]

@@ -4,7 +4,7 @@ import {type Caller, type Deps, type Tx, transact} from '#core'
 import {idPattern, type Message, type Problem, Refusal, type RefusalKind, statusOf} from '#lib'
 import {wrongKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
-import type {Routes} from '../module-routes.ts'
+import type {Routes} from '../http/router.ts'
 import {done, wantsJson} from '../rendering/page.ts'
 
 /** What a form is shown with: nothing at first, later what was submitted and why it was refused. */
@@ -27,6 +27,8 @@ export type FormRoute = {
   path: string
   /** Where the form is submitted, if that is another address. */
   action?: string
+  /** The JSON schema of its fields, for the description for programs. */
+  takes?(): object
   show(ctx: Ctx, formState: FormState): Promise<void>
   /** Null when the answer was sent already: something shown once, which no address shows again. */
   submit(ctx: Ctx): Promise<Done | null>
@@ -34,13 +36,13 @@ export type FormRoute = {
 
 export const fresh: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
 
-const shownAt = new WeakMap<Routes, Map<string, string>>()
+const forms = new WeakMap<Routes, Map<string, FormRoute>>()
 
-/** The address of the form that is sent to `action`. */
-export const formShownAt = (router: Routes, action: string): string | undefined => shownAt.get(router)?.get(action)
+/** The form that is sent to `action`. */
+export const formSentTo = (router: Routes, action: string): FormRoute | undefined => forms.get(router)?.get(action)
 
 export function formRoute(router: Routes, route: FormRoute): void {
-  shownAt.set(router, (shownAt.get(router) ?? new Map()).set(route.action ?? route.path, route.path))
+  forms.getOrInsert(router, new Map()).set(route.action ?? route.path, route)
   router.get(route.path, (ctx) => route.show(ctx as Ctx, fresh))
   router.post(route.action ?? route.path, (ctx) => sendForm(ctx as Ctx, route))
 }

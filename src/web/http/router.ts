@@ -10,3 +10,6 @@ const required = createRequire(import.meta.url)('@koa/router') as typeof koaRout
  * The router of this program. Importing its package would load fetch and WebSocket too: 8 MB that nothing here uses.
  */
 export const Router = required.Router as unknown as new () => Router
+
+/** What a module adds its routes to. */
+export type Routes = Router

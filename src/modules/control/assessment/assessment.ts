@@ -1,39 +1,49 @@
 // An agency's own assessment: the components of ปค.4 and the rows of ปค.5.
-import {z} from 'zod'
+
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {alsoBetween, choice, optionalChoice, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
+import {field, type Input} from '#web'
+import {optionalText, problemAt} from '#web/fields'
 import {components, eachComponent, progresses} from '../control.ts'
 import type {AssessmentTable, RowTable} from '../tables.ts'
 
 export const longest = {component: 4000, cell: 2000}
 
-export const componentsInput = z.object(eachComponent(() => optionalText(longest.component)))
+/** They may be saved empty, but the assessment cannot be submitted without them, so none is marked as optional. */
+export const componentFields = eachComponent(() =>
+  field.parsedBy(field.textarea(longest.component, {rows: 5, help: true}), optionalText(longest.component)),
+)
 
-/** `followsUp`: the row had an improvement last year. */
-export const rowInput = (followsUp: boolean) =>
-  alsoBetween(
-    z.object({
-      progress: followsUp ? choice(progresses) : optionalChoice([]),
-      progressWords: followsUp ? requiredText(longest.cell) : optionalChoice([]),
-      process: requiredText(longest.cell),
-      risk: requiredText(longest.cell),
-      control: requiredText(longest.cell),
-      evaluation: requiredText(longest.cell),
-      remaining: optionalText(longest.cell),
-      improvement: optionalText(longest.cell),
-      owner: optionalText(240),
-      dueOn: optionalThaiDate(),
-    }),
-    (input) => {
-      if (!input.remaining && !input.improvement) return []
-      return (['remaining', 'improvement', 'owner', 'dueOn'] as const)
-        .filter((name) => input[name] === null)
-        .map((name) => problemAt(name, 'control.problem.improvementParts'))
-    },
-  )
+/** A row that had an improvement last year must say what became of it; other rows have no such fields. */
+export const followUpFields = (earlier: string | null) => ({
+  progress:
+    earlier === null
+      ? null
+      : field.radios(progresses, 'control.progress', {help: 'control.help.earlier', values: {earlier}}),
+  progressWords: earlier === null ? null : field.textarea(longest.cell, {rows: 3}),
+})
 
-export type RowInput = z.output<ReturnType<typeof rowInput>>
+export const rowFields = {
+  progress: field.radios(progresses, 'control.progress', {optional: true}),
+  progressWords: field.textarea(longest.cell, {optional: true}),
+  process: field.textarea(longest.cell, {rows: 2}),
+  risk: field.textarea(longest.cell, {rows: 3}),
+  control: field.textarea(longest.cell, {rows: 3}),
+  evaluation: field.textarea(longest.cell, {rows: 3, help: true}),
+  remaining: field.textarea(longest.cell, {rows: 3, optional: true, help: true}),
+  improvement: field.textarea(longest.cell, {rows: 3, optional: true}),
+  owner: field.text(240, {optional: true}),
+  dueOn: field.date({optional: true}),
+}
+
+export type RowInput = Input<typeof rowFields>
+
+export function checkRow(input: Partial<RowInput>) {
+  if (!input.remaining && !input.improvement) return []
+  return (['remaining', 'improvement', 'owner', 'dueOn'] as const)
+    .filter((name) => input[name] === null)
+    .map((name) => problemAt(name, 'control.problem.improvementParts'))
+}
 
 /** An assessment with its rows, and the last one that the agency sent before with its own. */
 export type Whole = {

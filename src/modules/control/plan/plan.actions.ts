@@ -1,15 +1,14 @@
-import type {z} from 'zod'
 import {assertUnchanged, type Deps, type Tx, unlessThere} from '#core'
 import {conflict, invalidField} from '#lib'
 import {propose} from '#services/approvals'
 import {addMonths} from '#thai'
+import type {Input} from '#web'
 import {matters, mostRows} from '../control.ts'
 import type {PlanTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import {plans, risks, risksOf} from './plan.store.ts'
-import {hasBegun, type resultInput, type riskInput} from './plan.ts'
+import {hasBegun, type RiskInput, type resultFields} from './plan.ts'
 
-type RiskInput = z.output<typeof riskInput>
 type Proposal = {route: string | null; note: string | null}
 
 /** `copy`: it begins with last year's risks, as grave as they were found at last, and their days a year later. */
@@ -62,7 +61,7 @@ export async function writeResult(
   tx: Tx,
   planId: string,
   id: string,
-  input: z.output<typeof resultInput>,
+  input: Input<typeof resultFields>,
   version: number,
 ): Promise<void> {
   if (!hasBegun(await forRisks(tx, planId, 'approved'), tx.today)) throw conflict('control.problem.yearNotBegun')

@@ -1,38 +1,45 @@
 // The risk plan of a year: its risks with what is done about them, and what came of it.
+
 import {z} from 'zod'
 import {type Day, fiscalYearOf} from '#thai'
-import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText} from '#web/fields'
+import {field, type Input} from '#web'
+import {choice, problemAt} from '#web/fields'
 import {progresses} from '../control.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 
 export const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
 export const responses = ['reduce', 'avoid', 'share', 'accept'] as const
-export const scores = ['1', '2', '3', '4', '5'] as const
+const scores = ['1', '2', '3', '4', '5'] as const
 
-const score = () => z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number)
+const score = (keyPrefix: string) =>
+  field.parsedBy(
+    field.radios(scores, keyPrefix),
+    z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number),
+  )
 
-export const riskInput = alsoBetween(
-  z.object({
-    kind: choice(riskKinds),
-    process: requiredText(2000),
-    risk: requiredText(2000),
-    likelihood: score(),
-    impact: score(),
-    response: choice(responses),
-    measure: requiredText(2000),
-    owner: requiredText(240),
-    dueOn: optionalThaiDate(),
-  }),
-  ({response, dueOn}) =>
-    response && response !== 'accept' && dueOn === null ? [problemAt('dueOn', 'control.problem.measureDay')] : [],
-)
+export const riskFields = {
+  kind: field.radios(riskKinds, 'control.kind'),
+  process: field.textarea(2000, {rows: 2}),
+  risk: field.textarea(2000, {rows: 3}),
+  likelihood: score('matrix.likelihood'),
+  impact: score('matrix.impact'),
+  response: field.radios(responses, 'control.response'),
+  measure: field.textarea(2000, {rows: 3}),
+  owner: field.text(240),
+  dueOn: field.date({optional: true}),
+}
 
-export const resultInput = z.object({
-  progress: choice(progresses),
-  progressWords: requiredText(2000),
-  likelihoodAfter: score(),
-  impactAfter: score(),
-})
+export type RiskInput = Input<typeof riskFields>
+
+export const checkRisk = ({response, dueOn}: Partial<RiskInput>) =>
+  response && response !== 'accept' && dueOn === null ? [problemAt('dueOn', 'control.problem.measureDay')] : []
+
+export const resultFields = {
+  progress: field.radios(progresses, 'control.progress'),
+  progressWords: field.textarea(2000, {rows: 3}),
+  likelihoodAfter: score('matrix.likelihood'),
+  impactAfter: score('matrix.impact'),
+}
 
 /** A plan is approved before its year, but has no results then. */
 export const hasBegun = ({fiscalYear}: PlanTable, today: Day): boolean => fiscalYear <= fiscalYearOf(today)

@@ -1,14 +1,14 @@
-import type {z} from 'zod'
 import {assertUnchanged, type Deps, differs, type Reader, type Tx, unlessThere} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
 import {propose} from '#services/approvals'
 import {type Day, fiscalYearEnd} from '#thai'
+import type {Input} from '#web'
 import {assessments, assessmentsOf, rowsOfReport} from '../assessment/assessment.store.ts'
 import {matters} from '../control.ts'
 import type {AssessmentTable, ReportTable} from '../tables.ts'
 import {reports, reviewOf, reviews} from './report.store.ts'
-import {isOpen, type Merged, mergedOf, type mergeInput, verdictOf} from './report.ts'
+import {isOpen, type Merged, mergedOf, type mergeFields, verdictOf} from './report.ts'
 
 type Call = {dueOn: Day; agencies: string[]}
 
@@ -95,7 +95,7 @@ export async function toMerge(db: Reader, reportId: string) {
   return {sent, lines, missing: called.filter(({state}) => state !== 'submitted').map(({agency}) => agency)}
 }
 
-export async function mergeReport(tx: Tx, id: string, input: z.output<typeof mergeInput>, version: number) {
+export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeFields>, version: number) {
   const report = await openReport(tx, id, version)
   const {rows: chosen, verdict: text, ...texts} = input
   const verdict = text ?? verdictOf(mergedOf(report))

@@ -1,54 +1,56 @@
+import {z} from 'zod'
 import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {decisionPath, proposal} from '#services/approvals'
+import {decisionPath} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {type Ctx, type DefinePages, queryOf, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, type DefinePages, field, loadById, queryOf, translatorFor} from '#web'
+import {problemAt, ticked} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {components, controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
+import {controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
+import {controlForms, editableProvince, proposalForm} from '../forms.ts'
 import {showRecord} from '../page.ts'
 import {recalled, stacked} from '../sheet.ts'
-import {editableProvince, field, finder, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
 import type {ReportTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import * as act from './report.actions.ts'
 import {reportPage} from './report.page.ts'
 import {reportSheets} from './report.paper.ts'
 import {reports, reviewOf} from './report.store.ts'
-import {
-  callChange,
-  callInput,
-  longestMerged,
-  mergedOf,
-  mergeInput,
-  sendingInput,
-  verdictOf,
-  verdicts,
-} from './report.ts'
+import {longestMerged, mergedOf, mergeFields, verdictOf} from './report.ts'
 
 const one = reportPath(':id')
 
-export const recordOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
+export const crumbOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
   label: t('control.name.report', {fiscalYear}),
   href: reportPath(id),
 })
 
+const callFields = {
+  dueOn: field.date({label: 'control.field.agenciesDueOn'}),
+  agencies: field.custom({kind: 'checkboxes'}, ticked()),
+}
+
+/** The agencies that have begun stay called, so none need be ticked when a call is changed. */
+const anyTicked = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((ids) => [...new Set([ids ?? []].flat())])
+
 /** Those that were called are offered even if they have closed since. */
-async function callFields(db: Reader, provinceId: string, called: Awaited<ReturnType<typeof assessmentsOf>>) {
+async function agencyBoxes(db: Reader, provinceId: string, called: Awaited<ReturnType<typeof assessmentsOf>>) {
   const names = new Map([
     ...(await act.agenciesOf(db, provinceId)).map(({id, name}) => [id, name] as const),
     ...called.map(({unitId, agency}) => [unitId, agency] as const),
   ])
   const begun = called.filter(act.isBegun).map(({unitId}) => unitId)
   const options = [...names].map(([value, label]) => ({value, label, fixed: begun.includes(value)}))
-  return [field('dueOn', 'date', {label: 'control.field.agenciesDueOn'}), field('agencies', 'checkboxes', {options})]
+  return {kind: 'checkboxes', options} as const
 }
 
-/** The words of agencies that were not merged before are added to the secretary's, where that fits into the form. */
-async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
-  const {sent, lines} = await act.toMerge(db, report.id)
+/** The texts of agencies that were not merged before are added to the secretary's, where that fits into the form. */
+function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<typeof act.toMerge>>) {
   const merged = mergedOf(report)
   const leftOut = merged?.leftOut ?? []
   const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
@@ -57,55 +59,49 @@ async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
     const all = stacked(report[name], ...fresh.map((it) => `${it.agency}: ${it[name]}`))
     return all.length > longestMerged ? report[name] : all
   })
-  const options = lines.map((row) => ({value: row.id, label: row.risk, help: `${row.agency} · ${row.process}`}))
   return {
-    fields: [
-      field('addressee', 'text', {max: 240, help: true}),
-      ...components.map((name) => passage(name, {max: longestMerged, rows: 6})),
-      {...radios('verdict', verdicts, t), help: 'control.help.verdict'},
-      field('rows', 'checkboxes', {options}),
-    ],
-    values: {
-      ...texts,
-      verdict: verdictOf(merged),
-      addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
-      rows: lines.map(({id}) => id).filter((id) => !leftOut.includes(id)),
-    },
+    ...texts,
+    verdict: verdictOf(merged),
+    addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
+    rows: lines.map(({id}) => id).filter((id) => !leftOut.includes(id)),
   }
 }
 
 export const reportRoutes: DefinePages = (router, deps) => {
   const {db, clock} = deps
-  const seen = finder(deps, reports, reportSubject, 'read')
-  const editable = finder(deps, reports, reportSubject, 'edit')
-  stepRoute(router, deps, {
+  const readable = loadById(deps, reports, 'read')
+  const editable = loadById(deps, reports, 'edit')
+  const form = controlForms(router, deps, crumbOf)
+  const recentYear = () => field.integer(fiscalYearOf(clock.today()) - 5, fiscalYearOf(clock.today()))
+  controlForms<string>(router, deps)('call', {
     path: reportPath('new'),
-    name: 'call',
-    created: true,
-    find: editableProvince(deps, reportSubject),
-    async form(unitId, _t, ctx) {
-      const asked = queryOf(ctx).year ?? ''
-      const fiscalYear = /^25[5-9]\d$/.test(asked) ? Number(asked) : fiscalYearOf(addMonths(clock.today(), -6))
+    load: editableProvince(deps, reportSubject),
+    fields: {fiscalYear: recentYear(), ...callFields},
+    adapt: async (unitId) => ({
+      fiscalYear: recentYear(),
+      agencies: field.custom(await agencyBoxes(db, unitId, []), ticked()),
+    }),
+    async values(unitId, ctx) {
+      const year = queryOf(ctx).year ?? ''
+      const fiscalYear = /^25[5-9]\d$/.test(year) ? Number(year) : fiscalYearOf(addMonths(clock.today(), -6))
       const earlier = await ofYear(db, 'controlReport', unitId, fiscalYear - 1)
       const agencies = earlier
         ? (await assessmentsOf(db, earlier.id)).map((it) => it.unitId)
         : (await act.agenciesOf(db, unitId)).map(({id}) => id)
-      return {
-        fields: [field('fiscalYear', 'number', {width: 'short'}), ...(await callFields(db, unitId, []))],
-        values: {...valuesOf({fiscalYear, dueOn: addMonths(fiscalYearEnd(fiscalYear), 2)}), agencies},
-      }
+      return {fiscalYear, dueOn: addMonths(fiscalYearEnd(fiscalYear), 2), agencies}
     },
-    act: async (tx, unitId, body) =>
-      reportPath(await act.callAgencies(tx, unitId, readForm(callInput(tx.today), body))),
+    run: act.callAgencies,
+    redirect: reportPath,
+    created: true,
   })
-  router.get(one, async (input) => {
-    const ctx = input as Ctx
-    const report = await seen(ctx)
+  router.get(one, async (context) => {
+    const ctx = context as Ctx
+    const report = await readable(ctx)
     await showRecord(ctx, deps, reportSubject, report, await reportPage(deps, report, readerOf(ctx, deps)))
   })
-  router.get(`${one}/print/:form`, async (input) => {
-    const ctx = input as Ctx
-    const report = await seen(ctx)
+  router.get(`${one}/print/:form`, async (context) => {
+    const ctx = context as Ctx
+    const report = await readable(ctx)
     const [, sheet] = Object.entries(reportSheets).find(([form]) => form === ctx.params.form) ?? []
     if (!sheet) throw notFound()
     const state = sheet === reportSheets[6] ? (await reviewOf(db, report.id))?.state : null
@@ -114,70 +110,58 @@ export const reportRoutes: DefinePages = (router, deps) => {
     const since = [...(state === 'void' ? [{text: t('control.voided'), href: null}] : []), recalled(t)]
     await showIssued(ctx, deps, sheet, report.id, {drafting: state === 'draft', since})
   })
-  stepRoute(router, deps, {
+  form('changeCall', {
     path: `${one}/call`,
-    name: 'changeCall',
-    find: editable,
-    async form(report, t) {
-      const called = await assessmentsOf(db, report.id)
-      const values = {...valuesOf(report), agencies: called.map(({unitId}) => unitId)}
-      return {
-        record: recordOf(report, t),
-        fields: await callFields(db, report.unitId, called),
-        values,
-        version: report.version,
-      }
+    async load(ctx) {
+      const report = await editable(ctx)
+      return {...report, called: await assessmentsOf(db, report.id)}
     },
-    async act(tx, {id}, body, version) {
-      await act.changeCall(tx, id, readForm(callChange, body), version)
-      return reportPath(id)
-    },
+    fields: callFields,
+    adapt: async ({unitId, called}) => ({agencies: field.custom(await agencyBoxes(db, unitId, called), anyTicked)}),
+    values: ({dueOn, called}) => ({dueOn, agencies: called.map(({unitId}) => unitId)}),
+    version: ({version}) => version,
+    run: (tx, {id}, input, version) => act.changeCall(tx, id, input, version),
   })
-  stepRoute(router, deps, {
+  form('withdraw', {
     path: `${one}/withdrawal`,
-    name: 'withdraw',
-    find: editable,
-    form: (report, t) => ({record: recordOf(report, t), version: report.version}),
-    async act(tx, {id}, _body, version) {
-      await act.withdrawCall(tx, id, version)
-      return controlPath
-    },
+    load: editable,
+    version: ({version}) => version,
+    run: (tx, {id}, _, version) => act.withdrawCall(tx, id, version),
+    redirect: () => controlPath,
   })
-  stepRoute(router, deps, {
+  form('merge', {
     path: `${one}/merge`,
-    name: 'merge',
-    find: editable,
-    form: async (report, t) => ({
-      record: recordOf(report, t),
-      version: report.version,
-      ...(await mergeForm(db, report, t)),
-    }),
-    async act(tx, {id}, body, version) {
-      await act.mergeReport(tx, id, readForm(mergeInput, body), version)
-      return reportPath(id)
+    async load(ctx) {
+      const report = await editable(ctx)
+      return {...report, ...(await act.toMerge(db, report.id))}
     },
+    fields: mergeFields,
+    adapt({lines}) {
+      const options = lines.map((row) => ({value: row.id, label: row.risk, help: `${row.agency} · ${row.process}`}))
+      return {rows: field.custom({kind: 'checkboxes', options}, ticked())}
+    },
+    values: mergeValues,
+    version: ({version}) => version,
+    run: (tx, {id}, input, version) => act.mergeReport(tx, id, input, version),
   })
-  stepRoute(router, deps, {
+  form('propose', {
     path: `${one}/proposal`,
-    name: 'propose',
-    find: editable,
-    form: (report, t) => ({record: recordOf(report, t), version: report.version, ...proposalFields(t)}),
-    act: async (tx, {id}, body, version) =>
-      decisionPath(await act.proposeReport(tx, deps, id, readForm(proposal, body), version)),
+    load: editable,
+    ...proposalForm,
+    version: ({version}) => version,
+    run: (tx, {id}, input, version) => act.proposeReport(tx, deps, id, input, version),
+    redirect: decisionPath,
   })
-  stepRoute(router, deps, {
+  form('send', {
     path: `${one}/sending`,
-    name: 'send',
-    find: editable,
-    form: (report, t) => ({
-      record: recordOf(report, t),
-      fields: [field('letter', 'text', {max: 120, width: 'medium'}), field('sentOn', 'date')],
-      values: valuesOf({letter: report.letter, sentOn: report.sentOn ?? clock.today()}),
-      version: report.version,
-    }),
-    async act(tx, report, body, version) {
-      await act.sendReport(tx, report.id, readForm(sendingInput(report, tx.today), body), version)
-      return reportPath(report.id)
-    },
+    load: editable,
+    fields: {letter: field.text(120, {width: 'medium'}), sentOn: field.date()},
+    values: ({letter, sentOn}) => ({letter, sentOn: sentOn ?? clock.today()}),
+    version: ({version}) => version,
+    check: ({sentOn}, {signedOn}) =>
+      sentOn && signedOn && (sentOn < signedOn || sentOn > clock.today())
+        ? [problemAt('sentOn', 'control.problem.sentOn', {day: signedOn})]
+        : [],
+    run: (tx, {id}, input, version) => act.sendReport(tx, id, input, version),
   })
 }

@@ -1,17 +1,6 @@
 // The province's report on internal control: called for, merged, reviewed, signed and sent.
-import {z} from 'zod'
-import {type Day, fiscalYearOf} from '#thai'
-import {
-  alsoBetween,
-  choice,
-  optionalChoice,
-  optionalText,
-  problemAt,
-  requiredText,
-  thaiDate,
-  ticked,
-  wholeNumber,
-} from '#web/fields'
+import {field, type Input} from '#web'
+import {optionalChoice, problemAt, ticked} from '#web/fields'
 import {eachComponent} from '../control.ts'
 import type {Line} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
@@ -33,7 +22,7 @@ export type Merged = {
   inadequate?: true
 }
 
-export const verdicts = ['adequate', 'inadequate'] as const
+const verdicts = ['adequate', 'inadequate'] as const
 export const verdictOf = (merged: Merged | null) => (merged?.inadequate ? 'inadequate' : 'adequate')
 
 export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined): boolean =>
@@ -43,46 +32,28 @@ export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null
 
 export const longestMerged = 16_000
 
-/** The agencies that have begun stay called, so none need be ticked when a call is changed. */
-export const callChange = z.object({
-  dueOn: thaiDate(),
-  agencies: z
-    .union([z.string(), z.array(z.string())])
-    .nullish()
-    .transform((given) => [...new Set([given ?? []].flat())]),
-})
+export const mergeFields = {
+  addressee: field.text(240, {help: true}),
+  ...eachComponent(() => field.textarea(longestMerged, {rows: 6})),
+  verdict: field.parsedBy(field.radios(verdicts, 'control.verdict', {help: true}), optionalChoice(verdicts)),
+  rows: field.custom({kind: 'checkboxes'}, ticked()),
+}
 
-export const callInput = (today: Day) =>
-  z.object({
-    fiscalYear: wholeNumber(fiscalYearOf(today) - 5, fiscalYearOf(today)),
-    dueOn: thaiDate(),
-    agencies: ticked(),
-  })
+const opinions = ['adequate', 'with-observations', 'inadequate'] as const satisfies ReviewTable['opinion'][]
 
-export const mergeInput = z.object({
-  ...eachComponent(() => requiredText(longestMerged)),
-  verdict: optionalChoice(verdicts),
-  addressee: requiredText(240),
-  rows: ticked(),
-})
+export const reviewFields = {
+  opinion: field.radios(opinions, 'control.opinion'),
+  risksSeen: field.textarea(8000, {rows: 6, optional: true}),
+  observations: field.textarea(8000, {rows: 6, optional: true}),
+}
 
-export const opinions = ['adequate', 'with-observations', 'inadequate'] as const satisfies ReviewTable['opinion'][]
+export type ReviewInput = Input<typeof reviewFields>
 
-export const reviewInput = alsoBetween(
-  z.object({opinion: choice(opinions), risksSeen: optionalText(8000), observations: optionalText(8000)}),
-  ({opinion, risksSeen, observations}) => {
-    if (opinion === 'adequate')
-      return risksSeen || observations ? [problemAt('opinion', 'control.problem.hasObservations')] : []
-    return opinion && observations === null ? [problemAt('observations', 'control.problem.observations')] : []
-  },
-)
-
-export const sendingInput = ({signedOn}: ReportTable, today: Day) =>
-  alsoBetween(z.object({letter: requiredText(120), sentOn: thaiDate()}), ({sentOn}) =>
-    sentOn && signedOn && (sentOn < signedOn || sentOn > today)
-      ? [problemAt('sentOn', 'control.problem.sentOn', {day: signedOn})]
-      : [],
-  )
+export function checkReview({opinion, risksSeen, observations}: Partial<ReviewInput>) {
+  if (opinion === 'adequate')
+    return risksSeen || observations ? [problemAt('opinion', 'control.problem.hasObservations')] : []
+  return opinion && observations === null ? [problemAt('observations', 'control.problem.observations')] : []
+}
 
 /** The number of the law that says by when the report is sent. */
 export const daysToSend = {rule: 'comptroller-general/internal-control-report-in-90-days', name: 'days'}

@@ -1,5 +1,3 @@
-// ปค.6: the auditors write it and their chief signs it, for the report as it stands then.
-import type {z} from 'zod'
 import {type Action, type Deps, differs, type Tx} from '#core'
 import {conflict} from '#lib'
 import {archiveIssued} from '#services/documents'
@@ -7,7 +5,7 @@ import {reviewSubject} from '../control.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {chiefAuditor, reportSheets} from './report.paper.ts'
 import {reports, reviewOf, reviews} from './report.store.ts'
-import {isOpen, type reviewInput} from './report.ts'
+import {isOpen, type ReviewInput} from './report.ts'
 
 /** Grows with every change of the report or of its review: the chief signs neither unseen. */
 export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
@@ -21,7 +19,7 @@ async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>
 }
 
 /** One that was signed has to be signed again. */
-export async function writeReview(tx: Tx, id: string, input: z.output<typeof reviewInput>, version: number) {
+export async function writeReview(tx: Tx, id: string, input: ReviewInput, version: number) {
   const {report, review} = await lockForUpdate(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (review && !differs(review, input)) return

@@ -1,0 +1,74 @@
+// The kinds of form field. One declaration gives a field its widget, its validation and its description for programs.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import * as parse from '#web/fields'
+import type {Upload} from '../http/context.ts'
+import type {FieldDefinition, Option} from './form.ts'
+
+/** The label is the message `<messages>.field.<name>` unless another is named; `help: true` is `<messages>.help.<name>`. */
+type Widget = Omit<FieldDefinition, 'name' | 'label' | 'help' | 'options'> & {
+  label?: string
+  help?: string | true
+  options?: readonly Option[] | ((t: Translate) => readonly Option[])
+}
+
+export type Field<T = unknown> = {widget: Widget; schema: z.ZodType<T>}
+
+type Extras = Partial<Widget>
+
+/** An optional field that is left empty has the value null. */
+type Value<T, E> = E extends {optional: true} ? T | null : T
+
+/** For a field that none of the kinds below fits. */
+export const custom = <T>(widget: Widget, schema: z.ZodType<T>): Field<T> => ({widget, schema})
+
+/** The same widget, read by another schema. */
+export const parsedBy = <T>({widget}: Field, schema: z.ZodType<T>): Field<T> => ({widget, schema})
+
+function either<T, E extends Extras>(
+  widget: Widget,
+  required: z.ZodType<T>,
+  optional: z.ZodType<T | null>,
+  extras?: E,
+) {
+  return custom({...widget, ...extras}, extras?.optional ? optional : required) as Field<Value<T, E>>
+}
+
+export const text = <const E extends Extras>(max: number, extras?: E) =>
+  either({kind: 'text', max}, parse.requiredText(max), parse.optionalText(max), extras)
+
+export const textarea = <const E extends Extras>(max: number, extras?: E) =>
+  either({kind: 'textarea', max}, parse.requiredText(max), parse.optionalText(max), extras)
+
+/** Typed in any form that Thai officials write; its value is `YYYY-MM-DD`. */
+export const date = <const E extends Extras>(extras?: E) =>
+  either({kind: 'date'}, parse.thaiDate(), parse.optionalThaiDate(), extras)
+
+export const integer = <const E extends Extras>(min: number, max: number, extras?: E) =>
+  either({kind: 'number'}, parse.wholeNumber(min, max), parse.optionalWholeNumber(min, max), extras)
+
+export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras}, parse.flag())
+
+const labelled = (values: readonly string[], keyPrefix: string) => (t: Translate) =>
+  values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
+
+/** One of the values, each labelled by the message `<keyPrefix>.<value>`. */
+export const radios = <const V extends string, const E extends Extras>(
+  values: readonly V[],
+  keyPrefix: string,
+  extras?: E,
+) =>
+  either(
+    {kind: 'radios', options: labelled(values, keyPrefix)},
+    parse.choice(values),
+    parse.optionalChoice(values),
+    extras,
+  )
+
+/** Any number of the values, each labelled by the message `<keyPrefix>.<value>`. */
+export const checkboxes = <const V extends string>(values: readonly V[], keyPrefix: string, extras?: Extras) =>
+  custom({kind: 'checkboxes', options: labelled(values, keyPrefix), ...extras}, parse.choices(values))
+
+/** Its value is the list of uploads. Their kind and size are checked where they are stored. */
+export const files = (extras?: Extras) =>
+  custom({kind: 'file', multiple: true, optional: true, ...extras}, z.custom<Upload[]>())
