@@ -1,17 +1,17 @@
 import {readFileSync} from 'node:fs'
 import {type Caller, console as consoleActor, type Deps, type Tx, transact} from '#core'
-import {importOfficials, officialOf, readUnits, seedUnits, unitNamed} from '#modules/personnel'
+import {importOfficials, officialOf, readUnits, seedUnits, shippedUnits, unitNamed} from '#modules/personnel'
 import {actorNamed, confirmGrant, grantRole, makeAccount, scopeKindOf} from '#services/accounts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type DemoPerson, demoPeople} from './people.ts'
 
-const data = (name: string) => readFileSync(new URL(`data/${name}`, import.meta.url))
+const workbook = new URL('data/officials-mukdahan.xlsx', import.meta.url)
 
 /** Builds the example province the way an office would: units, the personnel workbook, accounts with their roles. */
 export async function seedProvince(deps: Deps): Promise<void> {
   const installer = await callerOf(deps, consoleActor('demo'))
-  await transact(deps, installer, async (tx) => seedUnits(tx, await readUnits(data('units-mukdahan.csv'))))
-  await importOfficials(deps, installer, data('officials-mukdahan.xlsx'), {fileName: 'officials-mukdahan.xlsx'})
+  await transact(deps, installer, async (tx) => seedUnits(tx, await readUnits(readFileSync(shippedUnits))))
+  await importOfficials(deps, installer, readFileSync(workbook), {fileName: 'officials-mukdahan.xlsx'})
   // the governor comes first: nobody could confirm that role yet, and he confirms every other powerful one
   for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(deps, installer, person)
 }

@@ -19,7 +19,7 @@ export type Action<S extends Subject = Subject> = Permissions[S]
 
 /** Each module adds the names of its ties: `'committee.barred-items': string[]`. See `TiesOf`. */
 // biome-ignore lint/suspicious/noEmptyInterface: modules add to it
-interface TieLists {}
+export interface TieLists {}
 export type TieName = keyof TieLists
 export type Ties = Readonly<Partial<TieLists>>
 

@@ -37,7 +37,7 @@ export const exportJob =
       await keepFile(tx, file, until)
       tx.record(sheet.told(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
-      const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, flash: message, rows: count}
+      const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, said: message, rows: count}
       await conclude(tx, result)
       return result
     })

@@ -64,7 +64,7 @@ export function jobPage(job: Whole, mine: boolean, lang: Lang) {
       ...(job.finishedAt ? [fact('finishedAt', job.finishedAt)] : []),
     ],
     mine,
-    flash: say(result?.said, t),
+    said: say(result?.said, t),
     location: ownPath(result?.location),
     open: say(result?.open, t) ?? t('job.open'),
     error: mine ? say(read<Message>(job.error), t) : null,

@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {ownId} from './address.routes.ts'
 import {contentOf} from './content.store.ts'
-import {openPath, sentTo} from './mail.store.ts'
+import {unsealAddress, sentTo} from './mail.store.ts'
 import {type Content, mailLink} from './mail.ts'
 
 const path = '/account/mail/inbox'
@@ -33,7 +33,7 @@ export function demoRoutes(router: Routes, deps: Deps): void {
     const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})
     const mails = (await ownMail(ctx, deps)).map((mail) => ({
       subject: mail.subject,
-      to: openPath(deps.keys, mail.sentTo),
+      to: unsealAddress(deps.keys, mail.sentTo),
       at: mail.queuedAt,
       lines: mail.text.split('\n').map((line) => ({words: line.split(/(http:\/\/\S+)/).map(word)})),
       files: filesOf(mail).map(({name}, place) => ({name, href: `${path}/${mail.id}/${place}`})),

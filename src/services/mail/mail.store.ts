@@ -4,10 +4,10 @@ import {blindIndex, type Keys, newId, seal, unseal} from '#lib'
 import {keepContent} from './content.store.ts'
 import {after, hasMail, type Mail, triedForMs} from './mail.ts'
 
-export const sealPath = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
+export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
 
 /** Null for none, and for one that was sealed with another key. */
-export function openPath(keys: Keys, sealed: string | null): string | null {
+export function unsealAddress(keys: Keys, sealed: string | null): string | null {
   try {
     return sealed === null ? null : unseal(keys, 'mail.address', sealed)
   } catch {
@@ -27,7 +27,7 @@ export async function queueMail(
   const row = {
     id,
     accountId: to.accountId ?? null,
-    address: to.address === undefined ? null : sealPath(keys, to.address),
+    address: to.address === undefined ? null : sealAddress(keys, to.address),
     once: once ? blindIndex(keys, 'mail.once', `${to.accountId ?? to.address.toLowerCase()} ${once}`) : null,
     aboutSubject: about?.subject ?? null,
     aboutId: about?.id ?? null,
@@ -58,7 +58,7 @@ export async function mailAbout(db: Reader, keys: Keys, about: {subject: string;
     .where('aboutSubject', '=', about.subject)
     .orderBy('id')
     .execute()
-  return rows.map(({sentTo, ...row}) => ({...row, address: openPath(keys, sentTo ?? row.address)}))
+  return rows.map(({sentTo, ...row}) => ({...row, address: unsealAddress(keys, sentTo ?? row.address)}))
 }
 
 /** For records that are destroyed or hidden: what has not gone yet never goes. */

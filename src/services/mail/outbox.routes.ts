@@ -17,7 +17,7 @@ import {readForm} from '#web/fields'
 import {addressField, addressInput, ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
 import {mailCheck} from './check.ts'
-import {forgetMailAbout, mailAbout, openPath, queueMail} from './mail.store.ts'
+import {forgetMailAbout, mailAbout, unsealAddress, queueMail} from './mail.store.ts'
 import {after, mailLink, minute} from './mail.ts'
 import {tryAgainFor, unreached} from './trouble.store.ts'
 
@@ -134,7 +134,7 @@ function reason({why, answer}: {why: string | null; answer: string | null}, t: T
 
 function unreachedRows({keys}: Deps, rows: Awaited<ReturnType<typeof unreached>>, t: Translate) {
   const shown = rows.map((row) => ({
-    name: row.name ?? hinted(openPath(keys, row.address) ?? ''),
+    name: row.name ?? hinted(unsealAddress(keys, row.address) ?? ''),
     href: row.accountId ? `/accounts/${row.accountId}` : null,
     why: reason(row, t),
     since: row.since,

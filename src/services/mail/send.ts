@@ -3,7 +3,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {allDone, type Deps} from '#core'
 import {isMailAddress, newId} from '#lib'
 import {contentOf} from './content.store.ts'
-import {openPath, sealPath} from './mail.store.ts'
+import {unsealAddress, sealAddress} from './mail.store.ts'
 import {after, hasMail, isOfServer, minute, pauseAfter, type Why} from './mail.ts'
 import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
 import {connections, type Line, openLine, type Trouble} from './smtp.ts'
@@ -84,13 +84,13 @@ async function attempt(deps: Deps, row: Line, mail: Due, cut: AbortSignal): Prom
   if (mail.giveUpAt < clock.now()) return end('failed', mail.why ?? 'stale')
   const content = await contentOf(db, keys, mail.id)
   if (!content) return end('dropped', 'unreadable')
-  const to = mail.address ? openPath(keys, mail.address) : account?.address
+  const to = mail.address ? unsealAddress(keys, mail.address) : account?.address
   if (!to) return end('dropped', 'noAddress')
   if (!isMailAddress(to)) return end('failed', 'refused')
   const signal = AbortSignal.any([cut, AbortSignal.timeout(attemptMs)])
   const trouble = await row.send({...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt}, signal)
   const now = clock.now()
-  const tried = {attempts: mail.attempts + 1, sentTo: sealPath(keys, to), why: null, answer: null, ...trouble}
+  const tried = {attempts: mail.attempts + 1, sentTo: sealAddress(keys, to), why: null, answer: null, ...trouble}
   const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'
   const next = over
     ? ({state: trouble ? 'failed' : 'sent', endedAt: now} as const)

@@ -38,11 +38,11 @@ function inLayout(source: string, sources: Sources): string {
 }
 
 /** Replaces each call of a partial that takes the context as it is by the partial's source, to the given depth. */
-function withDeps(source: string, sources: Sources, depth: number): string {
+function withPartials(source: string, sources: Sources, depth: number): string {
   if (depth === 0) return source
   return source.replace(plainPart, (call, path) => {
     const part = sources.get(path)
-    return part === undefined ? call : withDeps(part, sources, depth - 1)
+    return part === undefined ? call : withPartials(part, sources, depth - 1)
   })
 }
 
@@ -60,6 +60,6 @@ const withSmallParts = (source: string, sources: Sources): string =>
 
 /** The source of one template in one language, ready to compile. */
 export const compose = (source: string, sources: Sources, t: Translate): string =>
-  withSmallParts(withDeps(inLayout(withOther(source, sources), sources), sources, 5), sources)
+  withSmallParts(withPartials(inLayout(withOther(source, sources), sources), sources, 5), sources)
     .replace(fixedWord, (_, key) => Handlebars.escapeExpression(t(key)))
     .replace(staticFile, (_, name) => assetUrl(name))

@@ -7,7 +7,7 @@ import {person} from '../../support/people.ts'
 const kind = 'files.forget'
 const runner = (run: JobRunner) => [jobs, {name: 'test', jobs: {[kind]: run}}]
 
-const opened: JobRunner = async () => ({location: '/jobs', flash: {key: 'job.lead'}, secret: 'ลับ'})
+const opened: JobRunner = async () => ({location: '/jobs', said: {key: 'job.lead'}, secret: 'ลับ'})
 
 test('who asked for a job sees how it ended and where its result is', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
@@ -33,7 +33,7 @@ test('the administrator sees the kind and state of anybody’s job, and nothing 
   const id = await planJob(deps.db, {kind, accountId: asker.accountId, payload: {name: 'ลับ'}})
   await runJobs(deps)
   const page = await client.getJson(`/jobs/${id}`)
-  t.like(page.json(), {state: {word: 'done'}, result: null, location: null, flash: null, mine: false})
+  t.like(page.json(), {state: {word: 'done'}, result: null, location: null, said: null, mine: false})
   t.notRegex(page.text, /ลับ/)
   t.deepEqual((await client.getJson('/jobs')).json().items, [], 'the list is one’s own')
 })

@@ -97,7 +97,7 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
     )
     const after = {analysisFound: lines.length > 0 ? lines : th('analysis.found.none')}
     results.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
-    const result = {location: testsPath(ledger), flash: {key: 'analysis.said.ended'}}
+    const result = {location: testsPath(ledger), said: {key: 'analysis.said.ended'}}
     await conclude(tx, result)
     return result
   })

@@ -41,11 +41,11 @@ const factsFrom = (values: Record<string, string | null>, {t}: Reading) =>
 function factsOf(row: DisputeTable, reading: Reading) {
   const {may, lang, t} = reading
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
-  const {firmName, firmTaxNumber, firmAddress: firmPath, goods, paidBy, damage, wish, evidence} = row
+  const {firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence} = row
   const missing = noticesMissing(row).map((notice) => t(`consumer.notices.${notice}`))
   return factsFrom(
     {
-      ...{firmName, firmTaxNumber, firmAddress: firmPath, goods},
+      ...{firmName, firmTaxNumber, firmAddress, goods},
       boughtOn: day(row.boughtOn),
       price: row.price === null ? null : `${formatBaht(row.price)} ${t('form.moneyUnit')}`,
       ...{paidBy, damage, wish, evidence},

@@ -69,9 +69,9 @@ export const sheet: Step<Case> = {
   ],
   values({dispute}) {
     if (!dispute) return {}
-    const {firmName, firmTaxNumber, firmAddress: firmPath, goods, paidBy, damage, wish, evidence} = dispute
+    const {firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence} = dispute
     return {
-      ...{firmName, firmTaxNumber, firmAddress: firmPath, goods, paidBy, damage, wish, evidence},
+      ...{firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence},
       boughtOn: typedDay(dispute.boughtOn),
       price: dispute.price === null ? '' : formatBaht(dispute.price),
       evidenceComplete: dispute.evidenceComplete ? 'yes' : '',

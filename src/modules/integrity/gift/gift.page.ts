@@ -71,7 +71,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const title = giftName(gift)
   const path = giftPath(gift.id)
-  const {reporter, post, agency, receiver, relation, giver, giverAddress: giverPath, occasion} = gift
+  const {reporter, post, agency, receiver, relation, giver, giverAddress, occasion} = gift
   const {
     sentUpTo,
     sentUpLetter,
@@ -107,7 +107,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
       'gift',
       {
         ...{reporter, post, agency, reportedOn: day(gift.reportedOn), receiver, relation, knownOn: day(gift.knownOn)},
-        ...{giver, giverIs: t(`gift.giverIs.${gift.giverIs}`), agencyId: giversAgency, giverAddress: giverPath},
+        ...{giver, giverIs: t(`gift.giverIs.${gift.giverIs}`), agencyId: giversAgency, giverAddress},
         ...{receivedOn: day(gift.receivedOn), occasion},
       },
       t,
@@ -147,7 +147,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     relation,
     knownOn,
     giver,
-    giverAddress: giverPath,
+    giverAddress,
     ruling,
     outcome,
     settledOn,
@@ -172,7 +172,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
       agency && `สังกัด ${agency}`,
       receiver ? `ขอรายงานว่า ${receiver} ซึ่งมีความสัมพันธ์เป็น${relation}ของข้าพเจ้า` : 'ขอรายงานว่าข้าพเจ้า',
       `ได้รับของขวัญจาก ${giver} (${thai(`gift.giverIs.${gift.giverIs}`)})`,
-      giverPath && `ที่อยู่ ${giverPath}`,
+      giverAddress && `ที่อยู่ ${giverAddress}`,
       `เมื่อวันที่ ${long(gift.receivedOn)}`,
       knownOn && `ซึ่งข้าพเจ้าทราบเมื่อวันที่ ${long(knownOn)}`,
       'ดังนี้',

@@ -71,27 +71,27 @@ export async function readReport(db: Reader, body: Sent['body'], today: Day) {
     ]
   })
   const read = readForm(schema, body)
-  const {giver, giverIs, receivedOn, occasion, giverAddress: giverPath, agencyId, receiver, relation, knownOn} = read
+  const {giver, giverIs, receivedOn, occasion, giverAddress, agencyId, receiver, relation, knownOn} = read
   const typed: Record<string, unknown> = read
   const items = places
     .map((at) => ({what: typed[`what${at}`], kind: typed[`kind${at}`] ?? 'goods', value: typed[`value${at}`]}) as Item)
     .filter(({what}) => what !== null)
   return {
-    ...{giver, giverIs, receivedOn, occasion, giverAddress: giverPath, agencyId, receiver, relation, knownOn},
+    ...{giver, giverIs, receivedOn, occasion, giverAddress, agencyId, receiver, relation, knownOn},
     items: JSON.stringify(items),
     amount: items.reduce((sum, {value}) => sum + value, 0),
   }
 }
 
 export const reportValues = (gift: GiftTable): FormValues => {
-  const {giver, giverIs, occasion, giverAddress: giverPath, agencyId, receiver, relation, receivedOn, knownOn} = gift
+  const {giver, giverIs, occasion, giverAddress, agencyId, receiver, relation, receivedOn, knownOn} = gift
   const items = itemsOf(gift).flatMap(({what, kind, value}, at) => [
     [`what${at + 1}`, what],
     [`kind${at + 1}`, kind],
     [`value${at + 1}`, formatBaht(value)],
   ])
   return {
-    ...{giver, giverIs, occasion, giverAddress: giverPath, agencyId, receiver, relation},
+    ...{giver, giverIs, occasion, giverAddress, agencyId, receiver, relation},
     receivedOn: typedDay(receivedOn),
     knownOn: knownOn && typedDay(knownOn),
     ...Object.fromEntries(items),

@@ -42,7 +42,7 @@ export const makeForms: JobRunner = (deps, run) =>
     if (round.state === 'announced') await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
     rounds.tell(tx, round, 'forms-made', {after: {made, changed}})
     const message = {key: 'appraisalRound.said.forms', values: {made, changed}}
-    const result = {location: roundPath(round.id), flash: message}
+    const result = {location: roundPath(round.id), said: message}
     await run.conclude(tx, result)
     return result
   })

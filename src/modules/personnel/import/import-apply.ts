@@ -59,7 +59,7 @@ async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Pro
   await imports.change(tx, row, applied, 'applied', {after: {created: row.created, changed: row.changed}})
   const result = {
     location: importPath(importId),
-    flash: {key: 'import.said.applied', values: {created: row.created, changed: row.changed}},
+    said: {key: 'import.said.applied', values: {created: row.created, changed: row.changed}},
   }
   await run.conclude(tx, result)
   return result

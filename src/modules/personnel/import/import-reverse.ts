@@ -46,7 +46,7 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
   }
   const reversed = {state: 'reversed', reversedAt: tx.now, reversedByName: tx.actor.name, touched: null} as const
   await imports.change(tx, row, reversed, 'reversed', {after: {created: row.created, changed: row.changed}})
-  const result = {location: importPath(importId), flash: {key: 'import.said.reversed'}}
+  const result = {location: importPath(importId), said: {key: 'import.said.reversed'}}
   await run.conclude(tx, result)
   return result
 }

@@ -39,7 +39,7 @@ export async function holdUnlessTouched(
 async function hold(deps: Deps, run: JobRun, importId: string, verb: string, rows: TouchedRow[]): Promise<JobResult> {
   const result = {
     location: importPath(importId),
-    flash: {key: 'import.said.held', values: {count: rows.length}},
+    said: {key: 'import.said.held', values: {count: rows.length}},
   }
   await transact(deps, run.caller, async (tx) => {
     const row = await imports.lockForUpdate(tx, importId, 'read', null)

@@ -108,7 +108,7 @@ export const applyPositions: JobRunner = async (deps, run) => {
       await positionImports.change(tx, row, applied, 'applied', {after: {accepted: row.accepted}})
       const result = {
         location: positionImportPath(row.id),
-        flash: {key: 'positionImport.said.applied', values: {count: row.accepted}},
+        said: {key: 'positionImport.said.applied', values: {count: row.accepted}},
       }
       await run.conclude(tx, result)
       return result

@@ -156,5 +156,5 @@ export const destroyListed: JobRunner = async (deps, {payload, caller, progress,
   await onList((tx, list) => disposals.change(tx, list, {state: 'destroyed', destroyedOn: tx.today}, 'destroyed'))
   const destroyed = (await linesOf(deps.db, id)).filter(({fate}) => fate === 'destroyed').length
   const message = {key: 'disposal.done', values: {destroyed, kept: all.length - destroyed}}
-  return {location: disposalPath(id), open: {key: 'disposal.open'}, flash: message}
+  return {location: disposalPath(id), open: {key: 'disposal.open'}, said: message}
 }

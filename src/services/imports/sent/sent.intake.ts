@@ -9,7 +9,7 @@ import type {About} from './sent.ts'
 /** `id` serves as that of the preview too. `again`: it was taken before, and is to be replaced. */
 export type Taken = {id: string; name: string; again: boolean}
 
-export type Led = {location: string; said?: Message}
+export type Led = {location: string; flash?: Message}
 
 export type Intake<F extends string = string> = {
   office: Office
