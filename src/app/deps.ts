@@ -4,7 +4,7 @@ import {type Clock, clockOn, readKeys, systemClock} from '#lib'
 import {abilitiesOver} from '#services/accounts'
 import {createRenderer} from '#web'
 
-/** Opens what the program works with. Close it with `deps.db.destroy()`. */
+/** Opens the database and creates the other dependencies. Close them with `deps.db.destroy()`. */
 export function createDeps(
   config: Config,
   modules: Module[],

@@ -1,4 +1,4 @@
-// The tasks of the first page as one list by day.
+// The tasks of the home page as one list by day.
 
 import type {Translate} from '#core'
 import type {Task} from '#services/tasks'
@@ -13,8 +13,8 @@ export const dayText = (day: Day, lang: Lang, t: Translate): string =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
 /**
- * Today first, with breaches and all that has come; then what is overdue, the oldest first; the other tiles that wait for
- * the reader (`awaits`); the coming days; later ones; those without a day. Every task stands in exactly one.
+ * Groups in this order: today, with breaches and undated tasks that have arrived; overdue, the oldest first; the other
+ * tiles that wait for the reader (`awaits`); the coming days; later; undated. Every task is in exactly one group.
  */
 export function byDay(tasks: readonly Task[], awaits: readonly Item[], today: Day, lang: Lang, t: Translate) {
   const dayOf = ({dueOn, cameOn}: Task) => dueOn ?? cameOn ?? ''

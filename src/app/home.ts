@@ -1,4 +1,4 @@
-// My work: everybody's first page. It asks each module for its tiles and tasks, all at once, and knows none of them.
+// The home page, 'My work'. It collects the tiles and tasks of all modules at once, through their hooks.
 
 import {type Actor, type Deps, type Grant, gathered, type Module, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
@@ -49,7 +49,7 @@ async function fromModules<T>(ctx: Ctx, deps: Deps, ask: (module: Module) => Pro
 
 type RoleHeld = {role: string; place: string | null}
 
-/** The roles one holds today and where, in the reader's words; the place is named by whoever owns its kind. */
+/** The actor's roles today, each with the name of its scope, which the module that owns that kind of scope gives. */
 async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHeld[]> {
   const places = new Map<string, string>()
   for (const kind of new Set(grants.map((grant) => grant.scopeKind))) {

@@ -15,12 +15,12 @@ import {prepare} from './prepare.ts'
 // importing it would load fetch and WebSocket too: 8 MB that nothing here uses
 const {createServer} = process.getBuiltinModule('node:http')
 
-/** Reading the rules loads much of the program, so whoever waits for the first page gets it before. */
+/** Reading the rules loads much of the program, so it is delayed to let the first request be answered before. */
 const firstPageMs = 1000
 
 /**
  * Opens everything and starts to listen; returns the address. SIGTERM and SIGINT close it cleanly.
- * @throws Error also when it already serves and a file that came with it is wrong
+ * @throws Error also after it has begun to listen, if a shipped rule file is invalid
  */
 export async function serve(config: Config, furnish?: (deps: Deps) => Promise<void>): Promise<string> {
   // files created from here on are readable by this user alone

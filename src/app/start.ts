@@ -2,7 +2,7 @@ import {existsSync, readFileSync} from 'node:fs'
 import {parseEnv} from 'node:util'
 import {ConfigError} from '#core'
 
-/** The environment, with `.env` of the current folder beneath it. */
+/** The environment. Variables that are not set are taken from `.env` in the current folder. */
 export function loadEnvironment(): NodeJS.ProcessEnv {
   if (!existsSync('.env')) return process.env
   // Notepad puts a byte order mark before the first name

@@ -1,4 +1,4 @@
-// An entity: records that have a page and a history of their own, seen as far as the reader's ability reaches.
+// An entity: a table whose records have a page and a history of their own, and are read through the permissions.
 import type {SelectQueryBuilder} from 'kysely'
 import {cacheFor, notFound} from '#lib'
 import {cachedQuery} from './db/cached-query.ts'
@@ -25,11 +25,11 @@ type EntityOptions<T extends Table, S extends Subject> = Omit<EventOptions<T>, '
   subject: S
   /** The action that lets somebody see a record, where it is not `read`. */
   seenBy?: NoInfer<Action<S>>
-  /** The action that lets somebody read its history and files, where it is another one. */
+  /** The action that lets somebody read its history and files, if it is not `seenBy`. */
   historyReadBy?: NoInfer<Action<S>>
-  /** The column by which people know a record, or what finds their names; null where it has none. */
+  /** The column that names a record, or a function that looks names up; null if records have no name. */
   name: (keyof Database[T] & string) | Names | null
-  /** What pages and the trail know of it; `readable` where no single action lets somebody read its history. */
+  /** Its `RecordKind`. Give `readable` only if no single action decides who may read its history. */
   page: Omit<RecordKind, 'readable' | 'names'> & Partial<Pick<RecordKind, 'readable'>>
 }
 
@@ -96,7 +96,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
     },
 
     /**
-     * @param action null where it follows from another that was allowed
+     * @param action null if the permission follows from another one that was already checked
      * @returns the id of the new record. @throws Refusal forbidden
      */
     add(tx: Tx, action: Action<S> | null, input: NewRow<T>, verb?: string, more?: More): Promise<string> {

@@ -1,3 +1,5 @@
+// What every module builds on: database, transactions, permissions, audit trail, translation and configuration.
+
 export {called} from './config/command-name.ts'
 export {type Config, ConfigError, readConfig, shownUrl} from './config/config.ts'
 export {adoptKeys, confirmKeys} from './config/installation.store.ts'

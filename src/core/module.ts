@@ -16,7 +16,7 @@ export interface Deps extends TxDeps {
   log: Logger
   keys: Keys
   modules: Module[]
-  /** The ability of an actor today; within a transaction pass its `db`. */
+  /** The ability of an actor today. Inside a transaction, pass `tx.db`. */
   abilityOf(actor: Actor, db?: Reader): Promise<Ability>
 }
 
@@ -36,7 +36,7 @@ export type TiesOf = (db: Reader, actor: Actor, day: Day) => Promise<Ties>
 export interface Module {
   name: string
   abilities?: DefineAbilities
-  /** The kinds of scope it owns: `{unit: resolver}`. */
+  /** A resolver for each kind of grant scope that this module owns: `{unit: resolver}`. */
   scopes?: Record<string, ResolveScope>
   ties?: TiesOf
   /** Its kinds of record, by their subject in permissions. */

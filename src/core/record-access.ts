@@ -1,10 +1,10 @@
-// Records who saw what. Whoever reads never waits long for somebody who writes.
+// Records in the trail who saw what, without making the page wait long for other writers.
 import {setTimeout as pause} from 'node:timers/promises'
 import {Refusal} from '#lib'
 import type {Deps} from './module.ts'
 import {type Caller, type Tx, transact} from './transaction.ts'
 
-/** What takes longer is written after the page was sent. */
+/** How long a page waits for the write. A slower one finishes in the background. */
 const patienceMs = 200
 
 /** A large import may keep others from writing for minutes. */
@@ -12,14 +12,14 @@ const triedForMs = 600_000
 
 const unwritten = new Set<Promise<void>>()
 
-/** Resolves when everything seen is on record. */
+/** Resolves when the pending writes have ended. */
 export const allRecorded = async (): Promise<void> => void (await Promise.allSettled(unwritten))
 
-/** @throws what keeps it from being recorded, if that is known at once */
+/** Runs `act` in a transaction, retried while the database is busy. @throws its error, if it fails at once */
 export const recordSeen = (deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> =>
   soon(deps, untilWritten(deps, caller, act))
 
-/** Waits for a small write that a page makes by the way, but not long. @throws its error, if it fails by then */
+/** Waits briefly for a page's incidental write. @throws its error if it fails by then; a later one is logged */
 export async function soon({log}: Pick<Deps, 'log'>, write: Promise<void>): Promise<void> {
   let isWaited = true
   const written = write.catch((error: unknown) => {

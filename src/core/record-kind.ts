@@ -12,11 +12,11 @@ export interface RecordKind {
   label: string
   /** Its file of messages, where `field.<column>` and `<column>.<value>` name what pages and the history show. */
   messages?: string
-  /** The beginning of its event types, `audit.finding`, where all are everyday ones and need no words of their own. */
+  /** The prefix of its event types, `audit.finding`, if all are added, changed or removed, which need no messages. */
   event?: string
   /** Who may do what with it, where the abilities of the module do not say so. */
   abilities?: DefineAbilities
-  /** The table of these records, as in the database, where each has an event of its own: one without was never told. */
+  /** Its table, as in the database, if every row must have an event. Verifying the trail reports rows without one. */
   table?: string
   readable(db: Reader, ability: Ability, field?: string): Expression<unknown> | null
   /** The address of the record's page, where it has one. */
@@ -36,6 +36,6 @@ export interface RecordKind {
    * history.
    */
   routine?: string[]
-  /** For records whose events nobody may read: their noun in event types, which no filter then offers. */
+  /** For records whose events nobody may read: the entity part of their event types, which filters then leave out. */
   personal?: string
 }

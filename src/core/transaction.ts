@@ -1,4 +1,4 @@
-// The transaction: one transaction, one trail. Nothing written without a trail record can be committed.
+// Transactions with their audit trail: one that writes without recording an event cannot commit.
 import {
   DeleteQueryNode,
   InsertQueryNode,
@@ -48,7 +48,7 @@ export type Tx = {
 /** Runs in the same transaction after events were recorded, for instance to plan a check. */
 export type Listener = Hearing & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
 
-/** Whose events somebody hears, by their subjects; for others none of his code runs or is loaded. Left out: all. */
+/** The subjects whose events a listener handles; by default all. For others its code is neither run nor loaded. */
 export type Hearing = {hears?: readonly string[]}
 
 export const heardBy = ({hears}: Hearing, events: readonly Recorded[]): readonly Recorded[] =>
@@ -102,7 +102,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       happenings = []
       if (some.length === 0) return
       await appendEvents(db, origin, some)
-      // only what listeners need: work on many thousands of records must keep little of each
+      // keeps only what listeners need, to save memory when many thousands of records change
       for (const {type, subject, subjectId} of some) events.push({type, subject, subjectId})
     },
   }
@@ -119,7 +119,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
 
 const mostRounds = 10
 
-/** What a listener records and flushes is heard in turn. */
+/** Events that a listener records and flushes go to the listeners in the next round. */
 async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: Recorded[]): Promise<void> {
   for (let round = 0; events.length > 0; round += 1) {
     if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
@@ -142,16 +142,16 @@ export const housekeeping = new Set([
   'sent_table',
   // chunks of a file; the file's own row is in the trail
   'file_chunk',
-  // a paper as it went out; the event that sent it is in the trail
+  // a document as it was issued; the event that sent it is in the trail
   'issued_paper',
   'submission',
   'job',
-  // the outbox; what a mail tells of is in the trail
+  // the outbox; the events that a mail is about are in the trail
   'mail',
   'mail_piece',
-  // requests; what is taken out of it, and how far it reaches, is in the trail
+  // the traffic log; its exports, and how far back it reaches, are in the trail
   'traffic_line',
-  // what people have been told, and changes of which nobody has been told yet
+  // notifications already sent, and changes that still wait for theirs
   'notice_told',
   'notice_change',
   'session',
@@ -164,7 +164,7 @@ export const housekeeping = new Set([
   'checked_day',
   'check_pending',
   'check_state',
-  // follow from the records
+  // the search index, derived from the records
   'search_entry',
   'search_trigram',
 ])
@@ -191,7 +191,7 @@ function writtenTable(node: RootOperationNode): string | null {
 const named = (node: OperationNode | undefined): string =>
   node && TableNode.is(node) ? node.table.identifier.name : 'a table'
 
-/** The first request with a submission id acts; a second one is sent to where the first one led. */
+/** Claims a submission id. @throws Refusal conflict for a repeated one, with the location of the first result */
 async function claim(db: Writer, tx: Tx, submission: string): Promise<void> {
   try {
     await db

@@ -19,25 +19,25 @@ export type NewRow<T extends Table> = Omit<Database[T], Own | Nullable<Database[
   Partial<Pick<Database[T], Exclude<Nullable<Database[T]>, Own>>>
 
 export type EventOptions<T extends Table> = {
-  /** The record in whose history the events stand, by its name in abilities. */
+  /** The permission subject of the record in whose history the events appear. */
   subject: string
-  /** The column with that record's id, for rows that belong to another one. */
+  /** The column with that record's id, if the rows belong to another record. */
   of?: keyof Database[T] & string
   /** The beginning of the event types: `audit.finding`. */
   event: string
-  /** Which of the columns that are filled when a row is written this table has, if not all. */
+  /** Which of the automatically filled columns this table has; by default all. */
   own?: readonly (typeof usual)[number][]
-  /** Other names for columns, where a history tells of several kinds of rows, or has always called them so. */
+  /** Names for columns in the trail, where a history mixes several kinds of rows or has always used that name. */
   as?: {readonly [K in keyof Database[T]]?: string}
-  /** Columns that tell a row from others in the same history, so that each change names them. */
+  /** Columns that identify a row among others in the same history, so every change logs them. */
   known?: readonly (keyof Database[T])[]
-  /** How the trail puts a column that is stored otherwise than people read it: a weight in hundredths of a percent. */
+  /** Formats a column for the trail if it is not stored as people read it: a weight in hundredths of a percent. */
   say?: {readonly [K in keyof Database[T]]?: (is: NonNullable<Database[T][K]>, row: Database[T]) => unknown}
-  /** Columns that follow from others; `all` where people may read that something happened, but not what was written. */
+  /** Derived columns, left out of events; `all` if people may read that something happened, but not the values. */
   unlogged?: readonly (keyof Database[T])[] | 'all'
   /** Columns that hold a list as JSON. */
   lists?: readonly (keyof Database[T])[]
-  /** Columns that may be many pages long: told by how many characters they have. */
+  /** Columns that may be many pages long. Only their length is logged. */
   long?: readonly (keyof Database[T])[]
 }
 
@@ -53,9 +53,9 @@ const lengthOf: Saying = (text) => String(text).length
 export type AnyTable = Kysely<{any: Fields}>
 export const anyTable = (db: Reader) => db as unknown as AnyTable
 
-/** An event has columns of its own for these. */
+/** Left out of the payload, because an event has columns of its own for these. */
 const onEvent = ['id', ...usual]
-/** And for the unit of a new row, while a record that moves to another one tells both. */
+/** Likewise left out for a new row. When a record moves, the old and the new value are logged. */
 const placeOnEvent = ['unitId', 'provinceId']
 
 export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) {
@@ -107,7 +107,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
   }
 
   function record(tx: Tx, verb: string, row: Fields, payload: More, more: More): void {
-    /** What the action adds stands first: often it is the name of whoever the row is about. */
+    /** The action's own fields come first and win: often they name the person the row is about. */
     const all = (side: 'before' | 'after') => {
       const fields = {...more[side], ...payload[side], ...more[side]}
       return Object.keys(fields).length > 0 ? {[side]: fields} : {}
@@ -127,10 +127,10 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     const all: Fields = {recordedAt: tx.now, recordedByName: tx.actor.name, version: 1}
     return Object.fromEntries(own.map((name) => [name, all[name]]))
   }
-  /** Whatever row `given` was copied from, the new one has an id of its own. */
+  /** The new row gets its own id, even if `input` was copied from another row. */
   const newRow = (tx: Tx, input: NewRow<T>, id = newId()): Fields => ({...input, id, ...signed(tx)})
 
-  /** Writes a row whose fields stand in the event of another one: pass what is returned as `said` to that event. */
+  /** Inserts a row without an event. The caller must put the returned `payload` into another event. */
   async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; payload: More}> {
     const row = newRow(tx, input, id)
     await anyTable(tx.db)
@@ -149,7 +149,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     return rows.map(({id}) => String(id))
   }
 
-  /** Changes a locked row; what changed stands in the event of another one. */
+  /** Updates a locked row without an event. The caller must put the returned changes into another event. */
   async function update(tx: Tx, row: Row, changes: Partial<Database[T]>): Promise<More> {
     await anyTable(tx.db)
       .updateTable(table as 'any')
@@ -159,14 +159,14 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     return changed(row, changes)
   }
 
-  /** @param own its id, if the row itself has to know it @returns the id of the new row */
+  /** @param own its id, if the caller needs to know it beforehand @returns the id of the new row */
   async function add(tx: Tx, input: NewRow<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
     const {id, payload} = await insert(tx, input, own)
     record(tx, verb, {...input, id}, payload, more)
     return id
   }
 
-  /** Changes a locked row, and says which columns are others now. */
+  /** Updates a locked row and records an event with the columns that changed. */
   async function change(
     tx: Tx,
     row: Row,
@@ -182,16 +182,16 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     insertAll,
     update,
 
-    /** What the event of a new row says, for one that a statement of its own has written. */
+    /** The event fields of a new row, for callers that insert it with their own statement. */
     fieldsOf: filled,
-    /** The same for a row that becomes another. */
+    /** The `before` and `after` of a change, for callers that write it with their own statement. */
     changed,
 
-    /** An event that is about more than one row, or about none. */
+    /** Records an event without writing a row, for an action on several rows or on none. */
     tell: (tx: Tx, row: object, verb: string, more: More = {}) => record(tx, verb, row as Fields, {}, more),
 
     /**
-     * Locks a row that the actor was found to be allowed to change. `within`: what it has to belong to.
+     * Locks a row. It checks no permission: the caller must have. `within`: column values that the row must have.
      * @throws Refusal not-found; conflict: changed since `version`
      */
     async locked(tx: Tx, id: string, version: number | null, within: Partial<Database[T]> = {}): Promise<Row> {
@@ -217,7 +217,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
 
     change,
 
-    /** Changes the locked row and signs it anew, or adds it where there is none. @returns its id */
+    /** Updates the locked row, with who recorded it and when, or adds it if there is none. @returns its id */
     async put(tx: Tx, there: Row | undefined, input: NewRow<T>, verb: string, more?: More): Promise<string> {
       if (!there) return add(tx, input, verb, more)
       const {version: _, ...by} = signed(tx)

@@ -1,3 +1,5 @@
+// Utilities that know nothing of the application: caches, clock, encryption, ids, tokens, lazy loading and refusals.
+
 export {cachedCounts, cacheFor, cacheWhile} from './cache.ts'
 export {type Clock, clockAt, clockOn, dayBegan, systemClock} from './clock.ts'
 export {blindIndex, openBytes, seal, sealBytes, unseal} from './encryption.ts'

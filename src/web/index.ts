@@ -1,3 +1,5 @@
+// The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
+
 export {
   type FieldDefinition,
   type FieldKind,

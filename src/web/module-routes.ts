@@ -46,7 +46,7 @@ export async function routesOf(deps: Deps, modules = deps.modules): Promise<Rout
   return router
 }
 
-/** For the first word of an address, the pages below it. Words that belong to the same modules share them. */
+/** Lazily loaded routes by the first segment of their paths. Segments of the same modules share one router. */
 function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> {
   const byModules = new Map<string, () => Promise<Middleware<State>>>()
   const byWord = new Map<string, () => Promise<Middleware<State>>>()
@@ -61,7 +61,7 @@ function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> 
   return byWord
 }
 
-/** The pages for people who are signed in. A change may answer a program with the page it leads to. */
+/** The pages for people who are signed in. It sets `dispatch`, so that a POST can answer with the next page's JSON. */
 export function pages(deps: Deps): Middleware<State> {
   const byWord = pagesByWord(deps)
   const answer = async (ctx: Ctx, next: () => Promise<void>) => {

@@ -1,4 +1,4 @@
-// Pages for strangers. They are answered before anybody is looked up, so that one who is signed in is a stranger too.
+// Public portals. They run before the session is looked up, so that even a signed-in visitor is anonymous there.
 import {createHmac, randomBytes} from 'node:crypto'
 import type {Middleware} from 'koa'
 import type {Deps} from '#core'
@@ -8,7 +8,7 @@ import type {State} from './http/context.ts'
 import {Router} from './http/router.ts'
 import type {DefinePages} from './module-routes.ts'
 
-/** Pages under one word for people without an account, of whom nothing is kept. `label` is a message key. */
+/** Pages under one path segment for anonymous visitors, who are not tracked. `label` is a message key. */
 export type Portal = {under: string; label: string; isOpen(deps: Deps): Promise<boolean>; read(): Promise<DefinePages>}
 
 export const portalsOf = ({modules}: Pick<Deps, 'modules'>): Portal[] => modules.flatMap(({portal}) => portal ?? [])
@@ -19,7 +19,7 @@ export async function routesBehind(portal: Portal, deps: Deps): Promise<Router> 
   return router
 }
 
-/** Behind a door `state.address` only tells one network from another, by a secret that ends with the process. */
+/** In a portal `state.address` is only a hash of the visitor's network, keyed by a secret that is never stored. */
 export function portals(deps: Deps, withLimit: Middleware<State>): Middleware<State> {
   const secret = randomBytes(32)
   const behind = new Map(

@@ -19,7 +19,7 @@ export const account: Command = {
   },
 }
 
-/** Opens an account and prints its one-time link: shown here and kept nowhere. */
+/** Creates an account and prints its one-time link, which is stored nowhere. */
 function add(args: string[]): Promise<Exit> {
   const {positionals, values} = readArgs(args, {called: {type: 'string'}, lang: {type: 'string'}})
   const input = readForm(newAccount, {

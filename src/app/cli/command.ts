@@ -47,7 +47,7 @@ export function readDay(name: string, input: string | undefined): string | null 
   throw new WrongUse('day', {option: `--${name}`, given: input})
 }
 
-/** Runs `act` with the parts of this installation and closes them afterwards. */
+/** Runs `act` with this installation's `Deps`, as the console actor, and closes the database afterwards. */
 export async function withDeps<T>(
   act: (deps: Deps, caller: Caller) => Promise<T>,
   prepared?: Parameters<typeof prepare>[1],

@@ -90,7 +90,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     const {schema, wants, example} = settings[name]
     const input = env[name] === '' ? undefined : env[name]
     const parsed = schema.safeParse(input)
-    // an address may hold a password, wherever it stands in a wrong one
+    // a database URL may contain a password, and in a malformed one it could be anywhere
     const text = name.endsWith('DATABASE_URL') ? '…' : input
     if (!parsed.success) wrong.push(`${name}="${text}" is not ${wants}. Example: ${name}=${example}`)
     return parsed.data as z.infer<(typeof settings)[K]['schema']>

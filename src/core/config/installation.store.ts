@@ -12,7 +12,7 @@ declare module '../db/database.ts' {
 }
 
 /**
- * Stores a mark of the keys at the first start and compares it at every later one.
+ * Stores a fingerprint of the keys at the first start and compares it at every later one.
  * @throws Error with what to do when the keys are not those of the database
  */
 export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {

@@ -1,17 +1,17 @@
-// The settings of the mail server. No sentence here shows `SMTP_URL`: it holds a password.
+// The settings of the mail server. No error message shows `SMTP_URL`, because it contains a password.
 import {readFileSync} from 'node:fs'
 import {isMailAddress} from '#lib'
 
 export type MailConfig = {
   host: string
   port: number
-  /** From the first byte, demanded after the greeting, or none for a server on this machine. */
+  /** `at-once`: implicit TLS. `demanded`: STARTTLS is required. `none`: for a server on this machine. */
   tls: 'at-once' | 'demanded' | 'none'
   auth: {user: string; pass: string} | null
-  /** The certificates of the office's own authority. */
+  /** The certificates of the office's own certificate authority. */
   ca: string | null
   from: {name: string; address: string}
-  /** What links in mail begin with. */
+  /** The base URL of links in mail. */
   site: string
 }
 

@@ -1,17 +1,17 @@
-// The provider of sign-on, as the environment names it.
+// The settings of the single sign-on (OpenID Connect) provider.
 
 export type Provider = {
   issuer: string
   clientId: string
   clientSecret: string
-  /** What people call it. */
+  /** The name shown to users. */
   name: string
   scopes: string
   /** Null: no claim is trusted to be a national id. */
   nationalIdClaim: string | null
-  /** Nobody is signed in by it; it serves the administrator's trial alone. */
+  /** Nobody can sign in with it; it is only for the administrator's test sign-in. */
   trialOnly: boolean
-  /** Seconds to wait for each of its answers. */
+  /** The timeout of each request to it, in seconds. */
   patience: number
 }
 
@@ -19,7 +19,7 @@ const thaid = {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid'}
 
 const presets: Record<string, Partial<Provider>> = {
   thaid: {...thaid, issuer: 'https://imauth.bora.dopa.go.th'},
-  // there anybody may type any national id
+  // the sandbox lets anybody type any national id
   'thaid-sandbox': {...thaid, issuer: 'https://imauthsbx.bora.dopa.go.th', trialOnly: true},
 }
 
@@ -28,7 +28,9 @@ const isIssuer = ({protocol, hostname, href, origin, pathname}: URL) =>
   href === origin + pathname &&
   !pathname.includes('/.well-known/')
 
-/** Null where none is named. What is wrong is added to `wrong`, never with a value: any might be the secret. */
+/**
+ * Null if no provider is set. Errors are added to `wrong` without the values, since any of them might be the secret.
+ */
 export function readProvider(env: Record<string, string | undefined>, wrong: string[]): Provider | null {
   const {OIDC_ISSUER: named = '', OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret} = env
   if (!named && !clientId && !clientSecret) return null

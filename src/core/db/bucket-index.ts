@@ -1,6 +1,6 @@
-// An index for searching by any part of a text: it says on which shelves (see `buckets.ts`) each group of three
-// characters occurs. New occurrences are added as rows of their own, so that writers never wait for each other. Entries
-// are not removed; an outdated one only costs a useless look at a shelf.
+// An index for substring search: it lists the buckets (see `buckets.ts`) in which each trigram occurs. New occurrences
+// are added as rows of their own, so that writers never wait for each other. Entries are not removed; an outdated one
+// only costs a needless scan of a bucket.
 import type {Kysely} from 'kysely'
 import {newId} from '#lib'
 import {inBatches} from './batches.ts'
@@ -10,15 +10,15 @@ import type {Reader, Writer} from './database.ts'
 import {type Buckets, bothOf, inOrder, packBuckets, soughtFor, trigramsOf, unpackBuckets} from './buckets.ts'
 
 /**
- * Shelves on which a group of three characters occurs. A trigram can have several rows, which together hold all of its
- * shelves.
+ * `shelves`: the packed buckets in which a trigram occurs. A trigram can have several rows, which together hold all of
+ * its buckets.
  */
 export type TrigramTable = {trigram: number; id: string; shelves: Uint8Array}
 
-/** The shelves that a transaction has added, by trigram. */
+/** The buckets that a transaction has added and not yet written, by trigram. */
 type Noted = {shelves: Map<number, number[]>; count: number}
 
-/** With more entries than this the notes are written early, to save memory. */
+/** With more pending entries than this they are written early, to save memory. */
 const mostNoted = 1_000_000
 
 /** Once a trigram has this many rows, new entries are merged with its smaller ones. */
@@ -27,10 +27,10 @@ const mostRows = 8
 /** Further trigrams of a long search text would hardly narrow the result. */
 const mostTrigrams = 12
 
-/** With so few shelves left, looking at them costs less than narrowing them further. */
+/** With so few buckets left, scanning them costs less than narrowing them further. */
 const fewBuckets = 32
 
-/** The index kept in `table`, whose rows are of the type `TrigramTable`. Several share a table by their `number`. */
+/** The index stored in `table`, whose rows are of the type `TrigramTable`. Several share a table by their `number`. */
 export function bucketsIn(table: string, number = 0) {
   const base = number << 24
   const noted = new WeakMap<object, Noted>()
@@ -41,7 +41,7 @@ export function bucketsIn(table: string, number = 0) {
     lists(db).where('trigram', '>=', from).where('trigram', '<=', to),
   )
 
-  /** Notes that a text is on a shelf. Call `write` before the transaction ends, or the text will not be found. */
+  /** Notes that a text is in a bucket. Call `write` before the transaction ends, or the text will not be found. */
   async function note(db: Writer, bucket: number, text: string): Promise<void> {
     const notes = noted.get(db) ?? {shelves: new Map<number, number[]>(), count: 0}
     for (const each of trigramsOf(text)) {
@@ -84,7 +84,7 @@ export function bucketsIn(table: string, number = 0) {
     })
   }
 
-  /** The packed lists of each trigram of `part`, the rarest first; a text with it is on a shelf that all of them name. */
+  /** The packed lists of each trigram of `part`, the rarest first. A matching text's bucket is listed for each. */
   async function listsOf(db: Reader, part: string): Promise<Uint8Array[][]> {
     const sought = soughtFor(part)
     if ('from' in sought) return [packed(await between(db, {from: base + sought.from, to: base + sought.to}))]
@@ -94,8 +94,8 @@ export function bucketsIn(table: string, number = 0) {
   }
 
   /**
-   * The shelves, in order, that may have a text containing `part`. Every such text is on one of them, but not every
-   * shelf has one.
+   * The buckets, in order, that may have a text containing `part`. Every such text is in one of them, but not every
+   * bucket has one.
    */
   async function find(db: Reader, part: string): Promise<Buckets> {
     const [rarest = [], ...others] = await listsOf(db, part)
@@ -104,7 +104,7 @@ export function bucketsIn(table: string, number = 0) {
     return left
   }
 
-  /** The shelves that may have a text containing all of the parts. */
+  /** The buckets that may have a text containing all of the parts. */
   async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Buckets> {
     let left = await find(db, first)
     for (const part of others) if (left.length > fewBuckets) left = bothOf(left, await find(db, part))

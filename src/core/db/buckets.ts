@@ -1,5 +1,5 @@
-// Finds texts by any part of them. Each text is put on a numbered shelf, and for every three characters that follow one
-// another it is known on which shelves they occur.
+// Substring search. Each text is put in a numbered bucket, and an index lists the buckets in which each trigram (three
+// consecutive characters) occurs.
 
 /**
  * A character in eight bits. Thai and ASCII have codes of their own; other characters share codes, which is safe
@@ -33,11 +33,11 @@ export function soughtFor(part: string): {all: number[]} | {from: number; to: nu
   return {from, to: from | (part.length === 1 ? 0xffff : 0xff)}
 }
 
-/** Numbers of shelves in ascending order. */
+/** Bucket numbers in ascending order. */
 export type Buckets = Uint32Array
 
 /**
- * Packs shelves into bytes: the distance of each from the one before, seven bits per byte, with the top bit set on the
+ * Packs buckets into bytes: the distance of each from the one before, seven bits per byte, with the top bit set on the
  * last byte.
  */
 export function packBuckets(buckets: Buckets): Buffer {
@@ -79,7 +79,7 @@ export function unpackBuckets(packed: readonly Uint8Array[]): Buckets {
   return packed.length > 1 ? inOrder(buckets) : buckets
 }
 
-/** Sorts shelves in place and drops duplicates. */
+/** Sorts buckets in place and drops duplicates. */
 export function inOrder(buckets: Buckets): Buckets {
   buckets.sort()
   let count = 0
@@ -88,7 +88,7 @@ export function inOrder(buckets: Buckets): Buckets {
   return buckets.subarray(0, count)
 }
 
-/** The shelves of the first list that are also in the second or, with `without`, those that are not. */
+/** The buckets of the first list that are also in the second or, with `without`, those that are not. */
 export function bothOf(some: Buckets, others: Buckets, without = false): Buckets {
   const found = new Uint32Array(some.length)
   let count = 0

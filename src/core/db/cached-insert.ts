@@ -1,4 +1,4 @@
-// Inserts and updates with text that is built only once, because building a statement again costs more than running it.
+// Inserts and updates whose SQL is built only once, because building a statement again costs more than running it.
 import type {CompiledQuery, Insertable} from 'kysely'
 import {letOthersIn} from './batches.ts'
 import {keepText} from './cached-texts.ts'
@@ -25,7 +25,7 @@ export async function insertCached<T extends keyof Database & string>(
   await db.executeQuery({...query, parameters: Object.values(row as object)})
 }
 
-/** So many rows are written in one statement. */
+/** The most rows written in one statement. */
 export const batchRows = 250
 
 /** After a batch of this size, other requests get a turn. */

@@ -1,4 +1,4 @@
-// Compiles a query once, for what every request asks: building it again can take longer than running it.
+// Compiles frequent queries only once, because building one again can take longer than running it.
 import {type Compilable, CompiledQuery, type Kysely} from 'kysely'
 import {keepText} from './cached-texts.ts'
 import {camelCase} from './camel-case.ts'

@@ -1,4 +1,4 @@
-// Remembers statements that are used often. A server receives their text only once for each connection.
+// Remembers the SQL of frequent statements, so that a server prepares each only once per connection.
 
 const mostTexts = 1000
 const texts = new Set<string>()

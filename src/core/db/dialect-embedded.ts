@@ -20,7 +20,7 @@ import {sharedView} from './dialect-shared-view.ts'
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
 
-/** Prepared statements are kept by their text, because preparing one costs ten times as much as running it. */
+/** Prepared statements are cached by their SQL, because preparing one costs ten times as much as running it. */
 const maxCachedStatements = 400
 
 type RowOf = (values: unknown[]) => unknown
@@ -66,7 +66,7 @@ class EmbeddedAdapter extends SqliteAdapter {
   }
 }
 
-/** Reads committed data at once. Through Kysely, a query takes longer to be passed on than to be answered. */
+/** Reads committed data synchronously, because Kysely's overhead is larger than the query's own time. */
 export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[]
 
 export function embeddedDialect(file: string): {dialect: Dialect; read: ReadAtOnce} {

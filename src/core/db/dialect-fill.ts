@@ -1,11 +1,11 @@
-// Fills an empty database with rows from elsewhere, whose trail comes with them.
+// Fills an empty database with copied rows. It records no events, because the trail is copied with them.
 import {type Kysely, sql} from 'kysely'
 import {insertMany} from './cached-insert.ts'
 import type {Database} from './database.ts'
 import {isServer} from './dialect.ts'
 import type {Row} from './dialect-snapshot.ts'
 
-/** References are not looked at meanwhile. The connection goes back as it was, also after an error. */
+/** Runs `act` without foreign key checks. They are switched on again afterwards, also after an error. */
 const unchecked = <Result>(db: Kysely<Database>, act: (held: Kysely<Database>) => Promise<Result>): Promise<Result> =>
   db
     .withoutPlugins()
@@ -21,7 +21,7 @@ const unchecked = <Result>(db: Kysely<Database>, act: (held: Kysely<Database>) =
       }
     })
 
-/** All or nothing. Rows may come before those they refer to. `insert` gets the names of the database. */
+/** Runs in one transaction. Rows may come before those they refer to. `insert` takes names as in the database. */
 export const inEmpty = (
   db: Kysely<Database>,
   fill: (insert: (table: string, rows: readonly Row[]) => Promise<void>) => Promise<void>,
@@ -30,7 +30,7 @@ export const inEmpty = (
     held.transaction().execute((work) => fill((table, rows) => insertMany(work, table as 'event', rows as never))),
   )
 
-/** Takes all tables away. Meant for an installation that nobody has used yet. */
+/** Meant for an installation that nobody has used yet. */
 export const dropTables = (db: Kysely<Database>, names: readonly string[]): Promise<void> =>
   unchecked(db, async (held) => {
     for (const name of names) await sql`drop table if exists ${sql.table(name)}`.execute(held)

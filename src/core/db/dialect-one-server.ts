@@ -1,9 +1,9 @@
-// Tells whether another server works with the same file. The system gives the lock back however a server ends.
+// Detects another server on the same database file. The operating system releases the lock however a server ends.
 import {DatabaseSync} from 'node:sqlite'
 
 const held: DatabaseSync[] = []
 
-/** Takes the only place beside the file of a `sqlite:` address; false if a running server has it. */
+/** Takes an exclusive lock on a file beside a `sqlite:` database; false if a running server holds it. */
 export function isOnlyServer(url: string): boolean {
   if (!url.startsWith('sqlite:')) return true
   const lock = new DatabaseSync(`${url.slice('sqlite:'.length)}-server`)

@@ -1,5 +1,5 @@
-// One pool for each host. Each connection comes from the first host that works: one that refuses, hangs, or has left its
-// cluster is passed over for a while.
+// One pool for each host. Each connection comes from the first host that works: one that refuses, hangs, or has left
+// its cluster is passed over for a while.
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
 import type {Pool, PoolConnection} from 'mysql2'
 import {isCached} from './cached-texts.ts'
@@ -15,19 +15,19 @@ export const hostIsAway = (error: unknown): boolean => {
 
 const passedOverMs = 10_000
 
-/** Asking this host again would take long, or gives the same answer for a while. One that refuses may be back at once. */
+/** After these errors a retry would be slow or fail again for a while. A host that refuses may be back at once. */
 const slow = /^(ETIMEDOUT|EHOSTUNREACH|ER_UNKNOWN_COM_ERROR)$/
 
-/** No page waits for a query longer than this, and no query of ours needs it but those of a migration. */
+/** The query timeout. Only migrations need longer. */
 const longestMs = 30_000
 
-/** A connection that rested so long is asked first whether the host is still there. */
+/** A connection that was idle this long is pinged before it is used. */
 const restedMs = 5000
 const answerMs = 2000
 
 let patient = 0
 
-/** Lets statements take as long as they need meanwhile. */
+/** Switches the query timeout off, for the whole process, while `act` runs. */
 export async function patiently<T>(act: () => Promise<T>): Promise<T> {
   patient++
   try {
@@ -50,7 +50,7 @@ const known = new WeakMap<PoolConnection, Known>()
 
 const noAnswer = () => Object.assign(new Error('the database does not answer'), {code: 'ETIMEDOUT'})
 
-/** Ends a connection whose answer does not come, and the wait for it. */
+/** Wraps a callback with a timeout, which destroys the connection and calls back with an error. */
 function within(limit: number, connection: PoolConnection, told: Callback): Callback {
   const timer = setTimeout(() => {
     connection.destroy()

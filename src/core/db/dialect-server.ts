@@ -50,7 +50,7 @@ async function poolAt(address: Address, host: {host: string; port: number}): Pro
     maxPreparedStatements: 300,
   })
   pool.on('connection', (connection) => {
-    // whoever waits for another's lock is told so after seconds
+    // a transaction that waits for a lock fails after ten seconds
     connection.query(`set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10`)
     connection.query('set session transaction isolation level read committed')
   })

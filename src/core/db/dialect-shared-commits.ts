@@ -12,7 +12,7 @@ const patienceMs = 10_000
 
 const isLocked = (error: unknown): boolean => ((error as {errcode?: number}).errcode ?? 0) % 256 === 5
 
-/** Tries until no other program is writing. Everything else here goes on meanwhile. @throws the last error */
+/** Retries while another process holds the write lock, without blocking the event loop. @throws the last error */
 async function whenFree<T>(since: number, act: () => T): Promise<T> {
   for (;;) {
     try {
@@ -56,8 +56,8 @@ function turns() {
     awaited: () => waiting > 0,
     take,
     /**
-     * @param instead what to do with a turn that comes after nobody waits for it any more
-     * @throws the error of a busy database when the one before takes too long, such as a large import
+     * @param instead runs in place of the caller if its turn comes after it has timed out
+     * @throws the error of a busy database when the transaction before takes too long, such as a large import
      */
     async takeSoon(instead: () => Promise<void>): Promise<() => void> {
       if (!isTaken && waiting === 0) return take()
@@ -101,14 +101,14 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
     rows = 0
   }
 
-  /** Commits what was left to the next change, if there is none. */
+  /** Commits the finished changes if no further change is waiting that would commit them. */
   async function commitLeft(): Promise<void> {
     if (finished.length > 0 && !queue.awaited()) await commitAll()
   }
 
   /**
-   * Some faults, such as a full disk, undo everything not yet committed. Changes that had finished are then told to try
-   * again.
+   * Some faults, such as a full disk, undo everything not yet committed. Changes that had finished then fail as busy,
+   * so that they are retried.
    */
   function undoneAll(): void {
     for (const {reject} of finished) reject(undoneWithAnother())

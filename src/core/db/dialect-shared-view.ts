@@ -1,9 +1,9 @@
 import type {DatabaseSync} from 'node:sqlite'
 
 /**
- * Lets queries that follow each other without waiting for anything share one view of the data, because opening a view
- * takes longer than most queries. Close it right before every commit, so that later queries see what was committed and
- * the log can be carried over.
+ * Lets queries in the same tick share one read transaction, because opening one takes longer than most queries. Close
+ * it right before every commit, so that later queries see what was committed and the write-ahead log can be
+ * checkpointed.
  */
 export function sharedView(db: DatabaseSync) {
   const begin = db.prepare('begin')
@@ -20,7 +20,7 @@ export function sharedView(db: DatabaseSync) {
       if (isOpen) return
       begin.run()
       isOpen = true
-      // runs as soon as nothing is left to do at once, so that no news from another program can come before it
+      // closes before any I/O is handled, so that a request that follows another process's commit sees it
       process.nextTick(close)
     },
     close,

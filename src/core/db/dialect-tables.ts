@@ -7,7 +7,7 @@ import {isServer} from './dialect.ts'
 
 const expected = new URL('../../../migrations/tables.txt', import.meta.url)
 
-/** Each table with its columns as a line, all in order of the alphabet. */
+/** One line for each table: its name and its columns. Tables and columns are sorted alphabetically. */
 export async function tablesOf(db: Reader): Promise<string[]> {
   const query = isServer(db)
     ? sql<{t: string; c: string}>`select table_name as t, column_name as c from information_schema.columns

@@ -22,7 +22,7 @@ export {patiently}
 import {writingsOf} from '#thai'
 import {wholeTransactions} from './dialect-whole-transactions.ts'
 
-/** The program goes on only after finding that a row exists already. */
+/** A duplicate key is the only error after which a transaction may go on. */
 const whole = (dialect: Dialect): Dialect => wholeTransactions(dialect, isDuplicate)
 
 /** Opens the database of a `sqlite:` or `mysql:` address. Close it with `destroy()`. */
@@ -99,7 +99,7 @@ export const triggerAdvice = (error: unknown): string | null =>
 export const contains = (column: Expression<unknown>, text: string) =>
   sql<SqlBool>`${column} like ${partOf(text)} escape '!'`
 
-/** The same for what somebody searches for in a column of plain text, in any of its writings. */
+/** `contains` for a user's search text in a column of plain text: any of its spellings matches. */
 export const matches = (column: Expression<unknown>, text: string) =>
   sql<SqlBool>`(${sql.join(
     writingsOf(text).map((each) => contains(column, each)),

@@ -1,5 +1,5 @@
-// Puts the queries that a page asks at the same moment into one statement. A page asks many small questions, and asking
-// a server takes longer than most of the answers.
+// Batches the queries that a page starts at the same moment into one statement. A page has many small queries, and the
+// round trip to a server takes longer than most of them.
 import {readFileSync} from 'node:fs'
 import {
   AliasNode,
@@ -26,8 +26,8 @@ const gathers = new WeakSet<object>()
 export const isGathered = (db: object): boolean => gathers.has(db)
 
 /**
- * The same database for a page that reads much. Ask without waiting in between (`Promise.all`): what has been asked when
- * nothing else is left to do goes out as one statement. Handwritten statements go out by themselves.
+ * The same database for a page with many queries. Start them without waiting in between (`Promise.all`): those of one
+ * turn of the event loop are sent as one statement. Handwritten statements are sent separately.
  */
 export function gathered(db: Kysely<Database>): Kysely<Database> {
   const known = cache.get(db)
@@ -102,12 +102,12 @@ async function ask(db: QueryExecutor, lot: Waiting[]): Promise<void> {
       })
     })
   } catch {
-    // one of them is at fault, and must not take the answers of the others
+    // one query failed: each is run separately, so that the others still succeed
     alone()
   }
 }
 
-/** MariaDB gives a column of JSON as what it holds, and every reader expects its text. */
+/** MariaDB returns a JSON column parsed here, but callers expect its text. */
 const rowOf = (names: string[], values: unknown[]) =>
   Object.fromEntries(
     names.map((name, at) => {

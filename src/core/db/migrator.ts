@@ -52,7 +52,7 @@ export async function pendingMigrations(
   return wanted.filter((name) => !seen.includes(name))
 }
 
-/** A packed program has no types. */
+/** `.ts` in the source, `.js` in the packed program. */
 const ending = extname(import.meta.url)
 
 /** The names of all migrations, from an empty database to the present one: their files without the ending. */
@@ -61,7 +61,10 @@ const migrationNames = (): string[] =>
     .flatMap((file) => (/^\d{4}-/.test(file) && extname(file) === ending ? basename(file, ending) : []))
     .sort()
 
-/** The migrations that were done, in order. Reads the names directly, because the migrator would first read the columns of every table on the server. */
+/**
+ * The migrations that were done, in order. Reads the names directly, because the migrator would first read the columns
+ * of every table on the server.
+ */
 export async function seenMigrations(db: Kysely<Database>): Promise<string[]> {
   try {
     const {rows} = await sql<{name: string}>`select name from kysely_migration order by name`.execute(db)

@@ -1,8 +1,8 @@
 import {setImmediate} from 'node:timers/promises'
 
 /**
- * Puts questions that come at the same moment into one query: under load, one for several readers instead of one each.
- * `ask` gets each key once. It begins after the last of them has come, so that nobody is told anything older.
+ * Batches lookups made at the same moment into one query, so that under load several readers share it. `ask` gets each
+ * key once. It starts after the last lookup has arrived, so that none gets data older than its call.
  */
 export function together<K, V>(ask: (keys: K[]) => Promise<Map<K, V>>): (key: K) => Promise<V | null> {
   let gathering: {keys: Set<K>; answers: Promise<Map<K, V>>} | null = null

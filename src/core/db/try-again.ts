@@ -2,7 +2,7 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import {isBusy} from './dialect.ts'
 
-/** Whoever waits longer is told to try again later. */
+/** How long a transaction is retried before the busy error is thrown. */
 const patienceMs = 10_000
 
 /**

@@ -43,7 +43,7 @@ export function readAreas(lang: Lang): Record<string, unknown> {
   return areas
 }
 
-/** A missing message fails in tests. In service its key is shown and logged. */
+/** A missing message throws in tests. In production its key is shown and logged. */
 function missing(what: string): string {
   if (strict) throw new Error(`No message: ${what}`)
   process.emitWarning(`No message: ${what}`)

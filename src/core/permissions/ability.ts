@@ -62,7 +62,7 @@ export type Abilities = {
 
 export type DefineAbilities = (define: Abilities) => void
 
-/** Ids of the units reached by each grant and each place of a mandate, by the id of that grant or place. */
+/** Ids of the units reached by each grant, by its id, and by each agency of a mandate, by `placeOf`. */
 export type Reach = Map<string, string[]>
 
 /** The key under which `Reach` holds the province of a grant. */
@@ -98,7 +98,7 @@ export function buildAbility(parts: DefineAbilities[], actor: Actor, reach: Reac
   return createMongoAbility<Untyped>(last, {conditionsMatcher})
 }
 
-/** A rule over the units of roles that the actor does not have. */
+/** Whether a condition has an empty `$in`, as with the units of a role that the actor does not have. */
 const reachesNothing = (condition: unknown): boolean =>
   typeof condition === 'object' &&
   condition !== null &&

@@ -49,13 +49,13 @@ export type Actor = {
   token?: {id: string; name: string}
 }
 
-/** A token is told by its name and the end of its id, as on the page of tokens. */
+/** The actor's name, with a token's name and the end of its id, as the page of tokens shows them. */
 export const nameInTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
   token ? `${name.slice(0, 179)} (API: ${token.name} #${token.id.slice(-6)})` : name
 
 export const nobody: Actor = {kind: 'nobody', accountId: null, name: '-', officialId: null, grants: [], mandates: []}
 
-/** Work nobody asked for by hand, such as nightly checks. */
+/** The actor of background work, such as nightly checks. */
 export const system: Actor = {
   kind: 'system',
   accountId: null,
@@ -65,7 +65,7 @@ export const system: Actor = {
   mandates: [],
 }
 
-/** The command line: whoever may start it, by his name in the operating system. */
+/** The actor of the command line, named after the operating system's user. */
 export const console = (user: string): Actor => ({
   kind: 'console',
   accountId: null,

@@ -18,11 +18,11 @@ export type Mandate = {
   office: Office
   /** The position of whoever decides in the other's place, as written under his signature. */
   position: string
-  /** Kinds of paper; null for all. */
+  /** The kinds of approval request it covers; null for all. */
   matters: string[] | null
   /** In satang; null without limit. */
   limit: number | null
-  /** Units whose papers it covers, each including the units that report to it. */
+  /** Units whose approval requests it covers, each including the units that report to it. */
   agencyIds: string[]
 }
 

@@ -27,7 +27,7 @@ export function visible<S extends Subject>(
   return rows
 }
 
-/** The same condition for a list that others make short, so that no index looks up everything the reader may see. */
+/** Hides a condition from the query planner, so that it uses the index of another, more selective condition. */
 export const amongFew = (rows: Expression<SqlBool>): Expression<SqlBool> =>
   sql<SqlBool>`case when ${rows} then 1 else 0 end = 1`
 
@@ -74,9 +74,10 @@ function reachOf(ability: Ability, action: Action, subject: Subject, field?: str
 }
 
 /**
- * Whether the ability allows the action (or allows it for one field) on every row with these values: for a single row, and for lists of one unit
- * whose SQL is written by hand. @throws Error for rules over other fields, or of a form that `branches` does not know,
- * because such a list could show the wrong rows
+ * Whether the ability allows the action (or allows it for one field) on every row with these values: for a single row,
+ * and for lists of one unit whose SQL is written by hand.
+ * @throws Error for rules over other fields, or of a form that `branches` does not know, because such a list could show
+ * the wrong rows
  */
 export function reaches<S extends Subject>(
   ability: Ability,

@@ -1,3 +1,5 @@
+// Law as data: the format of rule files, the facts that modules declare for them, and results as sentences.
+
 export {CatalogueError, type CatalogueProblem, nearest, type Report, reportOn} from './catalogue-problem.ts'
 export {
   type Argument,

@@ -12,7 +12,8 @@ export type LawNumbers = {
 declare module '#core' {
   interface Module {
     /**
-     * A rule's numbers, the office's own where it set some. Compliance offers this to personnel, which lies below it.
+     * A rule's numbers, the office's own where it set some. Compliance provides it, for personnel, which may not import
+     * compliance.
      * @throws Error when there is no such rule
      */
     lawNumbers?(deps: {db: Reader; modules: Module[]}, rule: string): Promise<LawNumbers>

@@ -7,9 +7,9 @@ import type {Facts, Subject} from './subject.ts'
 /** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
 export type RuleSubject = {
   subject: Subject
-  /** Rules of one other subject that judge these records too, by their ids. It has their facts, and no rules of its own. */
+  /** Ids of rules of one other subject that apply to these records too. It then has their facts and no own rules. */
   borrows?: readonly string[]
-  /** Its own rules that judge only the records of a subject that borrows them. */
+  /** Ids of its own rules that apply only to the records of a subject that `borrows` them. */
   leaves?: readonly string[]
   /** Its name in abilities and in the trail, such as `Official`. */
   record: keyof Permissions
@@ -22,16 +22,16 @@ export type RuleSubject = {
     which: {ids: string[]} | {after: string | null; limit: number},
     on?: Day | null,
   ): Promise<RuleRecord[]>
-  /** The address at which a fact can be corrected. */
+  /** The path of the page on which a fact can be corrected. */
   mend(subjectId: string, fact: string): string
-  /** The role that keeps these records and sets those numbers of their rules that an office may set. */
+  /** The role that is responsible for these records, and may change the settings of their rules. */
   keeper?: Role
   /**
    * For the page of another record, such as an order with its lines: ids of the records whose results are shown there
    * too. Subjects of one `record` give the same answer.
    */
   within?(db: Reader, page: {subject: string; id: string}): Expression<unknown> | null
-  /** Its records are parts of the page that `within` names, so all their results stand there, not only pressing ones. */
+  /** Its records have no page, so the page that `within` names shows all their results, not only pressing ones. */
   hasNoPage?: true
   /** Nobody may learn that such a record changed: its checks are in no count, no event and no list of jobs. */
   secret?: true

@@ -20,7 +20,7 @@ type Kind =
   | {type: 'date'; plan?: true; absent?: null}
   /** A moment with its time zone. It has not happened before its day in Bangkok; terms make days and hours of it. */
   | {type: 'instant'}
-  /** A count: never negative, nor higher than the count named by `atMost`. `absent`: as of a text. */
+  /** A count: never negative, nor higher than the count named by `atMost`. `absent`: the value of a missing fact. */
   | {type: 'int'; atMost?: string; absent?: number}
   | {type: 'number'}
   | {type: 'flag'; absent?: boolean}
@@ -43,7 +43,7 @@ export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; o
 /**
  * `compute` is given arguments of the declared types, none of them null, and only those in the file. It returns
  * undefined when the answer cannot be known (no holiday table). `exactlyOne` names arguments of which exactly one must
- * be given. `words` say it on the page of a rule, with its arguments as `{{names}}`.
+ * be given. `words` describes the term on the page of a rule, with its arguments as `{{names}}`.
  */
 export type Term = {
   gives: FactType

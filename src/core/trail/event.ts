@@ -1,6 +1,6 @@
 // An event, as it is kept in the trail for ever.
 
-/** What an action records about its deed. Who did it, when and from where is added by the transaction. */
+/** The part of an event that an action supplies. The transaction adds who did it, when and from where. */
 export type Happening = {
   /** `module.entity.verb`, past tense: `personnel.official.corrected`. */
   type: string

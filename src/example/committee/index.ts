@@ -1,3 +1,5 @@
+// The example province's committees with their meetings, minutes, visits and offered matters.
+
 import type {Deps} from '#core'
 import {committeesDemo} from './committee.ts'
 import {meetingsDemo} from './meeting.ts'
@@ -5,7 +7,6 @@ import {minutesDemo} from './minutes.ts'
 import {offerDemo} from './offer.ts'
 import {oversightDemo} from './oversight.ts'
 
-/** Committees with their meetings, minutes, visits and offered matters. */
 export async function demo(deps: Deps): Promise<void> {
   await committeesDemo(deps)
   await meetingsDemo(deps)

@@ -1,3 +1,5 @@
+// The results of the rules in the example province.
+
 import type {Deps} from '#core'
 import {checkAll} from '#modules/compliance'
 import {fiscalYearEnd, fiscalYearOf} from '#thai'

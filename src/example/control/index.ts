@@ -1,4 +1,5 @@
-// Control and risk in the example province: last year reported and sent, this year's plan in force and its call out.
+// Control and risk in the example province: last year is reported and sent; this year's plan is in force, and the
+// agencies have been asked for their assessments.
 
 import type {Deps} from '#core'
 import {addRow, copyEarlier, submitAssessment, writeComponents} from '#modules/control/assessment/assessment.actions.ts'

@@ -24,7 +24,7 @@ const turn = <T>(list: readonly T[], at: number) => list[at % list.length] as T
 
 const weekday = (day: Day): Day => addDays(day, [-2, 0, 0, 0, 0, 0, -1][weekdayOf(day)] ?? 0)
 
-/** The nearer today, the closer they follow each other, so that the desk has work. */
+/** Matters are denser towards today, so that the desk has open ones. */
 function dayOf(at: number, today: Day): Day {
   const span = daysBetween(fiscalYearStart(fiscalYearOf(today) - 1), today) - 3
   return weekday(addDays(today, -Math.round(span * (1 - at / (count - 1)) ** 2)))
@@ -64,7 +64,7 @@ async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-/** Matters whose time to be kept has run out. */
+/** Matters whose retention period has ended. */
 async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): Promise<void> {
   const receivedOn = weekday(addYears(deps.clock.today(), -11))
   await transact({...deps, clock: clockOn(receivedOn)}, head, async (tx) => {

@@ -1,8 +1,9 @@
+// The example province's performance agreements and rounds of appraisal.
+
 import type {Deps} from '#core'
 import {agreementsDemo} from './agreement.ts'
 import {demo as appraisalsDemo} from './calibration.ts'
 
-/** Performance agreements and rounds of appraisal. */
 export async function demo(deps: Deps): Promise<void> {
   await agreementsDemo(deps)
   await appraisalsDemo(deps)

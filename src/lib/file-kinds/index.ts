@@ -6,7 +6,7 @@ import {cleanText} from '#thai'
 type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
 
 const office = 'application/vnd.openxmlformats-officedocument.'
-/** Phones give these endings to one another's content. */
+/** Phones use these extensions interchangeably. */
 const films = ['mp4', 'm4a', 'mov', '3gp']
 const open = 'application/vnd.oasis.opendocument.'
 
@@ -74,7 +74,7 @@ export async function knowFile(
   // a script is text too, and a text may begin like any other kind: for text the name has to agree
   if (extension !== '' && (plainText.has(kind) || plainText.has(extension)))
     return refuse('misnamed', {extension, found: kind})
-  // phones and chat programs give pictures any ending; in 'ภาพ 12.10.69' the last part is none
+  // phones and chat programs give pictures any extension; in 'ภาพ 12.10.69' the last part is not an extension
   const stem = knownExtensions.has(extension) ? name.slice(0, -extension.length - 1) : name
   return {ok: true, name: tidyName(`${stem}.${extensions[0]}`), mediaType}
 }
@@ -106,8 +106,7 @@ async function contentOf(bytes: Uint8Array, extension: string): Promise<string |
 }
 
 /**
- * Whether the bytes are text: no control characters except tab, line and page breaks, and escape. UTF-16 must say so
- * itself.
+ * Whether the bytes are text: no control characters except tab, line and page breaks. UTF-16 needs its byte order mark.
  */
 function isText(bytes: Uint8Array): boolean {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return !controls.test(new TextDecoder('utf-16le').decode(bytes))

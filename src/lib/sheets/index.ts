@@ -1,3 +1,5 @@
+// Reads and writes spreadsheets and CSV files as rows of cells, within limits on their size.
+
 export {
   type BadCell,
   type Cell,

@@ -1,3 +1,5 @@
+// Thai dates, fiscal years, working days, numbers, money, names, national ids, and text for searching and sorting.
+
 export {bahtText} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
 export {cleanLines, cleanText, isClean, sameText} from './clean-text.ts'

@@ -1,3 +1,5 @@
+// Internal audit: the charter, plans, engagements with their working papers, findings, follow-up and reports.
+
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {exportJob} from '#services/exports'

@@ -1,3 +1,5 @@
+// Committees: their members, meetings, agendas, minutes and resolutions, and their oversight of projects.
+
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {abilities} from './abilities.ts'

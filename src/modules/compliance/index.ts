@@ -1,3 +1,5 @@
+// Checks the records of all modules against the rules of law, and stores and shows the results.
+
 import type {Module} from '#core'
 import {lazy} from '#lib'
 import {exportJob} from '#services/exports'

@@ -1,4 +1,4 @@
-// The Damrongtham centre: the public's matters, sent on and answered in time.
+// The Damrongtham centre: takes the public's complaints and requests, forwards them and tracks their deadlines.
 
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'

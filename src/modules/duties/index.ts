@@ -1,4 +1,4 @@
-// The office's standing duties: one pattern for the items of a year, with ethics, openness and PMQA built on it.
+// The office's yearly duties: one shared list of items for each year, with ethics, openness and PMQA built on it.
 
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'

@@ -74,7 +74,7 @@ export const integrity: Module = {
       shows: (ability, actor) => actor.kind === 'account' && mayCount(ability) && !hasLists(ability),
     },
   ],
-  // nothing of a docket, not even a nameless day
+  // a docket's deadlines stay out of the calendar, even without a name
   calendar: {
     deadline: ({label}) => (label.key.startsWith('postChange.') ? {label: {key: 'calendar.task'}, href: '/'} : null),
   },

@@ -1,3 +1,5 @@
+// Performance agreements with their indicators, and the rounds in which officials are appraised.
+
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {exportJob} from '#services/exports'
@@ -76,7 +78,7 @@ export const performance: Module = {
       href: agreementsPath,
       icon: 'flag',
       under: [indicatorsPath],
-      // the HR group needs its room for complaints
+      // the HR group needs this place in the navigation for complaints
       seldom: (ability) => canSome(ability, 'draft', 'Order'),
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Agreement'),
     },

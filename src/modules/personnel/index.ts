@@ -1,3 +1,5 @@
+// The personnel register: units, positions, officials with their files, orders and certificates.
+
 import {type Ability, canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'

@@ -1,3 +1,5 @@
+// Quality assurance of internal audit: self-assessments, external assessments, their evidence and improvement plans.
+
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {abilities} from './abilities.ts'

@@ -7,7 +7,10 @@ import {add, textLimit, tooLarge} from './sent.ts'
 
 type Limits = {fileMegabytes: number}
 
-/** Reads the body of a POST into `state.body` and `state.uploads`. @throws Refusal too-large, bad-request, unauthenticated */
+/**
+ * Reads the body of a POST into `state.body` and `state.uploads`.
+ * @throws Refusal too-large, bad-request, unauthenticated
+ */
 export const body = ({fileMegabytes}: Limits): Middleware<State> =>
   function readBody(ctx, next) {
     return ctx.method === 'POST' ? read(ctx, fileMegabytes).then(next) : next()
@@ -15,7 +18,7 @@ export const body = ({fileMegabytes}: Limits): Middleware<State> =>
 
 async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Promise<void> {
   if (!ctx.is('multipart')) return readFields(ctx)
-  // files are held in memory while they are read: strangers send them only through a door, which has room for a few
+  // uploads are held in memory, so anonymous ones are accepted only by a portal, which limits their total size
   if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
   await readFiles(ctx, fileMegabytes)
 }
@@ -45,7 +48,7 @@ async function readText(ctx: Context): Promise<string> {
       chunks.push(chunk)
     }
   } catch (error) {
-    // a line that breaks is no fault of the program
+    // a dropped connection is not a server error
     throw error instanceof Refusal ? error : new Refusal('bad-request', {key: 'refusal.badRequest'})
   }
   return Buffer.concat(chunks).toString('utf8')

@@ -24,7 +24,7 @@ export type State = {
   uploads: Upload[]
   /** Why the files that were sent were not read. The fields were, so that the form can be shown with them. */
   unread?: Refusal
-  /** It came with a token, whether or not that works. */
+  /** The request has an API token, valid or not. */
   byProgram?: true
   /** For a request with a token: whether the token may read this path. */
   reaches?(path: string): boolean

@@ -1,11 +1,11 @@
-// Reads forms with files. Loaded with the first of them.
+// Reads forms with files. It is imported on the first upload.
 import {Busboy} from '@fastify/busboy'
 import type {Context} from 'koa'
 import {type Problem, Refusal} from '#lib'
 import type {State, Upload} from './context.ts'
 import {add, mostFiles, textLimit, tooLarge} from './sent.ts'
 
-/** Files beyond the limit are named, as far as anybody reads such a list. */
+/** The most files that are parsed. Those beyond `mostFiles` are parsed only to name them in the error. */
 const mostRead = 100
 
 type Named = Omit<Upload, 'bytes'>
@@ -21,7 +21,7 @@ function tooMany(beyond: readonly Named[]): Refusal {
   return new Refusal('too-large', message, [{field: beyond[0]?.field ?? '', message}])
 }
 
-/** The field's own limit, which may be lower than `megabytes`, stands beside it. */
+/** The message at a field names no size, because the field shows its own limit, which may be below `megabytes`. */
 function overLimit(large: readonly Named[], megabytes: number): Refusal {
   const problems = [...Map.groupBy(large, ({field}) => field)].map(
     ([field, files]): Problem => ({field, message: {key: 'file.overLimit', values: {name: namesOf(files)}}}),
@@ -49,7 +49,7 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
     const parser = parserOf(ctx, megabytes, stop)
     if (ctx.req.destroyed) return broken()
     ctx.req.once('close', () => ctx.req.readableEnded || broken())
-    // a form may hold several files, so its length tells only when it is more than all of them may have
+    // a form may hold several files, so Content-Length rules it out only if it exceeds the limits of all together
     if (ctx.request.length > (mostFiles + 1) * megabytes * 1024 * 1024) return stop(tooLarge(megabytes))
     parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLarge(1)) : add(fields, name, value)))
     parser.on('file', (field, stream, name) => {
@@ -76,7 +76,7 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
   })
 }
 
-/** Memory that grows in place and is given back at once: a list of pieces would stay beside the whole for long. */
+/** A buffer that grows in place and is freed at once. A list of chunks would stay in memory beside the joined copy. */
 function gathering(most: number) {
   const grown = new ArrayBuffer(0, {maxByteLength: most})
   return {

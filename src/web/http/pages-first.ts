@@ -15,8 +15,8 @@ export const counted = (): Middleware =>
   }
 
 /**
- * What to await between the small steps of a work: it goes on when no request is under way. All steps together wait for
- * `mostMs` at most, so that a busy day or a slow upload does not stop the work.
+ * Returns a function to await between the steps of a background job: it resolves when no request is under way. Waiting
+ * stops `mostMs` after the start, so that a busy day or a slow upload does not stall the job.
  */
 export function pagesFirst(mostMs: number): () => Promise<void> {
   const until = performance.now() + mostMs

@@ -12,7 +12,7 @@ const langCookie = 'mukda_lang'
 
 const langIn = (value: unknown): Lang | null => langs.find((lang) => lang === value) ?? null
 
-/** The language chosen in the address or, for the rest of the visit, in the head of a page; null if none was. */
+/** The language from the query string, or else from the cookie of the language switch; null if none was chosen. */
 export function chosenLang(ctx: Pick<ParameterizedContext, 'get' | 'querystring' | 'query'>): Lang | null {
   const asked = ctx.querystring.includes('lang=') ? langIn(ctx.query.lang) : null
   return asked ?? langIn(cookieOf(ctx, langCookie))
@@ -64,7 +64,7 @@ export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string,
 
 const plain = (address: string) => address.trim().replace(/^::ffff:/, '')
 
-/** The path for the log: an address that is itself a secret shows only its kind. */
+/** The path for the log. Paths that contain a secret token are cut after their first segment. */
 export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar)\/.+/i, '/$1/...')
 
 /** One log line per request, without query, body, names or tokens. */
@@ -78,7 +78,7 @@ export function logged(deps: Pick<Deps, 'log'>): Middleware<State> {
       await next()
     } finally {
       const ms = Math.round(performance.now() - start)
-      // a stranger's request has no id, and no line
+      // a portal request has no id, and is not logged
       if (ctx.state.requestId)
         deps.log.debug({
           id: ctx.state.requestId,

@@ -4,7 +4,7 @@ import type {State} from './context.ts'
 
 export const textLimit = 1024 * 1024
 
-/** The most that one file may have. */
+/** The size limit of one file. */
 export const uploadMegabytes = 64
 
 /** The most files in one form. */
@@ -12,7 +12,7 @@ export const mostFiles = 20
 
 export const tooLarge = (megabytes: number) => new Refusal('too-large', {key: 'refusal.tooLarge', values: {megabytes}})
 
-/** One more value of a field: half a million fit into a body, so what came before is never copied. */
+/** Adds a value to a field. It appends in place, because a body can hold half a million values. */
 export function add(fields: State['body'], name: string, value: string) {
   const before = fields[name]
   if (Array.isArray(before)) before.push(value)

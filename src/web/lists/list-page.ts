@@ -4,13 +4,13 @@ import type {Translate} from '#core'
 type Badge = {tone: string; label: string}
 type Named = {href: string; name: string; under?: string | null}
 
-/** `label` is a message key. What `of` gives stands in the row's cell; null: nothing there yet. */
+/** `label` is a message key. `of` returns the content of a row's cell, or null if there is none yet. */
 type Column<Item> = {label: string; of: (item: Item) => string | Badge | null; as?: 'nowrap' | 'number'}
 
 type Place = {
   title: string
   lead?: string
-  /** The address of the form for a new one, for those who may add any. */
+  /** The path of the form for a new record, if the reader may add one. */
   add?: string | null
   addLabel?: string
   tabs?: object[] | null
@@ -20,7 +20,7 @@ type Place = {
 
 const nothing = {lead: null, add: null, addLabel: null, tabs: null, tabsLabel: null, next: null, pager: null}
 
-/** `head` is the message key over the names. Items keep their own fields, for programs. */
+/** `head` is the message key of the first column's heading. Items keep their own fields, for the JSON answer. */
 export const listPage = <P extends Place, Item extends Named>(
   place: P,
   head: string,

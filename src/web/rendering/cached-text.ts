@@ -4,8 +4,8 @@ import {getCompileCacheDir} from 'node:module'
 import {join} from 'node:path'
 
 /**
- * A text that takes long to make, kept for the next start where Node keeps the code it compiled. It is made anew when
- * its `sources` have changed, or the module that makes it (`import.meta.url`).
+ * Caches a text that is slow to make, for the next start, in Node's compile cache folder. It is made anew when its
+ * `sources` have changed, or the module that makes it (`import.meta.url`).
  */
 export function cachedText(name: string, module: string, sources: readonly string[], make: () => string): string {
   const folder = getCompileCacheDir()
@@ -27,7 +27,7 @@ function textOf(file: string): string | null {
   }
 }
 
-/** Whole or not at all, because another program may be reading it. A folder that takes no files keeps nothing. */
+/** Writes atomically, because another process may be reading. If the folder is not writable, nothing is cached. */
 function write(file: string, text: string): void {
   try {
     const written = `${file}.${process.pid}`

@@ -1,5 +1,5 @@
-// Assembles each template once, so that a page costs only what varies: slots, plain partials and fixed words are
-// written in beforehand.
+// Assembles each template once, so that a page costs only what varies: slots, plain partials and fixed messages are
+// inlined beforehand.
 import Handlebars from 'handlebars'
 import type {Translate} from '#core'
 import {assetUrl} from './assets.ts'

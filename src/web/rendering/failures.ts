@@ -42,7 +42,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
   if (status === 400 || status === 404 || status === 413)
     return {status, kind: 'bad-request', message: t('refusal.badRequest'), fields: {}, problems: []}
   deps.log.error({err: error, id: ctx.state.requestId, path: loggedPath(ctx.path)})
-  // without tables, a backup is just taking the place of a new installation
+  // tables are missing while a backup is being restored over a new installation
   if (isAway(error) || isNoTable(error))
     return {status: 503, kind: 'unavailable', message: t('refusal.databaseAway'), fields: {}, problems: []}
   if (isFull(error)) return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}

@@ -1,4 +1,4 @@
-// What is said once after a change, on the next page. A cookie carries it there.
+// The flash message, shown once on the page after a change. A cookie carries it there.
 import {translator} from '#core'
 import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
@@ -6,7 +6,7 @@ import {cookieOf} from '../http/cookie.ts'
 
 const flashCookie = 'mukda_said'
 
-/** For a change without a message. It is a cookie of its own, so that a second click erases no message of the first. */
+/** Marks a change without a message. It is a separate cookie, so that a second click keeps the first one's message. */
 const saved = 'mukda_saved'
 
 export const sayOnce = (ctx: Ctx, message?: Message): unknown =>

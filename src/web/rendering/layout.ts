@@ -26,7 +26,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
   }
 }
 
-/** A refused form is shown at the address it was sent to, which may have no page; the browser tells where it stood. */
+/** A refused form is shown at its POST path, which may have no page, so the Referer says which page it came from. */
 function shownAt(ctx: Ctx): {path: string; querystring: string} {
   const from = ctx.method === 'POST' ? URL.parse(ctx.get('Referer')) : null
   return from ? {path: from.pathname, querystring: from.search.slice(1)} : ctx
@@ -52,7 +52,7 @@ type Entry = {label: string; href: string; icon: string; addresses: string[]}
 
 type Rail = {label: string; href: string; icon: string; current: boolean}[]
 
-/** The menu of an ability, kept as long as the ability itself. */
+/** The menu of an ability, cached as long as the ability lives. */
 const cachedMenu = cacheFor<Ability, Entry[]>(langs.length)
 const cachedRail = cacheFor<Ability, Rail>(50)
 

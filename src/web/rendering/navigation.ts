@@ -1,7 +1,7 @@
 import type {Ability, Actor, Module} from '#core'
 /**
- * `place: 'end'` puts an entry after those of the departments. An entry that its reader needs only `seldom` makes room
- * when the rail is full, and stands on the first page instead.
+ * `place: 'end'` puts an entry after those of the departments. When the navigation rail is full, entries that the
+ * reader needs only `seldom` are the first to move to the home page.
  */
 export type NavEntry = {
   label: string

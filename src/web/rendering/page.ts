@@ -10,7 +10,7 @@ export type Crumb = {label: string; href: string | null}
 /** What every page has; the rest is its own. */
 export type Page = {title: string; crumbs: Crumb[]}
 
-/** Browsers ask for neither, so their Accept header needs no parsing. */
+/** Browsers send neither of these types, so their Accept header needs no parsing. */
 const mayBeJson = /json|application\/\*/i
 
 export const wantsJson = (ctx: Pick<Ctx, 'accepts' | 'get'>): boolean =>

@@ -1,5 +1,5 @@
-// The helpers of our templates: words, dates and money in one language. All refuse undefined, so that a misspelt name
-// is reported.
+// The helpers of our templates: messages, dates and money in one language. All refuse undefined, so that a misspelt
+// name is reported.
 import type {HelperOptions} from 'handlebars'
 import {translator} from '#core'
 import {formatBaht, formatDay, formatInstant, formatNumber, type Lang} from '#thai'

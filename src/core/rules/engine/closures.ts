@@ -22,7 +22,7 @@ import {
 import type {Calendar, Day} from '#thai'
 import {comparisonOf} from './operators.ts'
 
-/** Everything a condition is judged by: the day of the check, the facts as they stood then, the numbers in force. */
+/** The context of an evaluation: the day of the check, the facts as they stood then, the parameters in force. */
 export type Around = {asOf: Day; calendar: Calendar; facts: Facts; parameters: Parameters}
 
 /**

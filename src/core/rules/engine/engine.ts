@@ -17,7 +17,7 @@ import {
 import {type Around, closuresOf, type Trial} from './closures.ts'
 import {comparisonOf, operators} from './operators.ts'
 
-/** An engine that answers every unknown in one way, the subject of its present run, and whether it met an unknown. */
+/** An engine that answers every unknown in one way, the context of its current run, and whether it met an unknown. */
 type Side = {engine: Engine; around: Around | null; metUnknown: boolean}
 type Desk = {conditions: Condition[]; asFalse: Side; asTrue: Side; last: Promise<unknown>}
 type Answer = {holds: boolean; leaves: LeafResult[]}

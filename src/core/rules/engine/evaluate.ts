@@ -41,7 +41,7 @@ export function ruleOf(catalogue: Catalogue, id: string): Rule {
 
 let engine: Promise<typeof import('./engine.ts')> | undefined
 
-/** The engine's answer for facts that are already read. The engine is loaded with the first question. */
+/** The engine's answer for facts that are already validated. The engine is imported on the first call. */
 export const evaluateByEngine = async (
   rule: Rule,
   periods: readonly Period[],

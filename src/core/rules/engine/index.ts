@@ -1,3 +1,5 @@
+// Loads and checks the rule files, and evaluates rules against the facts of a record.
+
 export {type CasesResult, runCases} from './cases.ts'
 export {type Catalogue, loadCatalogue} from './catalogue.ts'
 export {closuresOf} from './closures.ts'

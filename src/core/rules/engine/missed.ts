@@ -1,4 +1,4 @@
-// Tells a breach of law from what only misses a practice, a goal, or a day or number of the office's own.
+// Distinguishes a breach of law from missing only a practice, a goal, or a deadline or number that the office set.
 import {type Evaluation, fittingSentence, type Outcome, type Rule} from '#core/rules'
 
 /** Whether a result has the outcome `breached` although no law is known to be broken. */

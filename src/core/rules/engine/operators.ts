@@ -10,8 +10,8 @@ export type Operator = {
   against(type: FactType): FactType
   test(actual: Known, expected: Known): boolean
   /**
-   * For comparisons that deny something. They are false of null, which could mislead, so the file must first ask that
-   * there is a value.
+   * Marks a negative comparison. It is false for null, which could mislead, so the rule file must first require the
+   * fact to be `known`.
    */
   denies?: true
 }

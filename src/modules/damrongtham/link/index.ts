@@ -1,4 +1,4 @@
-// What Service Link adds to the module.
+// Service Link: the letters that forward a matter to an agency, and their follow-up.
 
 import type {Listener} from '#core'
 import {lazy} from '#lib'

@@ -1,3 +1,5 @@
+// The traffic log: who requested which page, when, and from where.
+
 import {canSome, type Module} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {lazy} from '#lib'
@@ -23,7 +25,7 @@ const logRuleSubject: RuleSubject = {
   async facts({db, clock}, which, on = null) {
     const log = await theLog(db)
     const today = dayNow(clock)
-    // what it held on another day is not known
+    // what the log held on another day is not known
     if (
       !log ||
       (on !== null && on !== clock.today()) ||

@@ -1,1 +1,3 @@
+// Appraisal forms as facts for the rules.
+
 export {appraisalRuleSubject} from './appraisal.rule-subject.ts'

@@ -1,3 +1,5 @@
+// The screening committee of a round, its opinions, and the decisions on its objections.
+
 export {nameCommittee, recordOpinion} from './screening.actions.ts'
 export type {ScreeningShown} from './screening.page.ts'
 export {readScreening} from './screening.read.ts'

@@ -1,3 +1,5 @@
+// The queries behind the list of officials: search, counts, and the list as of a past moment.
+
 export {cellOf, countsOf, forgetCounts, isOf, sumOf} from './counts.store.ts'
 export {
   columns,
