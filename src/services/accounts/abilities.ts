@@ -12,9 +12,9 @@ declare module '#core' {
 const heads = ['unit-head', 'head-of-office'] as const
 
 /**
- * The administrator keeps accounts, grants and settings, and no department's records. Nobody grants a role to himself,
- * or ties his own account to an official, because that would show him the official's record. What needs a second person
- * is confirmed neither by whoever granted it nor by whoever receives it.
+ * The administrator manages accounts, grants and settings, and no department's records. Nobody grants a role to
+ * himself, or ties his own account to an official, because that would show him the official's record. What needs a
+ * second person is confirmed neither by whoever granted it nor by whoever receives it.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   const me = actor.accountId

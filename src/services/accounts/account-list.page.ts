@@ -8,7 +8,7 @@ import {rolesUndone, undoneCallout} from './undone.ts'
 
 const pageSize = 50
 
-/** The address of the list with these filters. */
+/** The URL of the list with these filters. */
 function address(search: Partial<AccountSearch>): string {
   const query = new URLSearchParams()
   for (const name of ['q', 'state', 'role', 'after'] as const) if (search[name]) query.set(name, search[name])

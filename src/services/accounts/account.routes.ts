@@ -100,7 +100,7 @@ async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read
   return account
 }
 
-/** Reads the form, applies `action` to the account of the address, and returns to its page. */
+/** Reads the form, applies `action` to the account named in the path, and returns to its page. */
 async function act<S extends z.ZodType>(
   ctx: Ctx,
   deps: Deps,

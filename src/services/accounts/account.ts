@@ -15,7 +15,7 @@ export const accountNameField = requiredText(40)
 
 export const nameField = requiredText(255)
 
-/** The languages in the order of choice; Thai unless told otherwise. */
+/** The language defaults to Thai. */
 const langField = optionalChoice(langs).transform((lang) => lang ?? 'th')
 
 export const newAccount = z.object({
@@ -37,7 +37,6 @@ export const accountTie = z.object({officialId: optionalText(26)})
 
 export const accountClosure = z.object({reason: requiredText(2000)})
 
-/** Reopening asks for nothing. */
 export const accountReopening = z.object({})
 
 export const accountStates = ['open', 'closed'] as const

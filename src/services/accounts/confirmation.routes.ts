@@ -40,7 +40,7 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** The link of this address, for those who may confirm it. Whoever made it has seen it already. */
+/** The link named in the path, for those who may confirm it. Whoever made it has seen it already. */
 async function linkOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller

@@ -1,4 +1,4 @@
-// Puts a browser's description of itself into words that people recognise.
+// Turns a User-Agent header into a device name that people recognise.
 import type {Message} from '#lib'
 
 const browsers: [RegExp, string][] = [

@@ -1,5 +1,4 @@
-// Removes what identity no longer needs: expired sessions, ids of forms submitted long ago, failures that no longer
-// count.
+// Removes expired sessions, ids of forms submitted long ago, and sign-in failures that no longer count.
 import {type Deps, system, transact} from '#core'
 import {removeEndedSessions} from './session.store.ts'
 import {removeOldFailures} from './sign-in-failure.store.ts'

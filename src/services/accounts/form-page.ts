@@ -1,9 +1,9 @@
-// What the forms of identity share.
+// Helpers shared by the account forms.
 
 import type {Translate} from '#core'
 import type {Ctx, FieldDefinition, FormState} from '#web'
 
-/** An address in the language of this page: nobody is signed in whose own choice would be known. */
+/** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
 export const inLanguage = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
 
 const newPassword = {kind: 'password', autocomplete: 'new-password'} as const

@@ -1,4 +1,4 @@
-// What was given to whoever held an account ends when the account may have changed hands.
+// Events after which an account may have a new owner, so access given to the previous one must end.
 import type {Recorded} from '#core'
 
 const ending = [

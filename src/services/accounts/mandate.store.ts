@@ -31,7 +31,7 @@ export async function mandatesInForce(db: Reader, accountId: string, day: string
   return rows.map(mandateOf)
 }
 
-/** Accounts that may stand in for an office on a day, whatever the paper. */
+/** Accounts that may stand in for an office on a day, for any kind of approval request. */
 export async function standIns(db: Reader, office: Office, day: string): Promise<string[]> {
   const rows = await inForce(db, day).select('accountId').distinct().where('office', '=', office).execute()
   return rows.map(({accountId}) => accountId)

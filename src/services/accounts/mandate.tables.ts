@@ -21,7 +21,7 @@ export type MandateTable = {
   toDay: string | null
   orderNumber: string
   orderedOn: string
-  /** The order kept here that gave the mandate; null for one entered from paper. */
+  /** The order in this system that gave the mandate; null for one entered from paper. */
   orderId: string | null
   recordedBy: string | null
   recordedByName: string

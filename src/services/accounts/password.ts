@@ -28,7 +28,7 @@ export async function hashPassword(password: string): Promise<string> {
   return `$argon2id$v=19$m=${cost.memory},t=${cost.passes},p=${cost.parallelism}$${base64(nonce)}$${base64(key)}`
 }
 
-/** Compared against where there is no password: it costs as much as a real hash and never matches. */
+/** A dummy hash for when there is no password: it costs as much as a real hash and never matches. */
 const nobodys = `$argon2id$v=19$m=${cost.memory},t=${cost.passes},p=${cost.parallelism}$${base64(randomBytes(16))}$${base64(randomBytes(keyLength))}`
 
 /**

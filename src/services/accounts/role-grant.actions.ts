@@ -159,9 +159,9 @@ export async function revokeGrant(tx: Tx, id: string, {version, reason}: Seen & 
 }
 
 /**
- * Ends the roles that somebody was given for a duty he has no longer: those from before a day, or all. Nobody decides
- * this, so nobody's permission is asked. Roles over single records end with these, and the only administrator remains,
- * because nobody else could give that role again.
+ * Ends the roles that somebody was given for a duty he no longer has: those from before a day, or all. This is
+ * automatic, so no permission is checked. Roles over single records are left to end with their records, and the only
+ * administrator keeps his role, because nobody else could grant it again.
  */
 export async function endWithDuty(
   tx: Tx,

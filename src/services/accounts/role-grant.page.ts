@@ -143,7 +143,7 @@ function crumbOf(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: bool
   return {label: t('identity.confirmation.many'), href: '/accounts/confirmations'}
 }
 
-/** Who granted and confirmed a role, and why. */
+/** The facts of a grant: its period, its reason, and who granted, confirmed or revoked it. */
 function wordOf(row: GrantRow, lang: Lang) {
   const t = translator(lang)
   const at = (instant: string | null) => (instant === null ? null : formatInstant(instant, lang))

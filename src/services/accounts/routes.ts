@@ -5,7 +5,7 @@ import {ownAccountRoutes} from './own-account.routes.ts'
 import {roleGrantRoutes} from './role-grant.routes.ts'
 import {sessionRoutes} from './session.routes.ts'
 
-/** All pages of this part, in the order in which addresses are matched. */
+/** All pages of this service, in the order in which paths are matched. */
 export const routes: DefinePages = (router, deps) => {
   ownAccountRoutes(router, deps)
   sessionRoutes(router, deps)

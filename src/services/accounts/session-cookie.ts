@@ -1,5 +1,4 @@
-// The two cookies of identity: the session's, which ends with the browser, and the mark by which a browser is
-// recognised.
+// The two account cookies: the session's, which ends with the browser, and the one that marks a known device.
 import type {Config} from '#core'
 import type {Ctx} from '#web'
 import {knownDeviceCookie, knownDeviceDays} from './known-device.ts'

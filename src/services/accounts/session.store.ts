@@ -68,7 +68,7 @@ const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: SessionQuery
     .where('session.tokenHash', 'in', Object.values(hashes)),
 )
 
-/** Asks for 1, 2, 4, 8 ... hashes, the last one repeated, so that there are only a few different queries. */
+/** Pads the hashes to a power of two by repeating the last one, so that only a few queries need caching. */
 function askedFor(hashes: readonly string[], today: Day): SessionQuery {
   const query: SessionQuery = {today}
   const count = 2 ** Math.ceil(Math.log2(hashes.length))
@@ -78,7 +78,7 @@ function askedFor(hashes: readonly string[], today: Day): SessionQuery {
 
 /**
  * Finds the session of a token with its account; null when it has expired or was idle too long, or when the account is
- * closed. Sessions asked for at the same moment are read together.
+ * closed. Concurrent lookups are batched into one query.
  */
 export function sessionFinder(deps: {db: Reader; clock: Clock}) {
   const rowOf = together(async (hashes: string[]) => {
@@ -96,7 +96,7 @@ export function sessionFinder(deps: {db: Reader; clock: Clock}) {
   }
 }
 
-/** Notes that a session is in use, at most once a minute. */
+/** Whether the session's use was recorded within the last minute, so that it need not be written again. */
 export const isTouched = (lastSeenAt: string, now: string): boolean => Date.parse(now) - Date.parse(lastSeenAt) < 60_000
 
 export async function touchSession(db: Kysely<Database>, sessionId: string, now: string): Promise<void> {

@@ -36,8 +36,9 @@ export async function setUp(deps: Deps, caller: Caller, first: First, browser: B
 }
 
 /**
- * Makes sure that whoever asks can read the console. Attempts are counted.
- * @returns the key under which they are @throws Refusal invalid, too-many
+ * Checks the code shown on the server's console. Attempts are rate-limited.
+ * @returns the key under which the attempts are counted
+ * @throws Refusal invalid, too-many
  */
 export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<Counted> {
   const key = counted(deps, 'code', `setup ${networkOf(caller.address ?? '')}`)

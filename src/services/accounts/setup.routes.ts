@@ -22,7 +22,7 @@ import {setUp} from './setup.actions.ts'
 import {setupForm} from './setup.ts'
 import {sayingHowLong} from './sign-in.routes.ts'
 
-/** Leads every address to the first run until there is an account. */
+/** Redirects every request to the setup page until there is an account. */
 export function firstRun(deps: Deps): Middleware<State> {
   const isSetUp = knowsOnceSetUp(deps)
   return function leadToSetup(context, next) {
@@ -54,7 +54,7 @@ export function setupRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Accounts are never deleted, so once there is one, nobody needs to ask again. */
+/** Accounts are never deleted, so the answer is cached once there is one. */
 function knowsOnceSetUp(deps: Deps) {
   let known = false
   return async () => {

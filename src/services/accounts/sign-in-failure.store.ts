@@ -1,4 +1,4 @@
-// Failed attempts are rows, counted before the answer is known: a hundred guesses sent at once are a hundred failures.
+// Each attempt is stored as a failure before it is checked, so that parallel guesses are all counted.
 import {lockRow, upsert, type Writer} from '#core'
 import {type Limit, waitAfter} from './sign-in.ts'
 

@@ -39,8 +39,8 @@ const wrong = () => {
 }
 
 /**
- * Signs in with account name and password. Words, status and cost of a refusal are the same whether the account exists
- * or not, is closed, or has no password yet. `admit` may still refuse whoever knew the password.
+ * Signs in with account name and password. Message, status and cost of a refusal are the same whether the account
+ * exists or not, is closed, or has no password yet. `admit` may still refuse whoever knew the password.
  * @throws Refusal invalid; too-many with the seconds to wait
  */
 export async function signIn(

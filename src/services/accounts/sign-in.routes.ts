@@ -23,7 +23,7 @@ import {signIn} from './sign-in.actions.ts'
 import {localPath, signInForm} from './sign-in.ts'
 import {admitPassword, signOnOffer} from './sign-on/offer.ts'
 
-// the form has no one-time id: sent twice it signs in twice, and the second answer must carry its cookie too
+// The form has no submission id: sent twice it signs in twice, because the second response needs a cookie too.
 export function signInRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/sign-in',

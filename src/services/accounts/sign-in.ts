@@ -24,7 +24,7 @@ const day = 86_400
  */
 export const limits = {
   pair: {free: 5, first: 5, most: 300, forgotten: day},
-  /** The pair while somebody tries the same account from many addresses. */
+  /** Replaces `pair` while somebody tries the same account from many addresses. */
   pairUnderAttack: {free: 1, first: 30, most: 900, forgotten: day},
   device: {free: 5, first: 5, most: 300, forgotten: day},
   /** Many people share an office's address, so only many failures make it wait, and not for long. */
@@ -46,7 +46,7 @@ export function waitAfter(failures: number, {free, first, most}: Limit): number 
 
 const here = 'http://here.invalid'
 
-/** A path of this installation, or the first page: never another host, however it is written. */
+/** A path of this installation, or the home page: never another host, however it is written. */
 export function localPath(to: unknown): string {
   if (typeof to !== 'string' || !/^\/(?![/\\])[^\\\s]*$/.test(to)) return '/'
   if (!URL.canParse(to, here)) return '/'

@@ -33,11 +33,11 @@ export type SessionTable = {
   lastSeenAt: string
   address: string | null
   agent: string | null
-  /** 1 until it has passed the second factor. */
+  /** 1 until the session has passed the second factor. */
   awaitsSecond: number | null
   /** When its owner last proved who he is, if he did after opening it. */
   provenAt: string | null
-  /** How many apps were set up in it. */
+  /** How many authenticator apps were set up in this session. */
   appVersion: number | null
 }
 

@@ -1,6 +1,6 @@
-// Runs costly work a few pieces at a time, in the order in which it was asked for.
+// Limits how many costly calls run at once; the others wait in order.
 
-/** Runs the given functions, at most `most` of them at once. */
+/** Returns a function that runs at most `most` calls at once. */
 export function taking(most: number) {
   let running = 0
   const waiting: (() => void)[] = []

@@ -8,7 +8,7 @@ import {rolesOfNobody} from './role-grant.store.ts'
 
 const shownDays = 90
 
-/** Those the reader has to see to: the administrator all, a head those of his own office. */
+/** The unfilled roles that the reader must see to: all for the administrator, his own office's for a head. */
 export async function rolesUndone({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
   const since = new Date(Date.parse(clock.now()) - shownDays * 86_400_000).toISOString()
   const lost = await rolesOfNobody(db, since, clock.today())

@@ -30,14 +30,14 @@ export function whoAsks(deps: Deps): Middleware {
       ctx.state.lang = chosenLang(ctx) ?? session.lang
       return next()
     }
-    // a page is shown even while nothing can be written
+    // A failed write is ignored, so pages still load while the database cannot be written.
     if (!isTouched(session.lastSeenAt, now))
       await soon(
         deps,
         touchSession(deps.db, session.sessionId, now).catch(() => {}),
       )
     const {id, name, lang, officialId, sessionId} = session
-    // grants begin and end with days, so an ability is kept for one day only
+    // Grants begin and end by day, so an ability is cached for one day only.
     const key = `${id} ${session.accessVersion} ${today}`
     const found = known.get(key) ?? (await meet(deps, session, today))
     if (known.size >= maxCachedCallers) known.clear()

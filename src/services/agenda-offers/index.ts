@@ -1,7 +1,7 @@
 // How a module puts its records before a committee without knowing the committee module.
 import type {Ability, Deps, Reader} from '#core'
 
-/** All that a committee is told of a record put before it. */
+/** All that a committee sees of a record put before it. */
 export type Offer = {
   /** The record's id, and the unit whose people may deal with it. */
   id: string
@@ -31,7 +31,7 @@ export type OfferKind = {
     which: {ids: string[]} | {most: number},
   ): Promise<Offer[]>
   concerned(db: Reader, id: string): Promise<Concerned[]>
-  /** Message keys: what to write to the committee, and why it must not be told these words. */
+  /** `help` is the message key of the note's hint; `problem` returns the key of why a note may not be sent. */
   note?: {
     help: string
     problem(deps: Pick<Deps, 'keys'> & {db: Reader}, id: string, note: string): Promise<string | null>

@@ -1,4 +1,4 @@
-// Lets a program in as the owner of its token, where the token reaches.
+// Authenticates a request as the owner of its token, within the token's scope.
 import {type Deps, gathered, nameInTrail, soon} from '#core'
 import {forbidden, Refusal} from '#lib'
 import {actorOn, isTouched} from '#services/accounts'
@@ -27,7 +27,7 @@ export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void>
   ctx.state.account = {id: accountId, name: named, lang, officialId, sessionId: ''}
   const why = hindrance(deps, token, ctx.method, ctx.path)
   if (why) throw forbidden(`token.refused.${why}`)
-  // never kept: what is closed to tokens changes without a change of anybody's roles
+  // This ability is never cached, because what tokens may not access can change while nobody's roles do.
   const db = gathered(deps.db)
   const actor = {...(await actorOn(db, {id: accountId, name: ownerName, officialId}, today)), token: {id, name}}
   ctx.state.caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor, db)}

@@ -7,8 +7,8 @@ import {tokenPrefix} from './token.ts'
 const admit = lazy(async () => (await import('./admit.ts')).admit)
 
 /**
- * A request with a token is a program's: it is answered in JSON, and no cookie is read or given. A proxy may add a token
- * of its own to the requests of people; that one is passed over.
+ * A request with a token is answered in JSON, and no cookie is read or set. A proxy may add a bearer token of its own
+ * to browser requests; that one is ignored.
  */
 export const bearer = (deps: Deps): Middleware =>
   function findProgram(ctx, next) {

@@ -1,4 +1,4 @@
-// The OpenAPI document, read from the routers: a new route is in it by itself.
+// The OpenAPI document is built from the routers, so a new route appears in it automatically.
 import {readFileSync} from 'node:fs'
 import {z} from 'zod'
 import {type Deps, langs} from '#core'

@@ -1,4 +1,4 @@
-// For programs: tokens, and the description of the addresses.
+// The API for other programs: bearer tokens and the OpenAPI description.
 
 import type {Module} from '#core'
 import {lazy, once} from '#lib'

@@ -1,7 +1,7 @@
-// What a module offers to programs. A token reaches nothing that no module offers.
+// What a module exposes through the API. A token reaches only what some module exposes.
 import type {z} from 'zod'
 
-/** A list as the description tells of it. `before`: the name of its place in an address, where that is not `after`. */
+/** A list in the OpenAPI description. `place` names its paging parameter, `after` by default. */
 export type DescribedList = {
   summary: string
   query: Record<string, z.ZodType>
@@ -10,11 +10,11 @@ export type DescribedList = {
 }
 
 type Programs = {
-  /** The area of a token's scope to which the module's pages belong. Its words are `token.areas.<area>`. */
+  /** The area of a token's scope to which the module's pages belong. Its label is `token.areas.<area>`. */
   area: string
-  /** Addresses, in small letters, at which people sign or see what is sealed. */
+  /** Lower-case paths closed to tokens, because people sign or see sealed values there. */
   closed?: RegExp
-  /** By their addresses. */
+  /** The module's lists, by path. */
   lists?(): Promise<Record<string, DescribedList>>
 }
 

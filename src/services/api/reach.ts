@@ -1,4 +1,4 @@
-// Which addresses a token can reach at all. What it may do there is for its account's ability to say.
+// Which paths a token can reach at all. Its account's permissions decide what it may do there.
 import {unescape as decoded} from 'node:querystring'
 import type {Module} from '#core'
 
@@ -8,7 +8,7 @@ export const areasOf = (modules: readonly Module[]): string[] => [
   ...new Set(modules.flatMap(({api: programs}) => programs?.area ?? [])),
 ]
 
-/** In every department, what is sent to these addresses stands for a signature. */
+/** In every module, a POST to one of these paths counts as a signature. */
 const signing =
   /\/(signatures?|signed|proposal|confirmation|acknowledgement|certification|agreement|review|submission|issue|paper)\/?$/
 

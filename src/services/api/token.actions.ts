@@ -5,12 +5,13 @@ import {mailLink, queueMail} from '#services/mail'
 import {liveTokensOf} from './token.store.ts'
 import {mostTokens, type TokenInput, tokenPrefix, tokens, tokensPath} from './token.ts'
 
-/** `secret` is shown once and kept nowhere. */
+/** `secret` is shown once and never stored. */
 export type MadeToken = {id: string; secret: string}
 
 /**
- * People make tokens only for themselves. One from the command line stands on its owner's first page until he has seen it.
- * @throws Refusal forbidden; conflict: the account is closed, has enough of them, or lacks a second factor that is due
+ * People make tokens only for themselves. One made on the command line is shown on its owner's home page until he
+ * acknowledges it.
+ * @throws Refusal forbidden; conflict: the account is closed, has too many tokens, or lacks a required second factor
  */
 export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: TokenInput): Promise<MadeToken> {
   const owner = await accountById(tx.db, accountId)
@@ -47,7 +48,7 @@ export async function revokeToken(tx: Tx, id: string): Promise<string> {
   return token.accountId
 }
 
-/** Its owner says that he has seen a token that was made for him. */
+/** The owner acknowledges a token that was made for him. */
 export async function knowToken(tx: Tx, id: string): Promise<void> {
   const token = await tokens.lockForUpdate(tx, id, 'know', null)
   if (token.knownAt === null) await tokens.change(tx, token, {knownAt: tx.now}, 'known')

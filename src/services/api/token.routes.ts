@@ -109,7 +109,7 @@ function itemOf(row: TokenTable, today: Day, t: Translate) {
   }
 }
 
-/** A token outlives the session and passes no gate, so it needs as fresh a proof as a change of factors. */
+/** A token outlives the session and skips the second factor, so making one needs a recent proof. */
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit, formPath))
@@ -128,7 +128,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   show(ctx, deps, 'form', page, formState.status)
 }
 
-/** The secret is in this answer alone: a form that is sent again leads to the list. */
+/** Only this response shows the secret: a form that is sent again leads to the list. */
 async function submit(ctx: Ctx, deps: Deps): Promise<null> {
   await freshVisitOf(ctx, deps, formPath)
   const input = readForm(tokenInput(areasOf(deps.modules), deps.clock.today()), ctx.state.body)

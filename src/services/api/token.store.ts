@@ -25,7 +25,7 @@ export async function touchToken(db: Deps['db'], id: string, now: string): Promi
 
 const mostPast = 50
 
-/** Those that work or that their owner does not know of, then the latest others; of one account, or of all. */
+/** Live and unacknowledged tokens, then the latest others; of one account, or of all. */
 export async function listedTokens(db: Reader, ability: Ability, accountId: string | null, today: Day) {
   const seen = tokens.all(db, ability).orderBy('id', 'desc')
   const some = accountId === null ? seen : seen.where('accountId', '=', accountId)

@@ -22,7 +22,7 @@ export type TokenTable = {
   access: (typeof accesses)[number]
   lastDay: Day
   lastUsedAt: string | null
-  /** Since when its owner knows of it. Null for one from the command line, until he says so. */
+  /** When its owner learnt of it. Null for one from the command line, until he acknowledges it. */
   knownAt: string | null
   endedAt: string | null
   recordedAt: string
@@ -38,7 +38,7 @@ declare module '#core' {
 export const tokensPath = '/account/tokens'
 export const allTokensPath = '/api/tokens'
 
-/** By it people, and programs that look for leaked secrets, tell what they have before them. */
+/** The prefix lets people and secret scanners recognise a token. */
 export const tokenPrefix = 'mukda_'
 
 export const longestName = 60
@@ -78,7 +78,7 @@ export const tokens = entity('apiToken', {
       allow(['read', 'make', 'know', 'revoke'], 'Token', {accountId: actor.accountId})
       if (has('administrator')) allow(['read', 'revoke', 'oversee'], 'Token')
       if (!actor.token) return
-      // departments give roles and record signatures on pages of their own
+      // Modules grant roles and record signatures on their own pages too, so closing paths is not enough.
       forbid(['grant', 'revoke', 'confirm'], 'RoleGrant')
       forbid(['decide', 'record'], 'DecisionStep')
     },

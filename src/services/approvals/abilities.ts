@@ -7,17 +7,17 @@ declare module '#core' {
   }
 }
 
-/** Papers that pass through the governor's front office. */
+/** Approval requests that pass through the governor's front office. */
 const throughFrontOffice = {office: {$in: ['governor', 'deputy-governor']}}
 
-/** The Chief of the Provincial Office heads one unit, but papers of the whole province pass through him too. */
+/** The Chief of the Provincial Office heads one unit, but requests of the whole province pass through him too. */
 const reachOf = (office: Office, units: string[], provinces: string[]): string[] =>
   office === 'head-of-office' ? [...units, ...provinces] : units
 
 /**
- * The holder of an office decides the papers that reach it from his units; a delegate does so within his order, and
- * whoever acts for an office in its place. Whoever signed a paper may read it for good. The front office records what
- * was signed on paper but never decides. Nobody signs his own paper.
+ * The holder of an office decides the requests that reach it from his units; a delegate does so within his order, and
+ * whoever acts for an office in its place. Whoever signed a request may read it for good. The front office records what
+ * was signed on paper but never decides. Nobody signs his own request.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces, mandates}) => {
   if (actor.kind !== 'account') return

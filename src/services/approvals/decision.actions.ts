@@ -23,10 +23,10 @@ import type {DecisionStepTable, DecisionTable} from './tables.ts'
 type Proposal = {matter: string; subjectId: string; route: string | null; note: string | null}
 
 /**
- * Submits a paper for decision and freezes its content. Offices that only give an opinion and have nobody to give it
- * are skipped, which the route shows. Whether the record may be proposed is for its module to check beforehand. Returns
- * the paper's id.
- * @throws Refusal invalid at `route` when nobody can decide; conflict when a paper of this record is on its way already
+ * Creates an approval request and freezes its content. Offices that only give an opinion and have nobody to give it are
+ * skipped, which the route shows. The record's module must check beforehand that it may be proposed. Returns the
+ * request's id.
+ * @throws Refusal invalid at `route` when nobody can decide; conflict when the record has an open request already
  */
 export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
   const kind = await approvalKind(deps.modules, matter)
@@ -79,7 +79,7 @@ async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[]): 
   }
 }
 
-/** The paper and its present step. @throws Refusal not-found; conflict when somebody else was first */
+/** Locks the request and loads its current step. @throws Refusal not-found; conflict when somebody else was first */
 async function atStep(tx: Tx, id: string, version: number, act: 'decide' | 'record') {
   const known = await knownDecision(tx.db, tx.ability, id)
   const decision = known && (await lockedDecision(tx.db, id))
@@ -114,8 +114,8 @@ type OnPaper = Signature & {signer: string; signedOn: Day}
 
 /**
  * Records what was signed with a pen, entered by the front office. The day of the signature counts.
- * @throws Refusal invalid when the day lies in the future or before the paper came there, or when the signer was not
- * entitled on that day
+ * @throws Refusal invalid when the day lies in the future or before the request reached this step, or when the signer
+ * was not entitled on that day
  */
 export async function recordOnPaper(tx: Tx, deps: Deps, id: string, input: OnPaper): Promise<DecisionTable> {
   const found = await atStep(tx, id, input.version, 'record')
@@ -132,7 +132,7 @@ export async function recordOnPaper(tx: Tx, deps: Deps, id: string, input: OnPap
   return found.decision
 }
 
-/** Lets the proposer take his paper back before it is decided. */
+/** Lets the proposer take his request back before it is decided. */
 export async function recallRequest(
   tx: Tx,
   deps: Deps,
@@ -151,10 +151,7 @@ export async function recallRequest(
   await kind.ended(tx, decision.subjectId, ended, deps)
 }
 
-/**
- * Closes the paper of a returned record that is given up. It waits for nobody any more, and stays for those who read
- * it.
- */
+/** Closes the returned request of a record that is given up. It leaves all inboxes but can still be read. */
 export async function withdrawReturned(tx: Tx, subject: string, subjectId: string): Promise<void> {
   const [latest] = await decisionsOf(tx.db, subject, subjectId)
   if (latest?.state !== 'returned') return
@@ -162,7 +159,7 @@ export async function withdrawReturned(tx: Tx, subject: string, subjectId: strin
   tx.record(eventOf('withdrawn', latest))
 }
 
-/** The same for a record that is given up or rewritten while its paper may still be on its way. */
+/** Like `withdrawReturned`, for a record that is given up or rewritten while its request may still be open. */
 export async function withdrawRequest(tx: Tx, subject: string, subjectId: string): Promise<void> {
   const open = await openDecision(tx.db, subject, subjectId)
   const decision = open && (await lockedDecision(tx.db, open.id))
@@ -171,7 +168,7 @@ export async function withdrawRequest(tx: Tx, subject: string, subjectId: string
   tx.record(eventOf('recalled', decision))
 }
 
-/** Notes that somebody has opened the paper; only then may he sign it together with others. */
+/** Notes that somebody has opened the request; only then may he sign it in a batch. */
 export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void> {
   if (tx.actor.accountId === null) return
   await keepReading(tx.db, decision.id, tx.actor.accountId, tx.now)

@@ -1,4 +1,4 @@
-// A paper's page: what is proposed, its route, and the form for whoever has to sign it now.
+// An approval request's page: what is proposed, its route, and the form for whoever has to sign it now.
 
 import type {Translate} from '#core'
 import {newId} from '#lib'
@@ -47,8 +47,8 @@ export const stateBadge = (state: DecisionTable['state'], t: Translate) => ({
 type Route = {steps: readonly DecisionStepTable[]; able: readonly Entitled[]; readable: boolean}
 
 /**
- * The steps of the route. `able` are those who may sign the present one. The words written at a step are shown to those
- * who may read the paper.
+ * The steps of the route. `able` are those who may sign the current one. A signer's remarks are shown only to those who
+ * may read the request.
  */
 function stepItems({steps, able, readable}: Route, today: Day, t: Translate) {
   return steps
@@ -82,7 +82,7 @@ function waitsFor({sinceOn}: DecisionStepTable, able: readonly Entitled[], today
   return count > 0 ? t('decision.waitsFor', {names, count}) : t('decision.waitsToday', {names})
 }
 
-/** Where the paper can be returned to: the proposer, and each office before this one. */
+/** Where the request can be returned to: the proposer, and each office before this one. */
 const placesBefore = (steps: readonly DecisionStepTable[], place: number, t: Translate) => [
   {value: proposer, label: t('decision.proposer'), help: t('decision.follows.toProposer')},
   ...currentRound(steps)
@@ -96,7 +96,7 @@ const placesBefore = (steps: readonly DecisionStepTable[], place: number, t: Tra
 
 const proposer = '0'
 
-/** The form's default: a paper is returned to the proposer. */
+/** The form's default: a request is returned to the proposer. */
 export const usualAnswer = {returnTo: proposer}
 
 /** Describes what each answer does. */
@@ -147,7 +147,7 @@ type DecisionPageData = {
   able: Entitled[]
   /** In what capacity the reader may sign now; null when he may not. */
   mine: Entitled | null
-  /** The paper that has waited longest for the reader, where this one asks nothing of him. */
+  /** The request that has waited longest for the reader, when this one needs nothing from him. */
   next: {title: string; href: string} | null
   may: {recall: boolean; record: boolean}
   kindLabel: string
@@ -193,7 +193,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     },
     // keeps what was typed in a form that is no longer shown
     typed: formState.refused && !sign ? (typedIn(formState.values) ?? null) : null,
-    // to the list: the address of a paper may be a secret
+    // The link names only the list, because the URL of a request may itself be secret.
     line: may.recall || may.record ? linePath('paper', decisionsPath) : null,
     recall: may.recall ? `${path}/recall` : null,
     record: may.record ? `${path}/paper` : null,

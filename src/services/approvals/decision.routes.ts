@@ -41,7 +41,7 @@ import {isSecretRequest} from './secret-paper.ts'
 
 const one = `${decisionsPath}/:id`
 
-/** The pages of papers: reading, giving an opinion, deciding, recording what was signed on paper, recalling. */
+/** The pages of approval requests: reading, giving an opinion, deciding, recording a signature on paper, recalling. */
 export function decisionRoutes(router: Routes, deps: Deps): void {
   inboxRoutes(router, deps)
   formRoute(router, {
@@ -63,7 +63,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
 }
 
-/** The paper of this address, as far as this reader may know of it. */
+/** The request named in the path, if this reader may know of it. */
 async function paperOf(ctx: Ctx, deps: Deps): Promise<Known> {
   const {id = ''} = ctx.params
   const known = idPattern.test(id) ? await knownDecision(deps.db, ctx.state.caller.ability, id) : undefined
@@ -140,10 +140,7 @@ async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promis
   show(ctx, deps, 'form', page, formState.status)
 }
 
-/**
- * Answers a form that somebody else overtook with the paper as it is now, and with what was typed. @throws Refusal
- * forbidden
- */
+/** When somebody else acted first, shows the request as it is now, with what was typed. @throws Refusal forbidden */
 function noMore(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   if (!formState.refused) throw forbidden()
   return showPaper(ctx, deps, formState)

@@ -10,9 +10,7 @@ const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'De
     .select('step.decisionId')
     .where((where) => where.or(actions.map((action) => visible(ability, action, 'DecisionStep', 'step') as never)))
 
-/**
- * Papers whose content the reader may read: his own, those that reach his office, and those that a module lets him read.
- */
+/** Requests the reader may read: his own, those that reach his office, and those that a module opens to him. */
 export const readableIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('decision')
@@ -27,7 +25,7 @@ export const readableIds = (db: Reader, ability: Ability) =>
 export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> =>
   db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirst()
 
-/** The paper, if the reader may know of it; `readable` says whether he may read its content too. */
+/** The request, if the reader may know of it; `readable` says whether he may read its content too. */
 export async function knownDecision(
   db: Reader,
   ability: Ability,
@@ -66,11 +64,11 @@ export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTab
     .orderBy('place')
     .execute()
 
-/** What was said with the latest signature. */
+/** The remarks given with the latest signature. */
 export const lastWords = async (db: Reader, decisionId: string): Promise<string | null> =>
   (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')?.words ?? null
 
-/** The paper of this record that is still open, if any. */
+/** The request of this record that is still open, if any. */
 export const openDecision = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable | undefined> =>
   db
     .selectFrom('decision')
@@ -80,7 +78,7 @@ export const openDecision = (db: Reader, subject: string, subjectId: string): Pr
     .where('state', '=', 'open')
     .executeTakeFirst()
 
-/** All papers of a record, latest first. */
+/** All requests of a record, latest first. */
 export const decisionsOf = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable[]> =>
   db
     .selectFrom('decision')
@@ -90,7 +88,10 @@ export const decisionsOf = (db: Reader, subject: string, subjectId: string): Pro
     .orderBy('id', 'desc')
     .execute()
 
-/** For `DocumentTemplate.unkept`: the records whose paper of this matter went out. The matter is also the name of the form. */
+/**
+ * For `DocumentTemplate.unkept`: records whose request of this matter went out but was not archived. The matter is also
+ * the name of the template.
+ */
 export const unarchivedDecided =
   (matter: string) =>
   (db: Reader, after: string, most: number): Promise<{id: string; on: Day}[]> =>
@@ -120,7 +121,7 @@ export const updateDecision = (db: Writer, {id, version}: DecisionTable, changes
 export const updateStep = (db: Writer, id: string, changes: Partial<DecisionStepTable>) =>
   db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
 
-/** Whether the record of a paper is among those of a subquery. */
+/** Whether the record of a request is among those of a subquery. */
 export async function isAbout(db: Reader, id: string, subjectIds: Expression<unknown>): Promise<boolean> {
   const row = await db
     .selectFrom('decision')
@@ -143,7 +144,7 @@ export const dropSteps = (db: Writer, decisionId: string) =>
 export const keepReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
 
-/** Of these papers, those the account has read since they came to the office they are at. */
+/** Of these requests, those the account has read since they reached their current step. */
 export async function hasRead(db: Reader, accountId: string, decisionIds: string[]): Promise<Set<string>> {
   const read = new Set<string>()
   await inBatches(decisionIds, async (ids) => {

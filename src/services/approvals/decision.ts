@@ -1,4 +1,4 @@
-// Deciding: opinions in order, then a decision. A paper can be returned, with reasons, to any earlier office.
+// Deciding: opinions in order, then a decision. A request can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import type {Module} from '#core'
@@ -18,7 +18,7 @@ const outcomes = {
   orders: ['order', 'note', 'return'],
 } as const satisfies Record<RequestedAct, readonly Outcome[]>
 
-/** The possible answers at a step; the first lets the paper go on. */
+/** The possible answers at a step; the first lets the request go on. */
 export const outcomesOf = (kind: RequestedAct) => outcomes[kind]
 
 /** These answers need a reason. */
@@ -29,7 +29,7 @@ const allOutcomes = [...outcomes.opinion, ...outcomes.signature, ...outcomes.dec
 
 export const proposal = z.object({route: optionalText(60), note: optionalText(2000)})
 
-/** `places` are those the paper can be returned to: the proposer (0) and the offices before this one. */
+/** `returnTo` is the place the request is returned to: the proposer (0) or an office before this one. */
 const signatureFields = {
   outcome: choice(allOutcomes),
   words: optionalText(4000),
@@ -60,7 +60,7 @@ export function signatureProblems(
   return problems
 }
 
-/** All kinds of paper, by their matter. */
+/** All kinds of approval request, by their matter. */
 export async function approvalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {
   const all = modules.flatMap(({approvalKinds: papers}) => Object.entries(papers ?? {}))
   return new Map(await Promise.all(all.map(async ([matter, read]) => [matter, await read()] as const)))
@@ -81,8 +81,8 @@ export const hashOf = ({title, amount, document}: Frozen): string =>
     .digest('hex')
 
 /**
- * Whether two papers differ at most in spaces before Thai words. Those carry no meaning, and versions of the program set
- * them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
+ * Whether two requests differ at most in spaces before Thai words. Those carry no meaning, and versions of the program
+ * set them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
  */
 export const readsTheSame = (one: Frozen, other: Frozen): boolean => unspaced(one) === unspaced(other)
 
@@ -92,15 +92,15 @@ const unspaced = ({title, amount, document}: Frozen): string =>
 export const contentOf = ({content}: Pick<DecisionTable, 'content'>): DocumentBody =>
   JSON.parse(content) as DocumentBody
 
-/** Whether a paper took effect or was noted, rather than sent back, rejected or given up. */
+/** Whether a request took effect or was noted, rather than sent back, rejected or given up. */
 export const wentOut = (state: DecisionTable['state']): boolean => outStates.some((each) => each === state)
 export const outStates = ['approved', 'noted', 'ordered'] as const
 
-/** The names that people and units had when the paper was proposed. */
+/** The names that people and units had when the request was proposed. */
 export const namesOf = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
   names === null ? undefined : (JSON.parse(names) as Record<string, string>)
 
-/** The step at which a paper waits, if it is still open. */
+/** The step at which a request waits, if it is still open. */
 export const currentStep = (steps: readonly DecisionStepTable[]): DecisionStepTable | undefined =>
   steps.find(({state}) => state === 'current')
 

@@ -40,8 +40,8 @@ export async function entitled(params: EntitledDeps, db: Reader, step: Signed, d
 }
 
 /**
- * Everybody who could sign on some day since the paper came there. It is enough to look at the days on which a role or
- * mandate began.
+ * Everybody who could sign on some day since the request reached this step. It is enough to look at the days on which a
+ * role or mandate began.
  */
 export async function entitledSince(
   params: EntitledDeps,

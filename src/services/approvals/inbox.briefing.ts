@@ -3,7 +3,7 @@ import {asText, mostLines} from '#services/briefing'
 import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
-/** What has waited longest. The sheet lies on a desk, so a secret paper stands there without its title. */
+/** The requests that have waited longest. A printed briefing lies on a desk, so secret ones appear without a title. */
 export const briefingNews: NonNullable<Module['briefing']> = async ({db, modules}, {ability}) => {
   const [{count}, rows, kinds] = await Promise.all([
     countWaiting(db, ability, 'decide'),

@@ -1,4 +1,4 @@
-// The lists of papers: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
+// The lists of requests: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {outcomeTones, stateBadge} from './decision.page.ts'
@@ -93,9 +93,7 @@ function itemOf(
   }
 }
 
-/**
- * In an inbox the badge says what is asked of the reader; elsewhere it says how he answered, or how the paper stands.
- */
+/** In an inbox the badge says what is asked of the reader; elsewhere it shows his answer, or the request's state. */
 function badgeFor({kind, outcome, state}: ListedRow, list: ListName, t: Translate) {
   if (list === 'waiting' && kind) return {tone: 'attention', label: t(`decision.kind.${kind}`)}
   if (outcome) return {tone: outcomeTones[outcome], label: t(`decision.outcome.${outcome}`)}

@@ -1,4 +1,4 @@
-// The lists of papers, and signing several of them at once.
+// The lists of approval requests, and signing several of them at once.
 import {canSome, type Deps, transact} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, translatorFor} from '#web'
@@ -32,7 +32,7 @@ async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
   show(ctx, deps, 'approvals/paper/index', model)
 }
 
-/** What a list's papers need from its reader. */
+/** The permission that a list's requests need from its reader. */
 const askedIn: Partial<Record<ListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
 function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {
@@ -43,7 +43,7 @@ function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: 
 }
 
 /**
- * Signs each paper in a transaction of its own, so that one that was changed or decided meanwhile does not stop the
+ * Signs each request in a transaction of its own, so that one that was changed or decided meanwhile does not stop the
  * others. The form counts as submitted once.
  */
 async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {

@@ -1,4 +1,4 @@
-// Lists of papers: waiting for the reader, proposed or signed by him; and their numbers, for the first page.
+// Lists of requests that wait for the reader, or that he proposed or signed; and their counts for the home page.
 import {type ExpressionBuilder, sql} from 'kysely'
 import {type Ability, amongFew, type Database, type Reader, visible} from '#core'
 import type {DecisionStepTable} from './tables.ts'
@@ -28,7 +28,7 @@ function begunAfter(where: ExpressionBuilder<Database & {step: DecisionStepTable
   return where.or([later, where.and([where('step.since', '=', last), where('step.id', '>', id)])])
 }
 
-/** Papers that wait for this reader to decide, or to record what was signed on paper; the oldest first. */
+/** Requests that wait for this reader to decide, or to record what was signed on paper; the oldest first. */
 export const waiting = (db: Reader, ability: Ability, action: 'decide' | 'record', after: string | null) =>
   db
     .selectFrom('decisionStep as step')
@@ -46,7 +46,7 @@ export const waiting = (db: Reader, ability: Ability, action: 'decide' | 'record
 const latestOf = (matters: readonly string[], column: string) =>
   sql<string | null>`max(case when matter in (${sql.join(['', ...matters])}) then ${sql.ref(column)} end)`
 
-/** With the instant at which the latest came, and the latest of these secret matters. */
+/** Also returns when the latest request arrived, and when the latest of the matters in `secrets` did. */
 export const countWaiting = (db: Reader, ability: Ability, action: 'decide' | 'record', secrets: string[] = []) =>
   db
     .selectFrom('decisionStep as step')
@@ -58,10 +58,10 @@ export const countWaiting = (db: Reader, ability: Ability, action: 'decide' | 'r
 
 type Asker = {accountId: string; ability: Ability}
 
-/** A module may close a paper even to whoever proposed it. */
+/** A module may hide a request even from whoever proposed it. */
 const stillOpenTo = (ability: Ability) => amongFew(visible(ability, 'read', 'Decision', 'decision'))
 
-/** Papers proposed by the account, latest first, with their present step. */
+/** Requests proposed by the account, latest first, with their current step. */
 export const proposedBy = (db: Reader, {accountId, ability}: Asker, after: string | null) =>
   db
     .selectFrom('decision')
@@ -98,7 +98,7 @@ export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string 
     .limit(sql.lit(perPage + 1))
     .execute()
 
-/** How many of the account's papers are not decided yet. */
+/** How many of the account's requests are not decided yet. */
 export async function countOnTheirWay(db: Reader, {accountId, ability}: Asker): Promise<number> {
   const {count} = await db
     .selectFrom('decision')
@@ -110,7 +110,7 @@ export async function countOnTheirWay(db: Reader, {accountId, ability}: Asker): 
   return Number(count)
 }
 
-/** How many of the account's papers were returned and not proposed again. */
+/** How many of the account's requests were returned and not proposed again. */
 export const countReturned = (db: Reader, {accountId, ability}: Asker, secrets: string[]) =>
   db
     .selectFrom('decision')

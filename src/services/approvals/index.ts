@@ -1,4 +1,4 @@
-// Papers submitted for decision: the same way for plans, orders, reports and minutes.
+// Approval requests: plans, orders, reports and minutes are all submitted and decided the same way.
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import type {Tile} from '#services/tasks'

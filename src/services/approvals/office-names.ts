@@ -1,4 +1,4 @@
-// The names of the office and of units on papers.
+// The names of the office and of units on documents.
 import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -24,7 +24,7 @@ export async function letterheadOf(
   return (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId) ?? ''
 }
 
-/** What the head of a paper says of the offices it goes between. Kept with the names in its text. */
+/** The office and unit names in a document's head. They are frozen together with the names in its text. */
 export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader, unitId: string) => ({
   ...(await officeNames(deps, db, unitId)),
   letterhead: await letterheadOf(deps, db, unitId),

@@ -32,7 +32,7 @@ function page(
   )
 }
 
-/** `able`: everybody who could sign on some day since the paper came there. */
+/** `able`: everybody who could sign on some day since the request reached this step. */
 export function paperForm(
   read: {decision: Known; step: DecisionStepTable; steps: DecisionStepTable[]; able: Entitled[]},
   formState: FormState,

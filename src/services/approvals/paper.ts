@@ -1,18 +1,18 @@
-// A paper submitted for decision: what a module provides for it, and the form that all papers share.
+// An approval request: what a module provides for it, and the document format that all requests share.
 import type {Deps, Office, Reader, Translate, Tx} from '#core'
 import type {DocumentTemplate, Note} from '#services/documents'
 import type {Day} from '#thai'
 
 export type DocumentCell = {text: string; number: boolean}
 
-/** The parts of an official paper, in their order. The words are always Thai, as on every official paper. */
+/** The blocks of an official document. Their text is always Thai. */
 export type DocumentBlock =
   | {kind: 'heading'; text: string}
   | {kind: 'text'; text: string}
   | {kind: 'facts'; rows: {label: string; value: string}[]}
   | {kind: 'table'; head: DocumentCell[]; rows: DocumentCell[][]}
 
-/** What is frozen when a paper is proposed, shown to those who decide, and printed. */
+/** What is frozen when a request is proposed, shown to those who decide, and printed. */
 export type DocumentBody = {opening: string; blocks: DocumentBlock[]; closing: string}
 
 /** The blocks for the partials. Each table cell also names its column, because on a phone a cell stands alone. */
@@ -29,23 +29,23 @@ export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
 export const shownDocument = ({blocks, ...document}: DocumentBody) => ({...document, blocks: shownBlocks(blocks)})
 
 export type ApprovalRequest = {
-  /** The unit whose paper it is; it determines who may decide. */
+  /** The unit that the request belongs to; it determines who may decide. */
   unitId: string
   unitName: string
   /** เรื่อง */
   title: string
-  /** In satang, if the paper is about money: a delegate decides up to his limit. */
+  /** In satang, if the request is about money: a delegate decides up to his limit. */
   amount: number | null
   document: DocumentBody
-  /** What the paper asks of the last office; left out where it asks for approval. */
+  /** What the request asks of the last office; left out where it asks for approval. */
   asks?: 'information' | 'orders'
-  /** The names of people and units in the paper, by id. Left out where none of these names can change. */
+  /** The names of people and units in the document, by id. Left out where none of these names can change. */
   names?: Readonly<Record<string, string>>
 }
 
 /**
- * Helps to draw a paper that names units and people. Whoever is renamed while the paper is up keeps the earlier name in
- * it, because a name is not what is decided. `said` holds every name that was asked for.
+ * Helps to build a document that names units and people. Whoever is renamed while the request is open keeps the earlier
+ * name in it, because a name is not what is decided. `said` collects every name that `say` returned.
  */
 export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
   const said: Record<string, string> = {}
@@ -64,14 +64,14 @@ export type RouteStep = {office: Office; kind: 'opinion' | 'signature' | 'decisi
 export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
 
 /**
- * What an office is asked. The last one decides, unless the paper is a report, of which it takes note (`information`) or
- * whose proposed orders it gives (`orders`).
+ * What an office is asked. The last one decides, unless the document is a report, of which it takes note
+ * (`information`) or whose proposed orders it gives (`orders`).
  */
 export type RequestedAct = RouteStep['kind'] | NonNullable<ApprovalRequest['asks']>
 
 export type Ending = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
 
-/** How a paper ended. `on` is the day of the signature; `office` is the office that decided, whoever signed for it. */
+/** How a request ended. `on` is the day of the signature; `office` is the one that decided, whoever signed for it. */
 export type Ended = {
   decisionId: string
   state: Ending
@@ -82,29 +82,26 @@ export type Ended = {
   signature?: string[]
 }
 
-/** One kind of paper, by its matter in `Module.approvalKinds`. */
+/** One kind of approval request, by its matter in `Module.approvalKinds`. */
 export type ApprovalKind = {
   /** A message key. */
   label: string
-  /** The record the paper is about, by its subject's name in abilities. */
+  /** The record the request is about, by its subject's name in abilities. */
   subject: string
   /** The first route is the usual one. */
   routes: [RouteTemplate, ...RouteTemplate[]]
   href(subjectId: string): string
-  /**
-   * Draws the paper from the record as it is now, with the names it was proposed with; null when there is no such
-   * record.
-   */
+  /** Builds the request from the current record, with the names it was proposed with; null without such a record. */
   draw(db: Reader, subjectId: string, names?: ApprovalRequest['names']): Promise<ApprovalRequest | null>
   /** The mark at the top and bottom of each page that is printed of it: ลับ. */
   secrecy?: string
   /** Where only some of its records are secret: whether this one is. */
   isSecret?(db: Reader, subjectId: string): Promise<boolean>
-  /** Its print page, which is kept when the paper is approved or noted. */
+  /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
-  /** How certain the law is that it rests on. It stands beside the paper while that waits, and is not signed. */
+  /** A note on how certain its legal basis is. It is shown beside the open request and is not signed. */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
-  /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */
+  /** What has changed in the record since the request was approved or noted; shown beside the document. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** Brings the record into the state that follows from the decision. */
   ended(tx: Tx, subjectId: string, ended: Ended, deps: Deps): Promise<void>

@@ -1,5 +1,5 @@
-// The printed form of a paper: the memorandum, what is proposed, and the slip for handwritten signatures with a link
-// back to the record.
+// The printed request: the memorandum, what is proposed, and the slip for handwritten signatures with a link back to
+// the record.
 import {qrPicture} from '#services/documents'
 import {formatDay} from '#thai'
 import {contentOf, currentRound, decisionPath} from './decision.ts'
@@ -57,10 +57,10 @@ export function printPage({decision, steps, names, from, origin}: PrintPageData)
   }
 }
 
-/** `letter`: its number, which is left open for the pen until it is known. */
+/** `letter`: the letter's number, left blank to be written in by hand until it is known. */
 type Memo = {title: string; day: string; to: string; from: string; document: DocumentBody; letter?: string | null}
 
-/** บันทึกข้อความ: the head of an official memorandum with the paper under it; `from` is the letterhead of its unit. */
+/** บันทึกข้อความ: the head of an official memorandum with the document under it; `from` is its unit's letterhead. */
 export const memo = ({title, day, to, from, document, letter = null}: Memo) => ({
   title,
   crumbs: [],

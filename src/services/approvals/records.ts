@@ -1,4 +1,4 @@
-// Whoever may read a paper may read its events and its scans.
+// Whoever may read an approval request may read its events and its scans.
 
 import {canSome, type RecordKind} from '#core'
 import {decisionById, decisionTitles, readableIds} from './decision.store.ts'

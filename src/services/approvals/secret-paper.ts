@@ -2,7 +2,7 @@ import type {Module, Reader} from '#core'
 import {approvalKinds} from './decision.ts'
 import type {DecisionTable} from './tables.ts'
 
-/** Whether a paper is secret by its kind, or because its record is. */
+/** Whether a request is secret by its kind, or because its record is. */
 export async function isSecretRequest(
   {db, modules}: {db: Reader; modules: Module[]},
   {matter, subjectId}: Pick<DecisionTable, 'matter' | 'subjectId'>,

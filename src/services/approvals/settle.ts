@@ -1,4 +1,4 @@
-// What follows from a signature: the paper goes to the next office, returns to an earlier one, or ends.
+// What follows from a signature: the request goes to the next office, returns to an earlier one, or ends.
 
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
@@ -101,7 +101,7 @@ async function assertUnchanged(tx: Tx, deps: Deps, decision: DecisionTable): Pro
 
 const comingUp = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
 
-/** Asks everybody again, from the office the paper is returned to. */
+/** Asks everybody again, from the office the request is returned to. */
 async function askedAgain(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
   await dropSteps(tx.db, decision.id)
   const round = Math.max(...steps.map((step) => step.round)) + 1
@@ -112,7 +112,6 @@ async function askedAgain(tx: Tx, decision: DecisionTable, steps: DecisionStepTa
   return again
 }
 
-/** Closes the paper. */
 export async function close(tx: Tx, decision: DecisionTable, state: DecisionTable['state'], closedOn: Day) {
   await dropSteps(tx.db, decision.id)
   await updateDecision(tx.db, decision, {state, closedAt: tx.now, closedOn})

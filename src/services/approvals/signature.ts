@@ -1,10 +1,10 @@
-// The lines under a signature on Thai official papers.
+// The lines under a signature on Thai official documents.
 import type {Mandate, Office} from '#core'
 import type {Capacity} from './tables.ts'
 
 /**
- * `office` is the name of the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` that of the paper's unit, `unitHead` the
- * title of its head where he has one ('คลังจังหวัดมุกดาหาร').
+ * `office` is the name of the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` that of the document's unit,
+ * `unitHead` the title of its head where he has one ('คลังจังหวัดมุกดาหาร').
  */
 export type Names = {office: string; unit: string; unitHead?: string}
 

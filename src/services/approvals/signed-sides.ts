@@ -1,4 +1,4 @@
-// The signatures of all sides under a paper, for the record's page and its print.
+// The signatures of all sides under a document, for the record's page and its print.
 import type {Reader} from '#core'
 import type {Day} from '#thai'
 import {stepsOf} from './decision.store.ts'

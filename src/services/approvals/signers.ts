@@ -1,5 +1,4 @@
-// Who may sign a paper that needs no decision, such as a certificate: the holder of an office, or whoever stands in for
-// him.
+// Who may sign a document that needs no approval, such as a certificate: an office's holder or his stand-in.
 import type {Deps, Office, Reader} from '#core'
 import {entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
@@ -12,10 +11,7 @@ export type Signer = {id: string; office: Office; lines: string[]}
 
 const noName = ' '.repeat(46)
 
-/**
- * The possible signers of each office in turn, as of today. When nobody holds the first office, the paper bears its
- * post alone.
- */
+/** Today's possible signers of each office. When nobody holds the first office, the document bears its post alone. */
 export async function signersOf(
   deps: Pick<Deps, 'abilityOf' | 'modules' | 'clock'>,
   db: Reader,

@@ -1,4 +1,4 @@
-// Creates the steps of a paper and begins one after the other, skipping opinions that nobody can give.
+// Creates the steps of a request and begins one after the other, skipping opinions that nobody can give.
 
 import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
@@ -7,7 +7,7 @@ import {updateStep} from './decision.store.ts'
 import {entitled} from './entitled.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-/** A paper's event in the trail. */
+/** A request's event in the trail. */
 export const eventOf = (verb: string, {id, unitId}: DecisionTable) => ({
   type: `decision.paper.${verb}`,
   subject: 'Decision',

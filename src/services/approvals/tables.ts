@@ -10,8 +10,8 @@ declare module '#core' {
 }
 
 /**
- * A paper as it was proposed. `content` is frozen and `contentHash` is its SHA-256; `names` are the names in it, by id,
- * and those in its head, as JSON.
+ * An approval request as it was proposed. `content` is frozen and `contentHash` is its SHA-256; `names` are the names
+ * in it, by id, and those in its head, as JSON.
  */
 export type DecisionTable = {
   id: string
@@ -29,7 +29,7 @@ export type DecisionTable = {
   proposedByName: string
   proposedAt: string
   proposedOn: string
-  /** `withdrawn`: the paper was returned and its proposer gave the matter up. */
+  /** `withdrawn`: the request was returned and its proposer gave the matter up. */
   state: 'open' | Ending | 'withdrawn'
   closedAt: string | null
   closedOn: string | null
@@ -40,7 +40,7 @@ export type Outcome = 'agree' | 'disagree' | 'sign' | 'decline' | 'approve' | 'r
 type StepState = 'coming' | 'current' | 'done' | 'passed-over' | 'dropped'
 export type Capacity = 'holder' | MandateKind
 
-/** One office on the route. A paper returned to an earlier office goes up again in another round. */
+/** One office on the route. A request returned to an earlier office goes up again in another round. */
 export type DecisionStepTable = {
   id: string
   decisionId: string
@@ -54,11 +54,11 @@ export type DecisionStepTable = {
   amount: number | null
   proposedBy: string | null
   since: string | null
-  /** The day on which the paper came to this office: the day the office before it signed. */
+  /** The day on which the request came to this office: the day the office before it signed. */
   sinceOn: string | null
   outcome: Outcome | null
   words: string | null
-  /** The place the paper was returned to; 0 is the proposer. */
+  /** The place the request was returned to; 0 is the proposer. */
   returnedTo: number | null
   signedBy: string | null
   signedByName: string | null

@@ -1,4 +1,4 @@
-// Backups in the folder that the administrator named. Each night's has its day in its name, and the oldest ones go.
+// Nightly backups into the configured folder. Each has its day in its name, and the oldest are deleted.
 import {mkdir, readdir, rm} from 'node:fs/promises'
 import {join} from 'node:path'
 import {type Caller, type Deps, transact} from '#core'

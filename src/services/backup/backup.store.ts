@@ -1,4 +1,4 @@
-// A backup is known by its event, which is also in every later backup.
+// Backups have no table: each is logged as an event, which every later backup contains too.
 import type {Reader} from '#core'
 
 export const makeBackupJob = 'backup.make'
@@ -8,7 +8,7 @@ export const backupMade = 'backup.file.made'
 export const backupsMade = (db: Reader) =>
   db.selectFrom('event').select('subjectId').where('subject', '=', backupSubject)
 
-/** The instant of the last good one. */
+/** When the last successful backup was made. */
 export async function lastBackup(db: Reader): Promise<string | null> {
   const row = await db
     .selectFrom('event')
@@ -20,7 +20,7 @@ export async function lastBackup(db: Reader): Promise<string | null> {
   return row?.at ?? null
 }
 
-/** When anything was recorded first. */
+/** The time of the first event in the trail. */
 export async function firstInstant(db: Reader): Promise<string | null> {
   const row = await db.selectFrom('event').select('at').orderBy('id').limit(1).executeTakeFirst()
   return row?.at ?? null

@@ -13,7 +13,7 @@ export type Made = {file: string; bytes: number; records: number; attachments: n
 const pieceRows = 500
 const pieceBytes = 2_000_000
 
-/** Bytes stand in JSON as an object, which no column of ours holds otherwise. */
+/** Binary values are written as a JSON object, which no other column value can be. */
 const asJson = (value: unknown): unknown =>
   value instanceof Uint8Array ? {bytes: Buffer.from(value).toString('base64')} : value
 

@@ -24,13 +24,13 @@ export async function restoreFirst(
   } catch (error) {
     throw isDenied(error) ? conflict('backup.problem.notOwner') : error
   } finally {
-    // after a failure the installation is new again
+    // After a failure this leaves an empty installation again.
     await migrate(owner)
     if (owner !== deps.db) await owner.destroy()
   }
 }
 
-/** Nothing is taken away for a file that cannot be used. */
+/** Validates the whole file first, so that no table is dropped for a backup that cannot be used. */
 async function readThrough({db, keys, config}: Deps, file: string): Promise<void> {
   try {
     await headOf(db, keys, file)

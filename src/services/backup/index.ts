@@ -1,3 +1,4 @@
+// Encrypted one-file backups of the whole database, made nightly or on demand, and their restore.
 import {canSome, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
 import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'

@@ -22,9 +22,9 @@ export function whyNot(error: unknown): string | null {
 export async function restoreBackup(db: Kysely<Database>, keys: Keys, file: string): Promise<Restored> {
   if ((await tablesOf(db)).length > 0) throw new NotEmpty()
   const {madeAt, migrations} = await headOf(db, keys, file)
-  // the tables as they were then; what came later is done to the records too
+  // Creates the schema as it was at the backup; later migrations then run on the restored records.
   await migrate(db, migrations)
-  // a server that runs beside may just have planned its nights
+  // A running server may already have queued its nightly jobs in the new tables.
   await db.deleteFrom('job').execute()
   const counted = {records: 0, attachments: 0}
   await inEmpty(db, async (insert) => {

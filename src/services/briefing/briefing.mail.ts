@@ -1,4 +1,4 @@
-// The Monday page by mail: its four numbers and a link.
+// The briefing by mail: its four numbers and a link.
 import {can, type Deps, transact, translator} from '#core'
 import {accountById, actorOfAccount} from '#services/accounts'
 import {type JobRunner, planJob} from '#services/jobs'

@@ -2,7 +2,7 @@ import type {Caller, Deps, Translate} from '#core'
 import {addDays} from '#thai'
 import {type BriefingNews, fitted} from './briefing.ts'
 
-/** Asks every module, and knows none of them. */
+/** Collects the briefing from every module's `briefing` hook. */
 export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   const from = deps.clock.today()
   const week = {from, to: addDays(from, 6)}
@@ -13,7 +13,7 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   return {title: t('monday.title'), week: t('monday.week', week), parts: fitted(news.flat(), t)}
 }
 
-/** As a number only, because some are of dockets. */
+/** The reader's overdue tasks, as a count only, because some belong to dockets. */
 async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
   const tasks = (await Promise.all(deps.modules.map((module) => module.tasks?.(deps, caller) ?? []))).flat()
   const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())

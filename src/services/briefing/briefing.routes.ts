@@ -13,7 +13,7 @@ const back = '/monday'
 const print = '/monday/print'
 const wishInput = z.object({monday: choice(['on', 'off'])})
 
-/** The id of his account. */
+/** Requires the permission to read the briefing, and returns the caller's account id. */
 function reader({state: {caller}}: Ctx): string {
   if (!caller.actor.accountId || !can(caller.ability, 'read', 'Monday', {})) throw notFound()
   return caller.actor.accountId

@@ -2,7 +2,7 @@ import type {Reader, Writer} from '#core'
 
 declare module '#core' {
   interface Database {
-    /** Who wants the page by mail. */
+    /** Accounts that want the briefing by mail. */
     mondayWish: {accountId: string}
   }
 }

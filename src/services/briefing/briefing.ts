@@ -1,4 +1,4 @@
-// The governor's Monday page: what modules tell for it, and how much of that one sheet holds.
+// What modules contribute to the governor's briefing, and how much of it fits on one sheet.
 import type {Caller, Deps, Translate} from '#core'
 import type {Message} from '#lib'
 import {lengthOf} from '#services/documents'
@@ -47,14 +47,14 @@ export const lateByAgency = (
   })),
 })
 
-/** The first of each list, then the second of each. */
+/** Interleaves the lists: the first of each, then the second of each. */
 const inTurns = <T>(lists: readonly T[][]): T[] =>
   Array.from({length: mostLines}, (_, at) => lists.flatMap((list) => list.slice(at, at + 1))).flat()
 
-/** In Thai letters, of which the widest Latin ones take nearly two. */
+/** The width in Thai letters; the widest Latin letters count nearly double. */
 const widthOf = (text: string): number => lengthOf(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
 
-/** At most two lines, with room for a word that is carried over. */
+/** Cuts a text to two lines, with room for a word that wraps. */
 function clipped(text: string): string {
   const letters = [...text.replace(/\s+/g, ' ').matchAll(/.\p{Mn}*/gu)].map(([letter]) => letter)
   let taken = 0
@@ -67,7 +67,10 @@ function clipped(text: string): string {
   return letters.join('')
 }
 
-/** The four parts, which take lines in turns until the sheet is full. Each keeps one for 'none' or 'and n more', until it is whole. */
+/**
+ * The four sections, which take lines in turn until the sheet is full. Each reserves a line for 'none' or 'and n more',
+ * unless all its items are shown.
+ */
 export function fitted(news: readonly BriefingNews[], t: Translate) {
   const say = ({key, values}: Message) => t(key, values)
   const parts = briefingSections.map((part) => {

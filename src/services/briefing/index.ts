@@ -1,4 +1,4 @@
-// The governor's Monday page: one A4 of what to sign, what is late, the worst risks and the week's meetings.
+// The governor's weekly briefing: one A4 of what to sign, what is late, the worst risks and the week's meetings.
 import {can, type Module} from '#core'
 import {lazy} from '#lib'
 import {hasMail} from '#services/mail'

@@ -15,7 +15,7 @@ export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Pr
     .sort((one, other) => (order(one) < order(other) ? -1 : 1))
 }
 
-/** A task is known by its page and what is to be done there, so that it stays the same entry when its day moves. */
+/** A task's key comes from its page and label, so that it stays the same entry when its due date moves. */
 async function deadlinesOf({tasks, calendar}: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
   if (!tasks || !calendar?.deadline) return []
   const alike = new Map<string, number>()

@@ -1,4 +1,4 @@
-// What departments put into calendars. Strangers' servers read it: it names no person, and no subject that is secret.
+// What modules put into calendars. Outside servers read it, so it names no person and no secret subject.
 
 import type {Caller, Deps} from '#core'
 import type {Message} from '#lib'
@@ -9,11 +9,11 @@ import type {Day} from '#thai'
 export type Days = {from: Day; to: Day}
 
 export type CalendarEntry = {
-  /** The same whatever changes: `meeting-<id>`. */
+  /** A stable id, such as `meeting-<id>`. */
   key: string
   kind: 'meeting' | 'audit' | 'deadline'
   label: Message
-  /** In place of `label`, where what is filled into it has two languages. */
+  /** Replaces `label` in English, where the values filled into it differ by language. */
   english?: Message
   note?: Message
   place?: Message
@@ -29,13 +29,13 @@ export type CalendarEntry = {
 }
 
 type CalendarSource = {
-  /** Words for one of the module's tasks that has a day. Without this, or for null, the task stands in no calendar. */
+  /** The label of one of the module's tasks that has a due date. Without this, or for null, the task is left out. */
   deadline?(task: Task): {label: Message; href?: string} | null
-  /** Those outside the days are dropped afterwards. */
+  /** May return entries outside `days`; those are dropped afterwards. */
   entries?(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]>
 }
 
-/** A task under its own label, unless something is filled into that. */
+/** Uses the task's own label, or a generic one when values are filled into it. */
 export const plainDeadline = ({label}: Task) => ({label: label.values ? {key: 'calendar.task'} : label})
 
 declare module '#core' {

@@ -6,7 +6,7 @@ import {changeFeed, insertFeed, lockedFeed} from './feed.store.ts'
 const tell = (tx: Tx, accountId: string, verb: string) =>
   tx.record({type: `identity.account.calendar-${verb}`, subject: 'Account', subjectId: accountId})
 
-/** An earlier address ends. @returns the token, which is stored nowhere. @throws Refusal conflict */
+/** Replaces any earlier feed URL. @returns the token, which is never stored @throws Refusal conflict */
 export async function makeFeed(tx: Tx, accountId: string, version: number): Promise<{token: string}> {
   const feed = await lockedFeed(tx.db, accountId)
   if ((feed?.version ?? 0) !== version) throw conflict('calendar.changed')
@@ -16,7 +16,7 @@ export async function makeFeed(tx: Tx, accountId: string, version: number): Prom
   if (feed) await changeFeed(tx.db, accountId, made)
   else await insertFeed(tx.db, {...made, accountId, digest: null, revision: 0})
   tell(tx, accountId, feed?.tokenHash ? 'renewed' : 'made')
-  // in an object: a text would be kept as the address to which the form led
+  // `transact` would store a plain string as the form's redirect target, so the token is wrapped in an object.
   return {token}
 }
 

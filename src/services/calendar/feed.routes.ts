@@ -45,7 +45,7 @@ export function feedRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** @param link the address that was just made, which no other page shows */
+/** @param link the feed URL that was just made, which no other page shows */
 async function showPage(ctx: Ctx, deps: Deps, formState: FormState, link: string | null = null): Promise<void> {
   const t = translatorFor(ctx)
   const feed = await feedOf(deps.db, ownerOf(ctx).id)

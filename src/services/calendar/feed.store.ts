@@ -1,8 +1,8 @@
 import {lockRow, type Reader, type Writer} from '#core'
 
 /**
- * `tokenHash` is null once the address is revoked. `digest` is of the entries without a sequence of their own as they
- * were last sent, and `revision` counts their changes. `version` counts what the owner did.
+ * `tokenHash` is null once the feed is revoked. `digest` is the hash of the entries without a sequence of their own as
+ * they were last sent, and `revision` counts their changes. `version` counts the owner's changes.
  */
 export type FeedTable = {
   accountId: string
@@ -27,7 +27,7 @@ export const feedOf = (db: Reader, accountId: string) => feeds(db).where('accoun
 export const feedByToken = (db: Reader, tokenHash: string) =>
   feeds(db).where('tokenHash', '=', tokenHash).executeTakeFirst()
 
-/** Locks the account, which is there before its first feed. */
+/** Locks the account row too, because there may be no feed row yet. */
 export async function lockedFeed(db: Writer, accountId: string): Promise<FeedTable | undefined> {
   await lockRow(db, db.selectFrom('account').select('id').where('id', '=', accountId)).execute()
   return lockRow(db, feeds(db).where('accountId', '=', accountId)).executeTakeFirst()
@@ -38,7 +38,7 @@ export const insertFeed = (db: Writer, feed: FeedTable) => db.insertInto('calend
 export const changeFeed = (db: Writer, accountId: string, changes: Partial<FeedTable>) =>
   db.updateTable('calendarFeed').set(changes).where('accountId', '=', accountId).execute()
 
-/** Like the use of a session, that of a feed is no event. */
+/** Using a feed, like using a session, is not logged in the trail. */
 export async function noteUse(
   db: Pick<Writer, 'updateTable'>,
   {accountId, version}: FeedTable,

@@ -11,7 +11,7 @@ import {feedText} from './ics.ts'
 export const daysBack = 90
 export const daysAhead = 400
 
-/** @throws Refusal not-found, alike for an address that never was, was revoked, or is of a closed account */
+/** @throws Refusal not-found, alike for a token that is unknown, revoked, or of a closed account */
 export async function feedFor(deps: Deps, token: string, site: string): Promise<string> {
   const db = gathered(deps.db)
   const now = deps.clock.now()
@@ -25,7 +25,7 @@ export async function feedFor(deps: Deps, token: string, site: string): Promise<
   const entries = await entriesBetween({...deps, db}, caller, days)
   const digest = hash('sha256', JSON.stringify(entries.filter(({sequence}) => sequence === undefined)))
   const revision = feed.revision + (digest === feed.digest ? 0 : 1)
-  // a feed is sent even while nothing can be written
+  // A failed write is ignored, so the feed is still sent while the database cannot be written.
   if (revision > feed.revision || !feed.usedAt || !isTouched(feed.usedAt, now))
     await soon(
       deps,

@@ -10,7 +10,7 @@ import type {Message} from '#lib'
 import {addDays, type Lang} from '#thai'
 import type {CalendarEntry} from './entry.ts'
 
-/** A notice says when a meeting begins, but not when it ends. */
+/** A meeting's notice gives no end time, so two hours are assumed. */
 const meetingMs = 2 * 3_600_000
 
 const prodId = '//Mukda//Calendar//TH'

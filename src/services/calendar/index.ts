@@ -1,4 +1,4 @@
-// Each person's meetings, audits and deadlines, for the calendar that he uses anyway.
+// A calendar feed of each person's meetings, audits and deadlines, for the calendar program that he already uses.
 
 import type {Module} from '#core'
 import {lazy} from '#lib'
@@ -19,7 +19,7 @@ export const calendar: Module = {
   listeners: [
     {
       hears: ['Account'],
-      // the address does not come back when the account is opened again
+      // The feed is revoked for good, so reopening the account does not bring it back.
       async listen(tx, events) {
         for (const accountId of changedHands(events)) {
           await revokeFeed(tx, accountId)

@@ -1,4 +1,4 @@
-// Sends a paper by mail. Whatever its module offers, nothing with a mark of secrecy leaves here.
+// Sends a document by mail. A document marked secret is never sent, whatever its module offers.
 
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem} from '#lib'
@@ -24,7 +24,7 @@ export async function paperToSend(deps: Deps, caller: Caller, of: Of, name: stri
   return paper
 }
 
-/** What the sender saw: the edition, and how often the paper had been sent. */
+/** A version stamp of what the sender saw: the edition, and how often the document had been sent. */
 export const standOf = ({name, label, edition}: Outgoing, links: readonly Way[]): string =>
   `${label} ${edition} ${links.filter(({paper}) => paper === name).length}`
 
@@ -106,7 +106,7 @@ async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: 
   return found
 }
 
-/** Without its secret papers; null when nothing is left. */
+/** The content without its secret enclosures; null when nothing is left. */
 function mailable(content: Content | null): Content | null {
   const enclosures = content?.enclosures.filter((each) => !isSecret(each)) ?? []
   return content && (enclosures.length > 0 || content.entry) ? {...content, enclosures} : null

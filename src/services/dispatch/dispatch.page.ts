@@ -1,4 +1,4 @@
-// The way of a record's papers on its page, and what failed on the sender's first page.
+// The delivery history on a record's page, and failed deliveries on the sender's home page.
 import {type Module, type Translate, translator} from '#core'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
@@ -11,7 +11,7 @@ const tones = {waiting: 'info', sent: 'good', failed: 'attention'}
 export const isOfEdition = (link: Way, {label, edition}: Outgoing): boolean =>
   link.label === label && link.edition === edition
 
-/** The last mail to each recipient of a paper. */
+/** The last mail to each recipient of a document. */
 export const lastWays = (links: readonly Way[], {name}: Outgoing): Way[] => [
   ...new Map(
     links.filter(({paper}) => paper === name).map((link) => [link.accountId ?? link.recipient, link]),
@@ -59,7 +59,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
 const toldForMs = 14 * 86_400_000
 const patienceMs = 3_600_000
 
-/** A mail that failed, or has waited for an hour. */
+/** Tasks for the sender's mail that failed, or has waited for an hour. */
 export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock}, {actor}) => {
   const ago = (ms: number) => new Date(Date.parse(clock.now()) - ms).toISOString()
   const links = (await untaken(db, actor.accountId ?? '', ago(toldForMs))).filter(

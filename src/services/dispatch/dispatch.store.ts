@@ -21,14 +21,14 @@ export const linksOf = (db: Reader, {subject, id}: Of) =>
 
 export const insertDispatch = (db: Writer, row: DispatchTable) => db.insertInto('dispatch').values(row).execute()
 
-/** Those of which the trail may have yet to be told something; a mail that failed can be tried again. */
+/** Dispatches whose outcome may still have to be logged; a mail that failed can be retried. */
 export const unsettled = (db: Reader) =>
   withMail(db)
     .where('dispatch.state', 'in', ['waiting', 'failed'])
     .where((where) => where('dispatch.state', '=', 'waiting').or('mail.state', 'in', ['waiting', 'sent']))
     .execute()
 
-/** False when it is gone, or another program was first. */
+/** False when the dispatch was deleted, or another process settled it first. */
 export async function settle(db: Writer, {id, state: was}: Way, state: DispatchTable['state']): Promise<boolean> {
   const row = await lockRow(db, db.selectFrom('dispatch').select('state').where('id', '=', id)).executeTakeFirst()
   if (row?.state !== was) return false
@@ -36,7 +36,10 @@ export async function settle(db: Writer, {id, state: was}: Way, state: DispatchT
   return true
 }
 
-/** What the server has not taken of a sender's mail, unless the paper was sent again: to him, or to another address. */
+/**
+ * A sender's mail that the server has not accepted, unless the document was sent again to the same account or to a
+ * typed address.
+ */
 export const untaken = (db: Reader, senderId: string, since: string) =>
   withMail(db)
     .where('dispatch.state', 'in', ['waiting', 'failed'])

@@ -1,4 +1,4 @@
-// A dispatch is one paper on its way to one recipient, by mail.
+// A dispatch is one document mailed to one recipient.
 import type {Ability, Caller, Deps, Tx} from '#core'
 import type {CalendarEntry} from '#services/calendar'
 import type {Enclosure} from '#services/documents'
@@ -23,7 +23,7 @@ export type DispatchTable = {
   edition: number
   recipient: string
   accountId: string | null
-  /** What the trail has been told. */
+  /** The state that was last logged in the trail. */
   state: 'waiting' | 'sent' | 'failed'
   senderId: string
   recordedAt: string
@@ -32,7 +32,7 @@ export type DispatchTable = {
 
 export type Of = {subject: string; id: string}
 
-/** Without an account he gets nothing unless his address is typed. */
+/** A recipient without an account gets mail only if the sender types his address. */
 export type Recipient = {name: string; accountId: string | null}
 
 /** What one recipient gets. `subject` and `text` are read by every server on the way. */
@@ -46,7 +46,7 @@ export type Content = {
   discreet?: boolean
 }
 
-/** A paper of a record that has gone out. `name` stands in its address; `label` is in Thai, as the paper is. */
+/** An issued document of a record. `name` is used in its URL; `label` is in Thai, as the document is. */
 export type Outgoing = {
   name: string
   label: string
@@ -56,7 +56,7 @@ export type Outgoing = {
   back: string
   /** Nothing of it may go by mail. */
   secret?: boolean
-  /** Its time has passed: its way is still shown. */
+  /** It can no longer be sent, but its delivery history is still shown. */
   over?: boolean
   /** A message that tells the sender what the mail holds and lacks. */
   help?: string
@@ -65,16 +65,16 @@ export type Outgoing = {
   contentFor(ability: Ability | null): Promise<Content | null>
 }
 
-/** The server took a paper for these recipients. */
+/** The mail server accepted a document for these recipients. */
 type Taken = {id: string; paper: string; recipients: string[]; on: Day}
 
-/** The papers of one kind of record that may go by mail. */
+/** The documents of one kind of record that may go by mail. */
 export type Dispatching = {
-  /** Those that have gone out; none unless this caller sends them. */
+  /** The record's issued documents; none unless this caller may send them. */
   papers(deps: Deps, caller: Caller, id: string): Promise<Outgoing[]>
-  /** Locks a record that could be destroyed while its paper is being sent. */
+  /** Locks a record that could be destroyed while its document is being sent. */
   lock?(tx: Tx, id: string): Promise<unknown>
-  /** Enters it in the record's own list of who got what. */
+  /** Adds the delivery to the record's own list of who got what. */
   taken?(tx: Tx, taken: Taken): Promise<void>
 }
 

@@ -1,4 +1,4 @@
-// Tells the trail, and the record's own lists, what the mail server made of each dispatch.
+// Logs the mail server's result for each dispatch, in the trail and in the record's own list.
 
 import {transact} from '#core'
 import {type JobRunner, planJob} from '#services/jobs'

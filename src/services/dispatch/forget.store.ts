@@ -1,13 +1,13 @@
 import type {Writer} from '#core'
 import {forgetMailAbout} from '#services/mail'
 
-/** For records that are destroyed or hidden. What has not gone yet never goes. */
+/** For records that are destroyed or hidden. Mail that is still queued is never sent. */
 export async function forgetDispatches(db: Writer, subject: string, ids: string[]): Promise<void> {
   await db.deleteFrom('dispatch').where('subjectId', 'in', ids).where('subject', '=', subject).execute()
   await forgetMailAbout(db, subject, ids)
 }
 
-/** Words of the record were hidden, which its mail still holds: what has not gone yet fails, and its sender is told. */
+/** For a record with hidden text that its mail still contains: queued mail fails, and its sender is notified. */
 export async function stopDispatches(db: Writer, id: string): Promise<void> {
   const ids = db.selectFrom('dispatch').select('id').where('subjectId', '=', id)
   await db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute()

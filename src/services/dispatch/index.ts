@@ -1,4 +1,4 @@
-// Papers by mail: one form, one outbox and one record of the way, for the papers of every department.
+// Sends any module's documents by mail, with one form and one delivery history.
 
 import type {Module} from '#core'
 import {lazy} from '#lib'

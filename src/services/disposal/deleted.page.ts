@@ -5,8 +5,9 @@ import {deletedById} from './deleted.store.ts'
 import {showDestroyed} from './destroyed.page.ts'
 
 /**
- * For an address that has no record. Nobody knows any more whose a deleted one was, so only those are told who read all
- * of its kind in the province. @throws Refusal not-found
+ * For a URL whose record is missing. A deleted record's owner is no longer known, so the deletion is shown only to
+ * those who may read all of its kind in the province.
+ * @throws Refusal not-found
  */
 export async function showDeleted(ctx: Ctx, deps: Deps, subject: Subject, above: Crumb): Promise<void> {
   const row = await deletedById(deps.db, subject, String(ctx.params.id))

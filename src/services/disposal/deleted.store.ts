@@ -1,4 +1,4 @@
-// A record about one person is deleted whole. All that stays says that there was one, and of which year.
+// A record about one person is deleted whole. Only a marker stays, which says that it existed and in which year.
 
 import {
   type Ability,
@@ -28,7 +28,7 @@ type Kind<Row> = {
   subject: Subject
   /** Null while it has not ended, or something depends on it. */
   endedOn(row: Row, db: Reader): Day | null | Promise<Day | null>
-  /** Where a name may stand beside the row's own words. */
+  /** Text outside the row itself that may contain a name. */
   words?(row: Row, db: Reader): Promise<string[]>
   /** Wipes it, and deletes what belongs to it. */
   clear(tx: Tx, row: Row): Promise<Counted>
@@ -84,7 +84,7 @@ export async function firstYearDeleted(db: Reader, subject: string): Promise<num
   return (await counted.orderBy('fiscalYear').limit(1).executeTakeFirst())?.fiscalYear ?? undefined
 }
 
-/** How many the figures of a year lack. */
+/** How many deleted records are missing from a year's figures. */
 export async function deletedOfYear(db: Reader, subject: string, unitId: string, fiscalYear: number): Promise<number> {
   const {count} = await deleted(db, subject)
     .select(({fn}) => fn.countAll().as('count'))

@@ -1,4 +1,4 @@
-// What a module says of a kind of record, so that it can be put on a disposal list and destroyed.
+// What a module declares about a kind of record, so that it can be put on a disposal list and destroyed.
 import type {Ability, Reader, Subject, Tx} from '#core'
 import type {Keys} from '#lib'
 import type {Day} from '#thai'
@@ -15,16 +15,16 @@ export const wordsIn = (row: object): string[] =>
 
 export type Disposable = {
   subject: Subject
-  /** What this reader may read of those that ended by a day and are still there, the oldest first; or only one. */
+  /** The readable records that ended by `until` and still exist, the oldest first; with `id`, only that one. */
   ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<Ended[]>
   /** The id of the record with this number, ended or not, if the reader may read it and it is still there. */
   numbered(db: Reader, ability: Ability, reference: string, today: Day): Promise<string | undefined>
   contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<Content[]>
-  /** Records of another kind that go with these, by the id of each of these. Their holds and period keep both. */
+  /** Records of another kind that are destroyed with these, by owner id. Their holds and retention protect both. */
   takes?: {kind: string; of(db: Reader, ids: string[]): Promise<Map<string, string[]>>}
   /** Locks the record, so that nobody opens it again before it is destroyed. */
   lock(tx: Tx, id: string): Promise<unknown>
-  /** Deletes or empties its rows, and calls `wipe` for what the platform keeps of them. */
+  /** Deletes or empties its rows, and calls `wipe` for what the services store about them. */
   destroy(tx: Tx, id: string): Promise<void>
 }
 

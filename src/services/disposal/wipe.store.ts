@@ -1,4 +1,4 @@
-// What the platform keeps of a record goes when the record is destroyed.
+// Deletes what the services store about a record when the record is destroyed.
 
 import {inBatches, type Tx} from '#core'
 import {idsOf} from '#lib'
@@ -8,8 +8,9 @@ import {deleteFiles} from '#services/files'
 type Records = Readonly<Record<string, readonly string[]>>
 
 /**
- * Deletes the papers for decision, issued papers, files and payloads of records, given as ids by subject. Their events
- * stay with their hashes, and each record that had any gets a last one. `kept`: the records whose issued papers stay.
+ * Deletes the approval requests, issued documents, files and payloads of records, given as ids by subject. Their events
+ * stay with their hashes, and each record that had any gets a last one. `kept`: the records whose issued documents
+ * stay.
  */
 export async function wipe(tx: Tx, records: Records, kept: readonly string[] = []): Promise<void> {
   await tx.flush()
@@ -61,7 +62,7 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], kept: readonly s
       subjectId,
       unitId: its.find((it) => it.unitId)?.unitId ?? null,
     })
-  // the database lets a paper go only when its event is there
+  // The database refuses to delete an issued document until its disposal event is written.
   await tx.flush()
 
   await forgetDispatches(db, subject, ids)
@@ -70,7 +71,7 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], kept: readonly s
   await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
 }
 
-/** For a row that has no history of its own: deletes the payloads of these events of another's. */
+/** For a row without a history of its own: deletes the payloads of these events in another record's history. */
 export async function wipePayloads(tx: Tx, ids: string[]): Promise<void> {
   for (const subjectId of ids) tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
   await tx.flush()

@@ -1,4 +1,4 @@
-// Draws and keeps the papers that went out before the program kept them.
+// Renders and archives the documents that were issued before the program archived them.
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
@@ -6,7 +6,7 @@ import {archiveIssued} from './issued.ts'
 
 const atOnce = 20
 
-/** What cannot be drawn any more is shown as before, from its record. The payload's `only` names the kinds to keep. */
+/** A document that fails here is still shown from its record. The payload's `only` names the kinds to archive. */
 export const archiveEarlier: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let kept = 0

@@ -20,10 +20,10 @@ export const lengthOf = (text: string): number =>
     text.replace(marks, '').length,
   )
 
-/** In letters: a single one is wider than most. */
+/** The narrowest column, in letters; a single letter may be wider than the average. */
 const narrowest = 1.5
 
-/** With the signs that no line parts from it. Twenty are more than any amount, day or id has. */
+/** A number with the punctuation that stays on its line. No amount, day or id is longer than twenty characters. */
 const numbers = /[(-]?[\d๐-๙](?:[\d๐-๙,./:-]{0,18}[\d๐-๙])?[%).,:]{0,2}/g
 
 const widest = (texts: Iterable<string>): number => {
@@ -37,10 +37,10 @@ const longestWord = (text: string): number => widest([...labels.segment(text)].m
 
 const longestNumber = (texts: readonly string[]): number => widest(texts.flatMap((text) => text.match(numbers) ?? []))
 
-/** In letters: the least in which words can still be read, though broken. */
+/** The least width, in letters, at which broken words can still be read. */
 const readable = 4
 
-/** In letters: what a table needs so that no number is broken. */
+/** The width, in letters, that a table needs so that no number is broken. */
 export const narrowestTable = (columns: Measured['columns']): number =>
   columns.reduce((sum, texts) => sum + Math.max(narrowest, longestNumber(texts), Math.min(readable, widest(texts))), 0)
 

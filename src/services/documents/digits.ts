@@ -1,4 +1,4 @@
-// Puts a paper into Thai digits, except for what has to be typed exactly as it stands.
+// Puts a document into Thai digits, except for what has to be typed exactly as it stands.
 import {thaiDigits} from '#thai'
 import {type DocumentElement, type DocumentNode, hasClass} from './elements.ts'
 
@@ -8,7 +8,7 @@ const typedAsItStands = /[a-z]/i
 const inThai = (text: string): string =>
   text.replace(/\S+/g, (word) => (typedAsItStands.test(word) ? word : thaiDigits(word)))
 
-/** The same paper in Thai digits. Text with the class `as-is` stays unchanged. */
+/** The same document in Thai digits. Text with the class `as-is` stays unchanged. */
 export const withThaiDigits = (main: DocumentElement): DocumentElement => ({
   ...main,
   classes: [...main.classes, 'thai-digits'],

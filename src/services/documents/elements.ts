@@ -1,6 +1,6 @@
 // The elements and classes that a print page may use inside its sheet; nothing else is allowed.
 
-/** The classes allowed on each element. An element that is missing here cannot be on a paper. */
+/** The classes allowed on each element. An element that is missing here cannot be in a document. */
 export const documentElements: Readonly<Record<string, readonly string[]>> = {
   main: ['sheet', 'thai-digits'],
   h1: ['visually-hidden'],

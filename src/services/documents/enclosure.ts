@@ -1,4 +1,4 @@
-// Papers as files that leave the program.
+// Documents as files that leave the program.
 import type {Deps, Reader} from '#core'
 import {type DocumentElement, type DocumentNode, hasClass} from './elements.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
@@ -20,7 +20,7 @@ export const lastEdition = async (db: Reader, kind: string, id: string): Promise
 
 type Reading = {may?: (what: string) => boolean; fill?: Fill}
 
-/** The last edition of an issued paper. Of what it withholds it holds only what is allowed or filled in here. */
+/** The last edition of an issued document. Withheld passages appear only where `may` or `fill` provides for them. */
 export async function issuedEnclosure(
   db: Reader,
   kind: string,
@@ -32,7 +32,7 @@ export async function issuedEnclosure(
   return {title: readBy(filled(title, fill), may), main: readSheet(readBy(filled(sheet, fill, written), may))}
 }
 
-/** For a paper that its record keeps itself. */
+/** For a document that its record stores itself, outside the archive. */
 export const drawnEnclosure = ({render}: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
   title: model.title,
   main: readSheet(render(view, {...model, ...noFrame}, 'th')),

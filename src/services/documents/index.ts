@@ -1,5 +1,4 @@
-// Official papers: from one template and one view model, a print page and a Word file; kept as they were once they went
-// out.
+// Official documents: a print page and a Word file from one template and view model, archived once they are issued.
 
 import type {Module} from '#core'
 import {lazy} from '#lib'

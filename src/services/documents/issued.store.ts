@@ -5,7 +5,7 @@ import type {IssuedDocumentTable} from './tables.ts'
 export type Sent = {id: string; on: Day}
 
 /**
- * Finds the papers of a kind that went out but were not kept, in order of id: rows of `table` with a day in `column`.
+ * Finds the issued documents of a kind that are not archived, in order of id: rows of `table` with a day in `column`.
  * @param only further columns with their values
  * @param key the column that names the record
  */
@@ -35,7 +35,7 @@ export const insertIssued = (db: Writer, row: IssuedDocumentTable) => db.insertI
 
 export type Edition = Pick<IssuedDocumentTable, 'edition' | 'issuedOn' | 'reason' | 'hash'>
 
-/** All editions of a paper that went out, the first one first, without their text. */
+/** All editions of an issued document, the first one first, without their text. */
 export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise<Edition[]> =>
   db
     .selectFrom('issuedPaper')

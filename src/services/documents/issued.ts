@@ -1,4 +1,4 @@
-// A paper that went out stays as it was: what changes afterwards is told beside it.
+// An issued document is archived as it was; later changes are shown as notes beside it.
 import {hash} from 'node:crypto'
 import type {Deps, Reader, Translate, Tx} from '#core'
 import {newId, notFound} from '#lib'
@@ -10,29 +10,29 @@ import {type DocumentPage, type Note, noFrame, pathWith, sendPaper, showDocument
 import type {IssuedDocumentTable} from './tables.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
-/** Somebody or some unit that a paper names; `kind` is its subject's name in abilities. */
+/** Somebody or some unit that a document names; `kind` is its subject's name in abilities. */
 export type Named = {kind: string; id: string; name: string}
 
 export type Drawn<Model extends DocumentPage = DocumentPage> = {model: Model; named: Named[]}
 
-/** A kind of paper that goes out. */
+/** A kind of document that is issued. */
 export type DocumentTemplate = {
-  /** Its name among the kept papers. */
+  /** Its name in the archive. */
   name: string
   view: string
   /**
-   * Draws it from the record as it is now; null if there is none. What only some may read is `withheld`.
-   * @param on with the names of this day, for a paper that went out then and was not kept
+   * Builds it from the record as it is now; null if there is none. What only some may read is `withheld`.
+   * @param on use the names of this day, for a document that was issued then and not archived
    */
   draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
-  /** Those that went out but were not kept, in order of id after `after`. */
+  /** Those that were issued but not archived, in order of id after `after`. */
   unkept(db: Reader, after: string, most: number): Promise<Sent[]>
 }
 
 type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
 
 /**
- * Keeps a paper as it goes out, within the work that sends it. If it was kept before and says something else now, it is
+ * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
  * the next edition.
  */
 export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: Issued) {
@@ -60,20 +60,20 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
 }
 
 type IssuedQuery = {
-  /** What is withheld from readers who may not read it. */
+  /** Whether the reader may read a withheld passage. */
   may?: (what: string) => boolean
   fill?: Fill
   /** The record is being changed for a further edition, which is shown unless an earlier one is asked for. */
   drafting?: boolean
-  /** Said beside it, also as a draft: above all what happened since to what it is about. */
+  /** Notes shown beside the document or its draft, mainly on what has happened to its subject since. */
   since?: Note[]
   /** Where this reader came from, if not from the page of its record. */
   back?: string
 }
 
 /**
- * Answers the address of a print page with the paper as it went out (`?edition=` for one that was corrected since), or
- * with a draft of it while it has not.
+ * Responds with the document as it was issued (`?edition=` for one that was corrected since), or with a draft while it
+ * is not issued.
  */
 export async function showIssued(
   ctx: Ctx,
@@ -99,7 +99,7 @@ export async function showIssued(
   await sendPaper(ctx, deps, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
 }
 
-/** Who is called otherwise by now. */
+/** Notes on the people and units that were renamed since the document was issued. */
 async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Translate): Promise<Note[]> {
   const notes: Note[] = []
   for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {

@@ -6,7 +6,7 @@ const textOf = (node: DocumentNode): string => (typeof node === 'string' ? node 
 const within = (node: DocumentElement | undefined): DocumentElement[] =>
   (node?.children ?? []).filter((child) => typeof child !== 'string')
 
-/** The paper with the heading of its column on each cell that has no label of its own. */
+/** The document with the heading of its column on each cell that has no label of its own. */
 export function withLabels(node: DocumentElement, above: readonly string[] = []): DocumentElement {
   const head = within(node).find(({tag}) => tag === 'thead')
   const headings = head ? within(within(head).at(-1)).map(textOf) : above

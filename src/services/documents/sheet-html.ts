@@ -1,5 +1,4 @@
-// Reads and writes the HTML of a paper. It accepts only our own templates' output: well-formed, with the allowed
-// elements.
+// Parses and writes a document's HTML. It accepts only our templates' output: well-formed, with the allowed elements.
 import {type DocumentElement, type DocumentNode, documentAttributes, documentElements, withoutEnd} from './elements.ts'
 
 const tokens = /<(\/?)([a-z][a-z0-9]*)((?:\s+[a-z-]+="[^"<]*")*)\s*>|[^<]+|</g
@@ -23,7 +22,7 @@ const meant = (text: string): string =>
 
 export const written = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
 
-/** The paper within a page. @throws Error when the HTML is not well-formed or uses anything that is not allowed */
+/** The document within a page. @throws Error when the HTML is not well-formed or uses anything that is not allowed */
 export function readSheet(page: string): DocumentElement {
   const root = element('root')
   const open = [root]
@@ -62,7 +61,7 @@ function refuse(what: string): never {
   throw new Error(`A paper cannot hold ${what}`)
 }
 
-/** The page with its paper replaced. */
+/** The page with its document replaced. */
 export const withSheet = (page: string, main: DocumentElement): string => page.replace(sheet, () => write(main))
 
 export function write(node: DocumentNode): string {

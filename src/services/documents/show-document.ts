@@ -1,4 +1,4 @@
-// Shows a paper as a print page or as a Word file, in either kind of digits, from one template and one view model.
+// Shows a document as a print page or a Word file, in either kind of digits, from one template and one view model.
 
 import type {Deps} from '#core'
 import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
@@ -13,9 +13,8 @@ export const wordType = 'application/vnd.openxmlformats-officedocument.wordproce
 export type DocumentPage = Page & {back: string}
 
 /**
- * Answers the address of a print page: with the page itself, with a Word file (`?as=word`), either of them in Thai
- * digits (`?digits=thai`), or with the model as JSON. It is one address, so whoever may open the page may have the
- * file.
+ * Responds with the print page, with a Word file (`?as=word`), either of them in Thai digits (`?digits=thai`), or with
+ * the model as JSON. They share one URL, so whoever may open the page may have the file.
  */
 export async function showDocument<Model extends DocumentPage>(
   ctx: Ctx,
@@ -28,10 +27,10 @@ export async function showDocument<Model extends DocumentPage>(
   await sendPaper(ctx, deps, view, model, {notes})
 }
 
-/** Said beside a paper, never within it. */
+/** A note shown beside a document, never within it. */
 export type Note = {text: string; href: string | null}
 
-/** `kept`: the sheet to show in place of the view's own. */
+/** `kept.main`: an archived sheet to show in place of the view's own. */
 export async function sendPaper(
   ctx: Ctx,
   deps: Deps,
@@ -43,7 +42,7 @@ export async function sendPaper(
   const thai = digits === 'thai'
   const filled = {...model, layout: layoutModel(ctx, deps), sheet: {...toolsOf(ctx, thai), notes: kept.notes}}
   const page = deps.render(view, filled, ctx.state.lang)
-  // a paper is Thai, also where the tools around it are not
+  // A document is always Thai, even when the page around it is not.
   const isThai = ctx.state.lang === 'th'
   const drawn = () => kept.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))
   if (as !== 'word') {
@@ -59,13 +58,13 @@ export async function sendPaper(
   ctx.body = file
 }
 
-/** What stands around a sheet, for a sheet that is drawn to be kept. */
+/** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const noFrame = {
   layout: {lang: 'th', product: '', saved: false, formPage: null},
   sheet: {word: '', digits: {label: '', href: ''}, notes: []},
 }
 
-/** Links to the Word file and to the same paper in the other digits. */
+/** Links to the Word file and to the same document in the other digits. */
 function toolsOf(ctx: Ctx, thai: boolean) {
   const t = translatorFor(ctx)
   const other = thai ? 'arabic' : 'thai'

@@ -6,7 +6,7 @@ declare module '#core' {
   }
 }
 
-/** A paper as it went out. A corrected one is a further `edition`, with its reason. */
+/** A document as it was issued. A corrected one is a further `edition`, with its reason. */
 export type IssuedDocumentTable = {
   id: string
   /** The name of its `DocumentTemplate`. */
@@ -15,7 +15,7 @@ export type IssuedDocumentTable = {
   edition: number
   issuedOn: Day
   reason: string | null
-  /** 1: it went out before the program kept papers, and was drawn from the records of its day. */
+  /** 1 when it was issued before the program archived documents, and was rebuilt from the records of its day. */
   afterwards: number
   /** The view model, as programs read it. */
   model: string

@@ -1,7 +1,7 @@
-// Passages of a kept paper that not every reader of it may read, such as what somebody earns.
+// Passages of an archived document that not every reader of it may read, such as what somebody earns.
 import {translator} from '#core'
 
-/** Characters that nobody can type into a form, around the name of what may be read and the passage. */
+/** Control characters, which nobody can type into a form, delimit a passage's name and its text. */
 const begin = '\u0001'
 const of = '\u0002'
 const end = '\u0003'
@@ -20,7 +20,7 @@ const inAllTexts = <Model extends object>(model: Model, change: (text: string) =
 export const modelReadBy = <Model extends object>(model: Model, may: (what: string) => boolean): Model =>
   inAllTexts(model, (text) => readBy(text, may))
 
-/** Words that are never kept with a paper, such as a sealed name, by the name of the passage that stands for them. */
+/** Text that is never archived with a document, such as a sealed name, by the name of its placeholder passage. */
 export type Fill = Readonly<Record<string, string>>
 
 export const filled = (text: string, fill: Fill, write = (text: string) => text): string =>

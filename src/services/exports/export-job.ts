@@ -12,7 +12,7 @@ export type ExportPayload = SheetQuery & {form: SheetForm}
 
 const rowsATime = 500
 
-/** The job that writes such a list, with the rows its asker may export at the time it runs. */
+/** The job that writes such a list, with the rows that the requester may export at the time it runs. */
 export const exportJob =
   (sheetOf: SheetOf): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {

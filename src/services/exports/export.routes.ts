@@ -20,7 +20,7 @@ import {mediaTypes, mostDirect, type SheetForm, type SheetOf} from './sheet.ts'
 import {takeSheet} from './take-sheet.ts'
 
 type ExportOf = {
-  /** The address of the list. Its files are at `<list>/export.xlsx`, the form for long ones at `<list>/export`. */
+  /** The path of the list. Its files are at `<list>/export.xlsx`, the form for long ones at `<list>/export`. */
   list: string
   /** The name of the list, as a message key. */
   title: string

@@ -1,3 +1,4 @@
+// Exports lists as Excel or CSV files: at once when they are short, by a job when they are long.
 import type {Module} from '#core'
 import {exportRecord} from './export.record.ts'
 

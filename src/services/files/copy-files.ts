@@ -1,4 +1,4 @@
-// Gives a record that was copied or carried on the attachments of its original.
+// Copies a record's attachments to the record that copies or continues it.
 
 import type {Tx} from '#core'
 import {type Keys, Refusal, release} from '#lib'
@@ -8,7 +8,7 @@ import type {FileTable} from './tables.ts'
 
 /**
  * Copies of encrypted files are encrypted, and so are all copies for a `secret` record. Limits of size and kind are not
- * checked again. A file that cannot be read does not stop the work: the new record's history says that it is missing.
+ * checked again. An unreadable file is skipped, and the new record's history says that it is missing.
  */
 export async function copyFiles(
   tx: Tx,

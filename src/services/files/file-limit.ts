@@ -1,4 +1,4 @@
-// Says the office's limit at every field for attachments. It is a setting, which is read only for pages with such a field.
+// Writes the office's size limit at every file field. The setting is read only for pages with such a field.
 
 import type {Deps} from '#core'
 import {readSetting} from '#services/settings'

@@ -12,7 +12,7 @@ export const chunkSize = 256 * 1024
 type FileReader = {db: Deps['db']; keys: Pick<Keys, 'file'>}
 
 export type NewFile = {
-  /** Where its record has to know it beforehand. */
+  /** Given when the record needs the file's id before it is stored. */
   id?: string
   /** The sender's name for it; its kind is found from the content. */
   name: string

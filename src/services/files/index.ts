@@ -1,3 +1,4 @@
+// Attachments, stored in the database: upload checks, encryption, metadata removal and downloads.
 import {type Module, transact} from '#core'
 import {type JobRunner, unlessCopiesHeld} from '#services/jobs'
 import {forgetFiles} from './file.actions.ts'
@@ -18,7 +19,7 @@ export type {FileTable} from './tables.ts'
 
 const atOnce = 50
 
-/** Deletes files whose time is up, a few at a time: each batch counts, whatever becomes of the next. */
+/** Deletes expired files in batches, each in its own transaction, so that a failure does not undo earlier ones. */
 const forget: JobRunner = async (deps, {caller, signal}) => {
   let forgotten = 0
   for (;;) {

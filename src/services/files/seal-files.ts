@@ -22,8 +22,8 @@ declare module '#core' {
 export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string | null}
 
 /**
- * Encrypts content and name of a record's plain files, which keep their addresses. From its event on, the history shows
- * no name of a file that the record had before. Call it in the transaction that makes the record secret.
+ * Encrypts content and name of a record's plain files, which keep their URLs. After its event, the history hides the
+ * names of all files that the record had before. Call it in the transaction that makes the record secret.
  */
 export async function sealFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
   const {subject, subjectId, unitId} = owner

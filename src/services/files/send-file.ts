@@ -6,7 +6,7 @@ import type {Ctx} from '#web'
 import {fileContent, fileName} from './file.actions.ts'
 import type {FileTable} from './tables.ts'
 
-/** Answers with a file that the reader was found to be allowed to read. The trail keeps who read a confidential one. */
+/** Sends a file; the caller must have checked the permission. Downloads of confidential or sealed files are logged. */
 export async function sendFile(ctx: Ctx, deps: Deps, file: FileTable, confidential: boolean): Promise<void> {
   if (file.sealed && ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
   if (confidential || file.sealed) await recordDownload(ctx, deps, file)
@@ -15,7 +15,7 @@ export async function sendFile(ctx: Ctx, deps: Deps, file: FileTable, confidenti
   ctx.attachment(fileName(deps, file), {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
   ctx.type = file.mediaType
   ctx.length = file.size
-  // the content may come from anybody: it must not act as a page of ours
+  // The content may come from anybody, so it must not run as a page of this site.
   ctx.set('Content-Security-Policy', "default-src 'none'; sandbox")
   ctx.set('X-Content-Type-Options', 'nosniff')
   ctx.body = Readable.from(fileContent(deps, file.id))

@@ -68,7 +68,7 @@ const jobs: Ask = async ({db, clock}) => {
 
 const oldAfterDays = 8
 
-/** A new installation has some days to be given its backup. */
+/** A new installation passes this check for its first days without a backup. */
 const backup: Ask = async ({db, clock, config}) => {
   const last = await lastBackup(db)
   const since = last ?? (await firstInstant(db)) ?? clock.now()

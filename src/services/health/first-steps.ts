@@ -1,4 +1,4 @@
-// What a new installation still lacks, on the administrator's first page until all of it is done.
+// What a new installation still lacks, on the administrator's home page until all of it is done.
 import {can, type Module} from '#core'
 import {holdersOf} from '#services/accounts'
 import {isKeyCopied, lastBackup} from '#services/backup'

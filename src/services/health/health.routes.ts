@@ -7,7 +7,7 @@ import {type Ctx, formModel, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
 import {type Check, doctor} from './checks.ts'
 
-/** `/health` with a session: the administrator's page. Without one, `http/health.ts` has answered already. */
+/** `/health` with a session: the administrator's page. Without one, `web/http/health.ts` has answered already. */
 export function healthRoutes(router: Routes, deps: Deps): void {
   router.get('/health', (ctx) => showHealth(ctx as Ctx, deps))
 }
@@ -87,7 +87,7 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
     jobs: jobs.map((job) => jobRow(job, t)),
     tables: size.tables
       .filter(({table}) => !/^(kysely|migration)_/.test(table))
-      // an exact number would tell of a single secret record
+      // Counts are rounded, because an exact one could reveal a single secret record.
       .map(({table, rows}) => ({table, rows: rows - (rows % countedBy)}))
       .sort((a, b) => b.rows - a.rows || a.table.localeCompare(b.table))
       .slice(0, mostTables)

@@ -1,3 +1,4 @@
+// Health checks of the installation, for the administrator's page and the command line.
 import {canSome, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
 

@@ -9,7 +9,7 @@ export type Change = {field: string; label: string; before: string | null; after
 
 type EventWithPayload = {event: Pick<EventTable, 'subject' | 'subjectId' | 'unitId'>; payload: Payload | null}
 
-/** All changed fields that have a name in words and that the reader may see. */
+/** All changed fields that have a label and that the reader may see. */
 export function changesOf(
   {event, payload}: EventWithPayload,
   kind: RecordKind,
@@ -20,7 +20,7 @@ export function changesOf(
   const {before = {}, after = {}} = payload ?? {}
   const may = kind.fields?.(ability, event) ?? (() => true)
   const t = translator(lang)
-  // a change names first what it is about, which did not change
+  // Fields of `after` come first, because they begin with the unchanged ones that say what the change is about.
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): Change[] => {
     const label = may(field) ? fieldLabel(event.subject, field, t, kind) : null
     const [was, is] = [before, after].map((fields) => sayValue(field, fields[field], lang, names, kind))

@@ -1,4 +1,4 @@
-// The filter of the trail, as it stands in the address.
+// The filter of the trail, as it appears in the URL.
 import {z} from 'zod'
 import {idPattern, type Problem} from '#lib'
 import {addDays, type Day} from '#thai'
@@ -26,7 +26,7 @@ const schema = z.object({
   to: optionalThaiDate(),
 })
 
-/** Reads the filter from an address. Parts that cannot be read are left out and reported. */
+/** Reads the filter from a query string. Parts that cannot be read are left out and reported. */
 export function readFilter(query: Record<string, unknown>): {filter: TrailFilter; problems: Problem[]} {
   const input = Object.fromEntries(names.map((name) => [name, typeof query[name] === 'string' ? query[name] : '']))
   const parsed = schema.safeParse(input)
@@ -37,7 +37,7 @@ export function readFilter(query: Record<string, unknown>): {filter: TrailFilter
   return {filter: filter.data ?? schema.parse({}), problems}
 }
 
-/** The filter as parameters of an address, without some of them. */
+/** The filter as query parameters, without some of them. */
 export const filterFields = (filter: TrailFilter, ...without: FilterName[]): [FilterName, string][] =>
   names.flatMap((name): [FilterName, string][] => {
     const value = filter[name]

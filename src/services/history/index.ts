@@ -1,3 +1,4 @@
+// Reads the audit trail: its pages, a record's timeline, and the check that it was not altered.
 import type {Module} from '#core'
 
 declare module '#core' {

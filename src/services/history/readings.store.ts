@@ -1,11 +1,12 @@
-// Who looked at a record or took a copy is shown to himself and to those who answer for it, not to its other readers.
+// Events of viewing or copying a record are shown only to their actor and to those responsible for the record.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, visible} from '#core'
 import {readingTypes} from './text.ts'
 
 /**
- * The events that this reader may see of a record that he may read. Modules name those who answer for their records with
- * `allow('read', 'Reading', …)`, a condition on the columns of the event. For a paper they are those who may recall it.
+ * The events that this reader may see of a record that he may read. Modules name those responsible for their records
+ * with `allow('read', 'Reading', …)`, a condition on the columns of the event. For an approval request they are those
+ * who may recall it.
  */
 export const unlessOthersReading = (ability: Ability): Expression<SqlBool> =>
   sql<SqlBool>`(case when event.type not in (${sql.join(readingTypes().map((type) => sql.lit(type)))}) then 1

@@ -1,4 +1,4 @@
-// Puts the trail into words. A field or value without words is not shown: nobody should have to read a database here.
+// Turns the trail into readable text. A field or value without a translation is hidden rather than shown raw.
 import {type RecordKind, readAreas, type Translate, translator} from '#core'
 import {idPattern, once} from '#lib'
 import {kindWord} from '#lib/file-kinds'
@@ -11,7 +11,7 @@ const pathsOf = (labels: unknown, before = ''): string[] =>
 
 type TrailLabels = {field?: object; fieldOf?: object; value?: object}
 
-/** All event types, fields and values that have words. */
+/** All event types, fields and values that have a translation. */
 const known = once(() => {
   const areas = readAreas('th')
   const {event, trail} = areas
@@ -23,7 +23,7 @@ const known = once(() => {
   return {areas, types: new Set(pathsOf(event)), fields, values: new Set(pathsOf(value))}
 })
 
-/** The event types that a filter offers, without those of which nobody can find an event. */
+/** The event types that the filter offers; those of `personal` record kinds are left out. */
 export function eventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'>>): string[] {
   const all = [...kinds]
   const personal = new Set(all.map((kind) => kind.personal))
@@ -39,7 +39,7 @@ const readingVerbs =
 /** The event types which say that somebody looked at something or took a copy of it. */
 export const readingTypes = once(() => [...known().types].filter((type) => readingVerbs.test(type)))
 
-/** What can happen to any kind of record needs words only for the record: its message `one`. */
+/** These verbs apply to any kind of record, so they need only the record's message `one`. */
 const everyday = ['added', 'changed', 'removed']
 
 /** What happened, by the event's type. */
@@ -55,7 +55,7 @@ const isSealed = (field: string) => field.endsWith('Sealed') || field === 'natio
 
 const stemOf = (field: string) => field.replace(/Sealed$/, '')
 
-/** Whether pages of this kind of record have words for it, in their own file of messages: `field.title`, `state.open`. */
+/** Whether this kind of record has a label for it in its own message file: `field.title`, `state.open`. */
 function hasOwn({messages: text}: Worded, group: string, name: unknown): boolean {
   const own = text === undefined ? undefined : (known().areas[text] as Tree | undefined)?.[group]
   return typeof own === 'object' && typeof (own as Tree)[String(name)] === 'string'
@@ -93,7 +93,7 @@ const yesOrNo = new Set([
 const plainNumbers = /years?$/i
 const instantForm = /^\d{4}-\d\d-\d\dT/
 
-/** Units under another name. */
+/** Fields that hold a unit's id under another name. */
 const unitFields = new Set(['agencyId', 'parentId', 'reportsToId', 'mergedIntoId'])
 const matterFields = new Set(['joinedToId', 'aboutId'])
 
@@ -119,7 +119,7 @@ export function idsIn(fields: Record<string, unknown>): [subject: string, id: st
 const isNothing = (value: unknown): boolean =>
   Array.isArray(value) ? value.length === 0 : value === null || value === undefined || value === '' || value === '[]'
 
-/** A value as people read it: undefined when there are no words for it, null when there is no value. */
+/** A value as people read it: undefined when it cannot be shown as text, null when there is no value. */
 export function sayValue(
   field: string,
   value: unknown,

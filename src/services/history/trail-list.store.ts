@@ -127,7 +127,7 @@ export const subjectOfEvent = (db: Reader, id: string) =>
 /** One more event than a record's page shows. */
 export const mostOfRecord = 21
 
-/** Finds the newest events of a record with their payloads, if it is readable. `but`: types that are passed over. */
+/** Finds the newest events of a record with their payloads, if it is readable. `but`: types to leave out. */
 export function eventsOfRecords(ability: Ability, subject: string, readable: Expression<string>, but: string[]) {
   const newest = cachedQuery((db, {id}: {id: string}) =>
     db

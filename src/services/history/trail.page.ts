@@ -9,7 +9,7 @@ import {eventText, eventTypes, type RecordNames} from './text.ts'
 
 type Kinds = Map<string, RecordKind>
 
-/** The record of an event: its kind, its name, and the address of its page. */
+/** The record of an event: its kind, its name, and the path of its page. */
 function recordOf({subject, subjectId}: EventTable, kinds: Kinds, names: RecordNames, t: Translate) {
   const kind = kinds.get(subject)
   return {
@@ -157,7 +157,7 @@ type OneEvent = {
   changes: Change[]
   kinds: Kinds
   names: RecordNames
-  /** The address it came from is shown to the person himself and to the administrator. */
+  /** The event's IP address is shown only to its actor and to the administrator. */
   showsAddress: boolean
   lang: Lang
 }

@@ -25,7 +25,7 @@ async function listEvents(ctx: Ctx, deps: Deps): Promise<void> {
   const found = await eventsReached(deps.db, caller.ability, reached, eventFilter(filter), before, pageSize + 1)
   const events = found.slice(0, pageSize)
   const names = await namesOf(deps, kinds, events, ctx)
-  // all of them were looked at already, unless only one kind was asked for
+  // Without a subject or id filter, `reached` already lists every readable kind.
   const subjects =
     filter.subject === null && filter.id === null
       ? reached.map(({subject}) => subject)

@@ -14,7 +14,7 @@ export const nextEvents = (db: Reader, after: string, limit: number): Promise<Ve
     .limit(sql.lit(limit))
     .execute()
 
-/** Ids of rows after an id that no event is about; none of `table` may be without. */
+/** The next batch of `table` after an id: the rows that have no event, though each must have one, and the last id. */
 export async function unloggedRows(
   db: Reader,
   {table, subject}: {table: string; subject: string},
@@ -28,7 +28,7 @@ export async function unloggedRows(
   return {untold: rows.filter(({told}) => !Number(told)).map(({id}) => id), last: rows.at(-1)?.id}
 }
 
-/** Which of these events had their payload deleted with a record of it. */
+/** Which of these events had their payload deleted by a logged disposal. */
 export async function disposedAmong(db: Reader, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const rows = await db

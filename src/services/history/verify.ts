@@ -10,9 +10,9 @@ type TrailProblem = 'payload-changed' | 'payload-added' | 'payload-gone' | 'time
 export type Verification = {
   events: number
   ok: boolean
-  /** The first thousand; more would add nothing. `event` is the id of an event or, if none tells of it, of a record. */
+  /** The first thousand; more would add nothing. `event` is an event's id or, for a record without one, its own. */
   problems: {event: string; problem: TrailProblem; record?: string}[]
-  /** Payloads that were deleted with a record of it. */
+  /** Payloads that were deleted by a logged disposal. */
   disposed: number
 }
 
@@ -22,9 +22,9 @@ const mostProblems = 1000
 const tolerated = 1000
 
 /**
- * Recomputes the hash of every payload, and reports payloads that are missing without a record of their deletion, and
- * events whose id and instant contradict each other. Reports records of these modules that no event tells of. Uses the
- * same memory whatever the length.
+ * Recomputes the hash of every payload, and reports payloads that are missing without a logged disposal, events whose
+ * id and instant contradict each other, and records of these modules that have no event. Uses the same memory whatever
+ * the length.
  */
 export async function verifyTrail(db: Reader, modules: readonly Module[] = []): Promise<Verification> {
   const found: Verification = {events: 0, ok: true, problems: [], disposed: 0}

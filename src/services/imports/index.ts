@@ -1,3 +1,4 @@
+// Imports uploaded tables: asks the sender about unclear columns and words, and remembers the answers.
 import type {Module} from '#core'
 import {tableAnswers} from './answer/answer.ts'
 import {sentTables} from './sent/sent.ts'

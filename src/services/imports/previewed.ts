@@ -1,4 +1,4 @@
-// What the previews share that check each row as the form of a single record would.
+// Helpers for import previews that validate each row as the form of a single record would.
 import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Message, Problem} from '#lib'

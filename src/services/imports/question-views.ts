@@ -12,7 +12,7 @@ export type QuestionView = {
   rows: number
 }
 
-/** Those that are open. */
+/** The questions that are still open. */
 export const questionViews = (reading: Reading, t: Translate): QuestionView[] =>
   openQuestions(reading).map(({id, asks, column, value, choices, rows}) => ({
     id,

@@ -8,7 +8,7 @@ import type {Lang} from '#thai'
 
 type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
 
-/** `row` is a place. */
+/** `row` is the row's place in the table, which also identifies its sheet. */
 export type RefusedRow = {row: number; problems: readonly Reason[]}
 
 const reasonWidth = 48

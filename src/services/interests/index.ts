@@ -1,4 +1,4 @@
-// Asks the modules who has a private tie to a matter that he is to judge or to audit.
+// Conflicts of interest: asks the modules who has a private tie to a matter that he is to judge or to audit.
 import type {Deps} from '#core'
 
 type Person = {id: string; officialId: string | null; accountId?: string | null}

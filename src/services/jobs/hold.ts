@@ -17,7 +17,7 @@ export const progressHere = (id: string): Progress | null => underWay.get(id) ??
 
 export type Hold = {
   progress(done: number, message?: Message): void
-  /** Aborted when the program closes, or when another one has taken the job over. */
+  /** Aborted when this process shuts down, or when another one has taken the job over. */
   signal: AbortSignal
   release(): Promise<void>
 }

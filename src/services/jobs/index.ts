@@ -1,3 +1,4 @@
+// Background jobs: a queue in the database, the nightly schedule, and the pages that show their progress.
 import {hasRole, type Module} from '#core'
 import {forgetJobs} from './job.store.ts'
 import type {JobRunner} from './job.ts'

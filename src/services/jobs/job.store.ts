@@ -1,4 +1,4 @@
-// All queries on the table of jobs. A job belongs to whoever got it by the latest conditional update.
+// All queries on `job`. A worker takes a job by a conditional update, so only one holds it at a time.
 import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
@@ -57,7 +57,7 @@ async function hastened(db: Planner, slot: string, runAt: string): Promise<strin
   return waiting.id
 }
 
-/** Who holds a job: only his statements about it count. */
+/** Identifies the worker that holds a job; updates from any other are ignored. */
 export type Lease = Pick<JobTable, 'id' | 'attempts'> & {holder: string}
 
 export type TakenJob = Pick<JobTable, 'id' | 'kind' | 'payload' | 'accountId' | 'attempts'>
@@ -104,7 +104,7 @@ const nextJob = (db: Reader, kinds: string[], now: string) =>
     .limit(sql.lit(1))
     .executeTakeFirst()
 
-/** Updates a job that one holds; false when somebody else has taken it, or when it is over. */
+/** Updates a job under this lease; false when another worker has taken it, or when it is over. */
 async function update(
   db: Pick<Writer, 'updateTable'>,
   {id, attempts, holder}: Lease,
@@ -142,7 +142,7 @@ export const finishJob = (db: Pick<Writer, 'updateTable'>, lease: Lease, result:
 export const failJob = (db: Db, lease: Lease, error: Message, now: string) =>
   update(db, lease, {...over, state: 'failed', error: JSON.stringify(error), finishedAt: now})
 
-/** Returns a job, to be taken again from `runAt` on. */
+/** Puts a job back in the queue, to be taken again from `runAt` on. */
 export const returnJob = (db: Db, lease: Lease, runAt: string, attempts: number) =>
   update(db, lease, {...over, state: 'waiting', runAt, attempts})
 
@@ -172,7 +172,7 @@ export const jobsOf = (db: Reader, ability: Ability, before: string | null, limi
     .limit(sql.lit(limit))
     .execute()
 
-/** A job whose kind ends so would tell that a secret record has changed: the administrator is not shown it. */
+/** Hides `-secret` jobs from the administrator, because they would reveal that a secret record has changed. */
 const openJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
 
 /** Jobs due before `late` that nobody has taken, and jobs that failed since an instant. */

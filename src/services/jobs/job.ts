@@ -1,5 +1,5 @@
-// Long work is a row with a lease: any program may do it, the job of a program that died is taken over, and everybody
-// sees its progress.
+// A job is a row with a lease: any process may run it, the job of a process that died is taken over, and its progress
+// is visible from all of them.
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
@@ -8,8 +8,8 @@ const jobStates = ['waiting', 'running', 'done', 'failed'] as const
 export type JobState = (typeof jobStates)[number]
 
 /**
- * `location` (an address of this installation, with `open` as the text of the link) and `said` are shown on the job's
- * page; the rest is for the job itself.
+ * `location` (a path of this installation, with `open` as the text of the link) and `said` are shown on the job's page;
+ * the rest is for the job itself.
  */
 export type JobResult = {location?: string; open?: Message; said?: Message; [more: string]: unknown}
 
@@ -29,7 +29,7 @@ export type JobRun = {
    * over
    */
   conclude(tx: Pick<Tx, 'db'>, result: JobResult): Promise<void>
-  /** Aborted when the program closes, or has lost the job: finish the present step and return null. */
+  /** Aborted when the process shuts down or has lost the lease: finish the current step and return null. */
   signal: AbortSignal
 }
 

@@ -1,4 +1,4 @@
-// Holds, as far as the nightly jobs have to know them.
+// Legal holds, as far as the nightly jobs have to know them.
 import type {Reader} from '#core'
 import type {Day} from '#thai'
 import type {JobRunner} from './job.ts'
@@ -27,7 +27,7 @@ export type HoldTable = {
   version: number
 }
 
-/** Those that may concern records of a kind, whoever placed them. */
+/** The holds in force that may concern records of a kind, whoever placed them. */
 export const holdsOn = (db: Reader, kind: string): Promise<HoldTable[]> =>
   db
     .selectFrom('legalHold')
@@ -36,7 +36,7 @@ export const holdsOn = (db: Reader, kind: string): Promise<HoldTable[]> =>
     .where((where) => where('kind', '=', kind).or('scope', '=', 'person'))
     .execute()
 
-/** A job that deletes uploaded tables and exports does nothing while these are held. */
+/** Skips a job that deletes uploaded tables and exports while these are under a legal hold. */
 export const unlessCopiesHeld =
   (job: JobRunner): JobRunner =>
   async (deps, run) =>

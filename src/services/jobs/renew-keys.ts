@@ -6,7 +6,10 @@ const atOnce = 500
 
 type Renewed<T extends Table> = {row: RowOf<T>; next: RowOf<T>}
 
-/** Nothing that people entered changes, so versions stay. It may be stopped and begun again. @returns how many rows it wrote */
+/**
+ * Row versions stay, because nothing that people entered changes. It is safe to stop and run again.
+ * @returns how many rows it wrote
+ */
 export async function renewKeys<T extends Table>(
   deps: Deps,
   run: JobRun,

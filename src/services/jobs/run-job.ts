@@ -23,7 +23,7 @@ export async function runNext(deps: Deps, runners: Runners, taker: Taker): Promi
   const runner = job && runners.get(job.kind)
   if (!job || !runner) return null
   const lease: Lease = {id: job.id, attempts: job.attempts, holder: taker.holder}
-  // so many programs died while running it that one more try would only stop the next one
+  // Every attempt ended with its process dying, so one more would only crash this one too.
   if (job.attempts > mostAttempts) await fail(deps, lease, {key: 'job.error.interrupted'})
   else await run(deps, job, lease, runner, taker)
   return {id: job.id, kind: job.kind}
@@ -64,7 +64,7 @@ const concludeWith =
 const busyMs = 10_000
 
 async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
-  // another program writes: nothing was wrong with this attempt
+  // The database was busy with another writer, so this attempt does not count.
   if (error instanceof Refusal && error.kind === 'busy') {
     const soon = new Date(Date.parse(deps.clock.now()) + busyMs).toISOString()
     await tryAgain(() => returnJob(deps.db, lease, soon, lease.attempts - 1))

@@ -59,7 +59,7 @@ export function startJobs(deps: Deps, {pollMs = 500, leaseMs: lease = leaseMs}: 
 async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<void>): Promise<void> {
   const runners = runnersOf(deps)
   let planned = false
-  // the first pages come first
+  // Waits at start, so that the first requests are served before any job.
   await wait(4)
   while (!taker.closing.aborted) {
     try {
@@ -69,9 +69,9 @@ async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<
       if (ran) planned = !nightly.includes(ran.kind)
       else await wait()
     } catch (error) {
-      // on the first run a backup may just be taking the place of all tables
+      // Tables may be missing while the setup page restores a backup.
       if (!isNoTable(error)) deps.log.error({err: error}, 'jobs')
-      // a database that cannot be reached would fill the log
+      // Backs off, because an unreachable database would fill the log.
       await wait(10)
     }
   }
@@ -82,7 +82,7 @@ async function planNights(deps: Deps, runners: Runners): Promise<void> {
   for (const kind of nightly) if (runners.has(kind)) await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
 }
 
-/** Waits for a while, or until the bell rings. */
+/** A sleep that `ring` ends early. */
 function doorbell(closing: AbortSignal) {
   let answer = () => {}
   return {

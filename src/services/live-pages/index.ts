@@ -1,4 +1,4 @@
-// A live page: what a module knows about a year, drawn whenever it is asked for, to serve as evidence or to be published.
+// Live pages: a module's report on a year, built on each request, to serve as evidence or to be published.
 
 import type {Deps, Reader, Translate} from '#core'
 import {type RecordSource, unrecordedOf} from '#services/settings'
@@ -7,17 +7,17 @@ import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 /** A heading, a text, a table, or several of them in this order. All is written out, in Thai. */
 export type Block = {heading?: string; text?: string; table?: {head: string[]; rows: string[][]}}
 
-/** `on` is today; a page about a year that is over tells how things stood at its end, where that is known. */
+/** `on` is today; a page about a past year shows how things stood at its end, where that is known. */
 export type LivePageRequest = {deps: Deps; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
 
 /**
- * It is drawn without a reader, for all who work in the province and perhaps for the public: it holds counts and what
- * was issued to all, never a person's data or a secret. Null where there is nothing to tell of that year yet. Its title
- * is the message `live.<name>`.
+ * It is built without a permission check, for all who work in the province and perhaps for the public: it holds counts
+ * and what was issued to all, never a person's data or a secret. Null where there is nothing to report for that year
+ * yet. Its title is the message `live.<name>`.
  */
 export type LivePage = ((context: LivePageRequest) => Promise<Block[] | null>) & {counts?: RecordSource}
 
-/** A page that counts these records: of a year before they begin, it says so in place of its figures. */
+/** Wraps a page that counts records: for a year before they begin, it shows a note in place of its figures. */
 export const counting = (counts: RecordSource, page: LivePage): LivePage =>
   Object.assign(
     async (context: LivePageRequest) => {
@@ -27,7 +27,7 @@ export const counting = (counts: RecordSource, page: LivePage): LivePage =>
     {counts},
   )
 
-/** The blocks of a year with what has to be said of the time before its records. */
+/** Adds a note when the records begin after the year's first day; for a year without any, only the note stays. */
 export async function asFarAsRecorded(
   {db, fiscalYear, on, t}: Pick<LivePageRequest, 'db' | 'fiscalYear' | 'on' | 't'>,
   counts: RecordSource,

@@ -11,7 +11,7 @@ const linksPerDay = 5
 export const confirmationPath = '/account/mail/confirmation'
 export const aboutWish = (accountId: string) => ({subject: 'MailConfirmation', id: accountId})
 
-/** The address whose link can still be used. */
+/** The pending address change whose confirmation link can still be used. */
 export const openWish = async (db: Parameters<typeof wishesSince>[0], accountId: string, now: string) =>
   (await wishesSince(db, accountId, after(now, -dayMs))).find(({tokenHash}) => tokenHash !== null) ?? null
 
@@ -60,7 +60,7 @@ export async function askForAddress(tx: Tx, deps: Deps, address: string): Promis
   const token = newToken()
   await endWish(tx, id)
   await addWish(tx.db, {accountId: id, address, tokenHash: hashToken(token), askedAt: tx.now})
-  // it names nobody: the address may be mistyped
+  // The mail names nobody, because the address may be mistyped.
   const labels = letter(t, 'confirm', {link: mailLink(deps, `${confirmationPath}?token=${token}`)})
   await queueMail(tx, deps, {
     to: {accountId: id, address},
@@ -78,7 +78,7 @@ export async function confirmAddress(tx: Tx, deps: Deps, token: string): Promise
   await tryAgainFor(tx.db, tx.now, account.id)
 }
 
-/** Also takes back a link that is not used yet. */
+/** Also cancels a confirmation link that is not used yet. */
 export const removeAddress = async (tx: Tx, deps: Deps) => change(tx, deps, await own(tx), null)
 
 async function change(tx: Tx, deps: Deps, {id, address: old, t}: Own, address: string | null): Promise<void> {
@@ -88,6 +88,6 @@ async function change(tx: Tx, deps: Deps, {id, address: old, t}: Own, address: s
   tx.record({type, subject: 'Account', subjectId: id, before: {email: old}, after: {email: address}})
   if (!old) return
   const values = {at: tx.now, address: hinted(address ?? old), link: mailLink(deps, '/account/mail')}
-  // to the address and not the account, so that closing the account does not keep it back
+  // This goes to the address, not the account, so that closing the account does not stop it.
   await queueMail(tx, deps, {to: {address: old}, ...letter(t, address ? 'changed' : 'removed', values)})
 }

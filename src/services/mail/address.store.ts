@@ -9,7 +9,7 @@ const confirmed = (db: Reader) =>
     .select(['accountId', 'address'])
     .where('closedAt', 'is', null)
 
-/** By account, for those of the open accounts that have one; for all of them where none are named. */
+/** Confirmed addresses by account id, for the given open accounts or, by default, for all of them. */
 export async function addressesOf(db: Reader, accountIds?: readonly string[]): Promise<Map<string, string>> {
   const rows = accountIds ? [] : await confirmed(db).execute()
   await inBatches([...(accountIds ?? [])], async (some) =>
@@ -20,7 +20,7 @@ export async function addressesOf(db: Reader, accountIds?: readonly string[]): P
 
 /** The id of the open account that has confirmed this address; null when none has, or several share it. */
 export async function accountOfConfirmedAddress(db: Reader, address: string): Promise<string | null> {
-  // only ASCII is folded: the Kelvin sign must not become somebody's k
+  // Only ASCII is lower-cased, because the Kelvin sign would otherwise match somebody's 'k'.
   const folded = address.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase())
   const [one, other] = await confirmed(db).where('address', '=', folded).limit(2).execute()
   return one && !other ? one.accountId : null

@@ -1,4 +1,4 @@
-// How mail stands, for the health page and the administrator's first page.
+// The state of mail delivery, for the health page and the administrator's home page.
 
 import type {Deps} from '#core'
 import type {Message} from '#lib'

@@ -1,4 +1,4 @@
-// What a mail says. It is sealed, and kept only as long as it may still be sent.
+// A mail's content is encrypted, and stored only as long as the mail may still be sent.
 import {deserialize, serialize} from 'node:v8'
 import type {Reader, Writer} from '#core'
 import {type Keys, openBytes, sealBytes} from '#lib'
@@ -14,7 +14,7 @@ export async function keepContent(db: Writer, keys: Keys, mailId: string, conten
   }
 }
 
-/** Null when it is forgotten, or sealed with another key. */
+/** Null when the content was deleted, or sealed with another key. */
 export async function contentOf(db: Reader, keys: Keys, id: string): Promise<Content | null> {
   const pieces = await db.selectFrom('mailPiece').select('bytes').where('mailId', '=', id).orderBy('place').execute()
   try {

@@ -1,4 +1,4 @@
-// Mail: the outbox, and the addresses of accounts. Nobody else talks to the mail server.
+// Mail: the outbox, and the addresses of accounts. No other code talks to the mail server.
 import {type Caller, canSome, type Deps, type Module} from '#core'
 import {lazy} from '#lib'
 import type {Tile} from '#services/tasks'

@@ -1,4 +1,4 @@
-// Looks into the outbox every second while the program serves.
+// Polls the outbox every second while the server runs.
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, isNoTable} from '#core'
 import {lazy} from '#lib'
@@ -6,10 +6,10 @@ import {dueMail} from './outbox.store.ts'
 
 export const sendDue = lazy(async () => (await import('./send.ts')).sendDue)
 
-/** Pages come first: 5,000 mails take four minutes. */
+/** Throttles sending so that pages stay fast: 5,000 mails take four minutes. */
 export const apartMs = 48
 
-/** Returns what stops it. */
+/** Returns a function that stops the loop. */
 export function keepSending(deps: Deps, pollMs = 1000): () => Promise<void> {
   const stop = new AbortController()
   const closing = stop.signal
@@ -20,7 +20,7 @@ export function keepSending(deps: Deps, pollMs = 1000): () => Promise<void> {
         if ((await dueMail(deps.db, deps.clock.now())).length > 0)
           await sendDue(deps, {closing, apartMs: deps.config.mail ? apartMs : 0})
       } catch (error) {
-        // on the first run a backup may just be taking the place of all tables
+        // Tables may be missing while the setup page restores a backup.
         if (!isNoTable(error)) deps.log.error({err: error}, 'mail')
         await wait(10 * pollMs)
       }

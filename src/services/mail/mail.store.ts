@@ -1,4 +1,4 @@
-// Mail as the other parts see it: queued with their work, and asked after.
+// The mail API for other code: queue a mail in the caller's transaction, and look up its state.
 import {type Deps, isDuplicate, type Reader, type Tx, type Writer} from '#core'
 import {blindIndex, type Keys, newId, seal, unseal} from '#lib'
 import {keepContent} from './content.store.ts'
@@ -61,7 +61,7 @@ export async function mailAbout(db: Reader, keys: Keys, about: {subject: string;
   return rows.map(({sentTo, ...row}) => ({...row, address: openPath(keys, sentTo ?? row.address)}))
 }
 
-/** For records that are destroyed or hidden: what has not gone yet never goes. */
+/** For records that are destroyed or hidden: mail that is still queued is never sent. */
 export async function forgetMailAbout(db: Writer, subject: string, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return
   const rows = db.selectFrom('mail').select('id').where('aboutId', 'in', ids).where('aboutSubject', '=', subject)
@@ -69,7 +69,7 @@ export async function forgetMailAbout(db: Writer, subject: string, ids: readonly
   await db.deleteFrom('mail').where('aboutId', 'in', ids).where('aboutSubject', '=', subject).execute()
 }
 
-/** The newest that went to an account. */
+/** The newest mail sent to an account. */
 export const sentTo = (db: Reader, accountId: string) =>
   db
     .selectFrom('mail')

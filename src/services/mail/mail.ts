@@ -1,4 +1,4 @@
-// A mail is a row, written with what it tells of and sent afterwards.
+// A mail is an outbox row, written in the transaction of the change that it reports and sent afterwards.
 import type {Config} from '#core'
 
 export type Content = {
@@ -14,21 +14,21 @@ export type Mail = Content & {
   to: {accountId: string; address?: string} | {accountId?: undefined; address: string}
   /** A second mail with this key to the same addressee is not queued. */
   once?: string
-  /** The record whose page tells what became of it. Such rows stay until `forgetMailAbout`, others 90 days. */
+  /** The record whose page shows the mail's state. Such rows stay until `forgetMailAbout`, others 90 days. */
   about?: {subject: string; id: string}
   /** Even that it exists is secret: the administrator's pages neither show nor count it. */
   secret?: boolean
-  /** The instant after which it is of no use, and never goes. */
+  /** The instant after which the mail is useless and is dropped. */
   until?: string
 }
 
-/** `sent`: the server took it. `failed` can be tried again; `dropped` never goes. */
+/** `sent`: the server accepted it. `failed` can be retried; `dropped` is never sent. */
 export type MailState = 'waiting' | 'sent' | 'failed' | 'dropped'
 
-/** What holds up all mail. */
+/** Server failures, which hold up all mail. */
 export const serverWhys = ['down', 'silent', 'tls', 'signIn', 'sender'] as const
 
-/** Why a mail has not gone; in words `mail.why.<why>`. */
+/** Why a mail was not sent; its text is the message `mail.why.<why>`. */
 export type Why =
   | (typeof serverWhys)[number]
   | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
@@ -38,11 +38,11 @@ export const isOfServer = (why: Why | null): boolean => serverWhys.some((one) =>
 /** In the demo mail is shown on a page instead of being sent. */
 export const hasMail = ({config}: {config: Config}): boolean => config.mail !== null || config.demo
 
-/** The whole address of a page, for a mail. */
+/** The absolute URL of a page, for a mail. */
 export const mailLink = ({config}: {config: Config}, path: string): string =>
   (config.mail?.site ?? config.publicUrl ?? `http://127.0.0.1:${config.port}`) + path
 
-/** Of all attachments of one mail; few servers take more. */
+/** The limit for all attachments of one mail together; few servers accept more. */
 export const mostMailBytes = 15 * 1024 * 1024
 
 export const minute = 60_000
@@ -55,7 +55,7 @@ export const triedForMs = 5 * dayMs
 /** One minute, two, four, up to an hour. */
 export const pauseAfter = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minute
 
-/** A row of a backup, under the names of the database. What waited when it was made has probably gone since. */
+/** Drops the unsent mail of a restored backup, as it has probably been sent since. `row` has SQL column names. */
 export const asRestored = <Row extends Record<string, unknown>>(row: Row, madeAt: string): Row =>
   row.state === 'waiting' || row.state === 'failed'
     ? {...row, state: 'dropped', why: 'restored', held_by: null, ended_at: madeAt}

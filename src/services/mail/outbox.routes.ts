@@ -59,7 +59,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
         subject: t('mail.letter.test.subject'),
         text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
       }
-      // its fate stands beside the form, not among those who could not be reached
+      // `secret` keeps the test off the list of unreached people; its result is shown beside the form.
       await queueMail(tx, deps, {
         to: {accountId, address: email},
         about,
@@ -119,7 +119,7 @@ async function showOutbox(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   show(ctx, deps, 'mail/outbox', model, formState.status)
 }
 
-/** Where to look. */
+/** The environment variables to check for each failure. */
 const settings: Record<string, string> = {
   down: 'SMTP_URL',
   tls: 'SMTP_URL, SMTP_CA',

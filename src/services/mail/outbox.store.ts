@@ -1,4 +1,4 @@
-// The outbox as its sender sees it. A mail belongs to whoever got it by the latest conditional update.
+// The sender's queries on the outbox. A process takes a mail by a conditional update, so only one holds it.
 import type {Kysely} from 'kysely'
 import {type Database, type Reader, tryAgain} from '#core'
 import {after, dayMs, pauseAfter, serverWhys, type Why} from './mail.ts'
@@ -40,7 +40,7 @@ export const addressee = (db: Reader, accountId: string) =>
     .where('account.id', '=', accountId)
     .executeTakeFirst()
 
-/** The server takes nothing: what is due waits without being offered one by one. */
+/** Postpones all due mail at once while the server accepts nothing, instead of trying each one. */
 export async function putOff(db: Db, now: string, trouble: {why: Why; answer: string | null}): Promise<void> {
   const due = db.selectFrom('mail').where('state', '=', 'waiting').where('dueAt', '<=', now)
   for (const {attempts} of await due.select('attempts').distinct().execute()) {
@@ -50,17 +50,17 @@ export async function putOff(db: Db, now: string, trouble: {why: Why; answer: st
   }
 }
 
-/** A mail that got no answer may have arrived, and keeps its pause. */
+/** A mail that timed out may have arrived, so it is not retried early. */
 const quick = serverWhys.filter((why) => why !== 'silent')
 
-/** The server is back: what waited for it waits no longer. */
+/** Makes the mail that waited for the server due at once, now that the server is back. */
 export const wake = (db: Db, now: string) =>
   tryAgain(() => waiting(db).set({dueAt: now}).where('why', 'in', quick).where('heldBy', 'is', null).execute())
 
 export const forgetContents = (db: Db, ids: string[]) =>
   tryAgain(() => db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute())
 
-/** What failed can be tried again for two weeks. */
+/** Deletes old mail data. Failed mail can be retried for two weeks. */
 export async function forgetOldMail(db: Db, now: string): Promise<{forgotten: number}> {
   const ago = (days: number) => after(now, -days * dayMs)
   const old = db

@@ -1,4 +1,4 @@
-// Sends what is due. It is no job: a server that hangs must hold up nothing else.
+// Sends due mail. This is not a job, so that a hanging mail server holds up nothing else.
 import {setTimeout as pause} from 'node:timers/promises'
 import {allDone, type Deps} from '#core'
 import {isMailAddress, newId} from '#lib'
@@ -15,12 +15,12 @@ export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: num
 const attemptMs = 3 * minute
 const leaseMs = 5 * minute
 
-/** When the program closes, a mail on its way may still arrive. */
+/** At shutdown, a mail that is being sent gets this long to finish. */
 const graceMs = 5000
 
 const nowhere: Line = {send: async () => null, close() {}}
 
-/** Returns how many the server took. */
+/** Returns how many mails the server accepted. */
 export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number> {
   const {closing, patienceMs = minute} = sending
   if (!hasMail(deps)) return 0
@@ -48,7 +48,7 @@ export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number
   }
 }
 
-/** Several at a time, until the server itself is in trouble. */
+/** Sends several mails at a time, and stops when the server itself fails. */
 async function round(
   due: Due[],
   one: (mail: Due) => Promise<Trouble | 'sent' | null>,

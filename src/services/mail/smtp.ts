@@ -4,18 +4,18 @@ import {createTransport} from 'nodemailer'
 import type {MailConfig} from '#core'
 import type {Content, Why} from './mail.ts'
 
-/** Of the server's answer only the numbers are kept: its words may quote address and subject. */
+/** Only the status codes of the server's reply are stored, because its text may quote address and subject. */
 export type Trouble = {why: Why; answer: string | null}
 
 export type Line = {
-  /** Null when the server took it. */
+  /** Null when the server accepted the mail. */
   send(mail: Content & {to: string; key: string; date: string}, signal: AbortSignal): Promise<Trouble | null>
   close(): void
 }
 
 export const connections = 4
 
-/** A few connections that carry many mails each. `patienceMs`: how long the server may say nothing. */
+/** Opens a pool of SMTP connections. `patienceMs` is the timeout for a silent server. */
 export function openLine({host, port, tls, auth, ca, from, site}: MailConfig, patienceMs: number): Line {
   const transport = createTransport({
     pool: true,
@@ -45,7 +45,7 @@ export function openLine({host, port, tls, auth, ca, from, site}: MailConfig, pa
           date: new Date(date),
           subject,
           text,
-          // no automatic answers to it
+          // These headers suppress automatic replies.
           headers: {'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'OOF, AutoReply'},
           attachments: attachments.map((it) => ({
             filename: it.name,

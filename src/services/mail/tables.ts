@@ -3,7 +3,7 @@ import type {MailState, Why} from './mail.ts'
 declare module '#core' {
   interface Database {
     mail: MailTable
-    /** What a mail says, sealed and cut into pieces. */
+    /** A mail's content, sealed and cut into pieces. */
     mailPiece: {mailId: string; place: number; bytes: Uint8Array}
     mailAddress: {accountId: string; address: string; confirmedAt: string}
     /** An address that somebody asked for; without a token once it is used or replaced. */
@@ -12,8 +12,8 @@ declare module '#core' {
 }
 
 /**
- * `address` and `sentTo` are sealed; without an `address` the account's is looked up. Whoever holds a mail has moved
- * `dueAt` to the end of his lease. After `giveUpAt` it has failed; after `usefulUntil` it is dropped.
+ * `address` and `sentTo` are sealed; without an `address` the account's is looked up. While a process holds a mail,
+ * `dueAt` is the end of its lease. After `giveUpAt` it has failed; after `usefulUntil` it is dropped.
  */
 export type MailTable = {
   id: string

@@ -1,4 +1,4 @@
-// Mail that has not gone, without anything of what it says.
+// Queries on undelivered mail. They never read its content.
 import type {Reader, Writer} from '#core'
 import {after, dayMs, triedForMs} from './mail.ts'
 
@@ -45,7 +45,7 @@ export async function ownTrouble(db: Reader, accountId: string) {
   return last && last.state !== 'dropped' ? last.why : null
 }
 
-/** What waits is due at once and what failed has its days anew: everybody's, or what goes to one account's address. */
+/** Retries waiting and failed mail now, with a new deadline: all of it, or what goes to one account's address. */
 export async function tryAgainFor(db: Writer, now: string, accountId?: string): Promise<void> {
   const all = db
     .updateTable('mail')

@@ -13,7 +13,7 @@ const recording = ['governor', 'front-office', 'head-of-office'] as const
 /**
  * The front office records orders; they take effect when the governor, a deputy or the Chief of the Provincial Office
  * has confirmed them. What the holder of an office records about his own authority needs no confirmation. The Chief
- * also keeps the orders of the province, because somebody must while the governor is away. Nobody records or confirms
+ * also manages the orders of the province, because somebody must while the governor is away. Nobody records or confirms
  * authority for himself.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces}) => {

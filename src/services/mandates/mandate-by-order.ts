@@ -1,4 +1,4 @@
-// Mandates given by an order kept here: the order creates them, and only another order ends them.
+// Mandates given by an order in this system: the order creates them, and only another order ends them.
 import {differs, inBatches, type Reader, type Tx, type Writer} from '#core'
 import type {MandateTable} from '#services/accounts'
 import type {Day} from '#thai'
@@ -47,7 +47,7 @@ export async function endByLines(tx: Tx, orderId: string, officialIds: readonly 
     if (row.orderId === orderId) await end(tx, row, tx.today)
 }
 
-/** Lets what an order gave cite it by its corrected number and day. */
+/** Updates the order's number and day in its mandates, after the order was corrected. */
 export async function citeAnew(
   tx: Tx,
   orderId: string,
@@ -61,8 +61,8 @@ export async function citeAnew(
 }
 
 /**
- * Whoever leaves service acts for nobody from that day on, whatever order gave him the authority.
- * @param begunBefore whoever went to another office keeps what he was given from the day he went
+ * Ends the mandates of officials who leave service on a day, whatever order gave them.
+ * @param begunBefore for a transfer to another office: mandates that begin on or after this day stay
  */
 export async function endOfOfficials(
   tx: Tx,

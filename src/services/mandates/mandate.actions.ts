@@ -45,7 +45,7 @@ async function assertKnown(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandat
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** The units whose papers reach an office of this unit: the unit itself and those that report to it. */
+/** The units whose approval requests reach an office of this unit: the unit itself and those that report to it. */
 export async function reachOf({db, today}: Tx, {modules}: Pick<Deps, 'modules'>, unitId: string): Promise<Set<string>> {
   const resolve = modules.map(({scopes}) => scopes?.unit).find(Boolean)
   const reached = await resolve?.(db, [{id: unitId, scopeKind: 'unit', scopeId: unitId}], today)

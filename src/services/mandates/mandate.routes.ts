@@ -22,7 +22,7 @@ import {mandateForm, mandatePage, mandatesPage, type Reading} from './mandate.pa
 import {type MandateRow, officeUnits, openAccounts, visibleMandate, visibleMandates} from './mandate.store.ts'
 import {mandateEnd, mandatePath, mandateStep, mandatesPath, newMandate} from './mandate.ts'
 
-/** A change to the record of the address. */
+/** Runs a change on the mandate named in the path. */
 const change = changing(mandateOf, mandatePath)
 
 const scans = ['pdf', 'png', 'jpg'] as const

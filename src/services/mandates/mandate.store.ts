@@ -10,7 +10,7 @@ export const mandates = entity('mandate', {
   page: {label: 'mandate.one', table: 'mandate', href: mandatePath},
   as: {kind: 'mandateKind', agencies: 'agencyId', endedOn: 'day'},
   lists: ['agencies'],
-  // who recorded and confirmed it, their events say; the papers it is for never change, and stand on its page
+  // The events already say who recorded and confirmed it; its matters never change and are shown on its page.
   unlogged: ['matters', 'orderId', 'awaitsSecond', 'recordedBy', 'confirmedBy', 'confirmedByName', 'confirmedAt'],
 })
 

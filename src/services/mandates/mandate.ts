@@ -18,7 +18,7 @@ import {
 export const mandatesPath = '/mandates'
 export const mandatePath = (id: string): string => `${mandatesPath}/${id}`
 
-/** `matters` are the kinds of paper to choose from; none ticked means all. */
+/** `matters` are the kinds of approval request to choose from; none ticked means all. */
 export const newMandate = (matters: readonly string[]) =>
   alsoBetween(
     z.object({

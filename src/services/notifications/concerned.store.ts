@@ -1,4 +1,5 @@
-// Whom changes may concern. Too many cost time, too few a delay until the morning: each is asked with his own ability.
+// Finds whom changes may concern. A rough answer is safe, because each person is then checked with his own permissions:
+// too many only cost time, and anybody missed is notified in the morning.
 import {anyTable, columnsOfTable, type Deps, historyOf, inBatches, type Reader, type Role} from '#core'
 import {allGrantsInForce} from '#services/accounts'
 import {recordKinds} from '#services/history'
@@ -13,7 +14,7 @@ export const forgetChanges = (db: Deps['db'], changes: readonly Change[]) =>
     (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute(),
   )
 
-/** Each agency or committee has its own holders of these. Those of other roles are few, and looked at every time. */
+/** Roles with holders in each agency or committee. Holders of other roles are few, so they are always checked. */
 const rolesOfMany: readonly Role[] = [
   'unit-head',
   'agency-hr-clerk',
@@ -23,7 +24,7 @@ const rolesOfMany: readonly Role[] = [
   'committee-member',
 ]
 
-/** Beyond so many records it is cheaper to look at everybody who has a role. */
+/** Beyond this many records it is cheaper to check everybody who has a role. */
 const mostRecords = 500
 
 /** Those whom the records or their last events name, or whose role reaches a unit or committee that they name. */

@@ -1,4 +1,4 @@
-// Notices: what stands on 'my work' reaches its person by mail, or as two lines for LINE.
+// Notifications: a person's tasks and tiles reach him by mail, or as two lines to paste into LINE.
 
 import type {Module} from '#core'
 import {lazy} from '#lib'

@@ -82,7 +82,7 @@ async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
   return {location, flash: {key: 'notice.said'}}
 }
 
-/** The page says only what its address says, and reads no record: whoever gets the lines must still sign in. */
+/** Built from the query string alone, without reading a record: whoever gets the lines must still sign in. */
 function requestedLine(query: Record<string, string>): Line {
   const {to: href = '', on: day = null} = query
   const occasion = occasions.find((it) => it === query.for)

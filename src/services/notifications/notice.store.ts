@@ -39,7 +39,7 @@ export type Addressee = Awaited<ReturnType<typeof reachableOf>>[number]
 
 export const reachableOf = (db: Reader, ids: string[]) => reachable(db).where('account.id', 'in', ids).execute()
 
-/** Those who have not been looked at for this day's digest. */
+/** Accounts that have not been checked for this day's digest. */
 export const withoutDigest = (db: Reader, day: Day, most: number) =>
   reachable(db)
     .leftJoin('noticeTold', 'noticeTold.accountId', 'account.id')
@@ -51,7 +51,7 @@ export const withoutDigest = (db: Reader, day: Day, most: number) =>
 export const lockNotified = (db: Writer, accountIds: string[]): Promise<NoticeToldTable[]> =>
   lockRow(db, db.selectFrom('noticeTold').selectAll().where('accountId', 'in', accountIds)).execute()
 
-/** Of two programs that tell somebody for the first time, one fails here, and its mail with it. */
+/** When two processes notify somebody for the first time, one insert fails and its mail is rolled back. */
 export const saveNotified = (db: Writer, row: NoticeToldTable, isThere: boolean) =>
   isThere
     ? db.updateTable('noticeTold').set(row).where('accountId', '=', row.accountId).execute()

@@ -1,4 +1,4 @@
-// Of what somebody is told, and when: what waits for him, held against what he knows already.
+// Decides what to notify somebody of, and when, by comparing what waits for him with what he was already sent.
 import type {Day} from '#thai'
 
 export const kinds = ['meeting', 'decide', 'returned', 'asked', 'deadline', 'other'] as const
@@ -18,10 +18,10 @@ export const usual: Choices = {
   other: 'day',
 }
 
-/** All that may leave the program of something that waits. `label` is a message key, and null for a secret. */
+/** All that a notification may reveal of a waiting item. `label` is a message key, and null for a secret. */
 export type Line = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
 
-/** `key` tells it from the reader's other things, and says nothing else. */
+/** `key` is an opaque id that distinguishes it from the reader's other items. */
 export type Waiting = Line & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
 
 /** By key: how many there were, and when the latest came. */
@@ -43,7 +43,7 @@ export function toTell(all: readonly Waiting[], before: Known | null, choices: C
   const wanted = all.filter((it) => paceOf(it) !== 'never')
   const fresh = wanted.filter((it) => isNews(it, known))
   const dueNews = fresh.filter((it) => due.includes(paceOf(it)))
-  // a mail that would not go but for a secret is itself one
+  // A mail that is sent only because of unlisted items must itself be secret.
   const secret = dueNews.every(({unlisted}) => unlisted)
   if (before === null && dueNews.length === 0) return {news: [], still: [], known: null, secret}
   const news = before === null ? fresh : dueNews
@@ -61,7 +61,7 @@ export function toTell(all: readonly Waiting[], before: Known | null, choices: C
 export const noticesPath = '/account/notices'
 export const linesPath = '/line'
 
-/** What somebody may wait for from another. Words `notice.for.<occasion>`. */
+/** What somebody may wait for from another. The labels are the messages `notice.for.<occasion>`. */
 export const occasions = ['request', 'meeting', 'paper', 'something'] as const
 
 /** The page with two lines that send another person to `href`. */

@@ -1,4 +1,4 @@
-// The two jobs that tell people: soon after a change, and each morning.
+// The two jobs that notify people: soon after a change, and each morning.
 import {type Deps, inBatches, transact} from '#core'
 import {actorOn} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
@@ -12,7 +12,7 @@ import {planDigests} from './planning.ts'
 import {letterOf} from './text.ts'
 import {waitingFor} from './waiting.ts'
 
-/** So many people are told in one transaction. */
+/** This many people are notified in one transaction. */
 const atOnce = 10
 
 export const tellOfChanges: JobRunner = async (deps, run) => {
@@ -51,7 +51,7 @@ function pacesDue(morning: Day | null, last: Day | null): Pace[] {
   return (last ?? addDays(morning, -1)) < monday ? ['now', 'day', 'week'] : ['now', 'day']
 }
 
-/** What somebody knows and the mail that tells him are written together, so he is told once. */
+/** The mail is queued in the transaction that records what it reports, so nobody is notified twice. */
 async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
   if (people.length === 0) return
   const ids = people.map(({id}) => id)
@@ -77,10 +77,10 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
   })
 }
 
-/** For each person, so that the digests also end on a morning when pages are asked for without a break. */
+/** The longest wait for page requests, per person, so that the digests finish even under constant load. */
 const mostWaitMs = 40
 
-/** Null where a module failed, which must not keep the others from being told. */
+/** Null when a module throws, so that one failure does not stop other people's notifications. */
 async function lookAt(deps: Deps, person: Addressee): Promise<Waiting[] | null> {
   const between = pagesFirst(mostWaitMs)
   try {

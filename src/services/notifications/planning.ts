@@ -1,21 +1,21 @@
-// When people are looked at. A change only notes which records it was about: whom they concern is found afterwards.
+// Schedules the notification jobs. A change only stores its records' ids; a job finds whom they concern.
 
 import {type Deps, insertMany, type Listener} from '#core'
 import {dayBegan, idPattern, newId} from '#lib'
 import {planJob} from '#services/jobs'
 import {hasMail} from '#services/mail'
 
-/** Any change plans it, a secret one too, so the administrator is not shown it. */
+/** A secret change plans this job too, so its `-secret` suffix hides it from the administrator. */
 export const lookJob = 'notice.look-secret'
 export const digestJob = 'notice.digest'
 
 const hour = 3_600_000
 const instant = (ms: number) => new Date(ms).toISOString()
 
-/** What is entered in one go is one mail. */
+/** Changes made within this time are gathered into one mail. */
 const gatherMs = 30_000
 
-/** What a larger change brings to people without a role in the office is told the next morning. */
+/** What a change of more records brings to people without a role in the office is notified the next morning. */
 const mostRecords = 100
 
 const changesNothing = /\.(viewed|read|revealed|exported|printed|downloaded)$/
@@ -35,7 +35,7 @@ export const noteChanges = (deps: Deps): Listener => ({
   },
 })
 
-/** For the next 07:00 in Bangkok. */
+/** Plans the digest job for the next 07:00 in Bangkok. */
 export async function planDigests(deps: Deps): Promise<void> {
   if (!hasMail(deps)) return
   const now = Date.parse(deps.clock.now())

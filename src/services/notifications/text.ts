@@ -1,4 +1,4 @@
-// The words of a notice. They are made of messages and days alone: no value of a record can come into them.
+// The text of a notification is built from messages and days alone, so that no record's data can leak into it.
 
 import {readAreas, translator} from '#core'
 import {once} from '#lib'
@@ -12,7 +12,7 @@ const areas = {th: once(() => readAreas('th')), en: once(() => readAreas('en'))}
 const messageAt = (key: string, lang: Lang): unknown =>
   key.split('.').reduce<unknown>((tree, name) => (tree as Tree)?.[name], areas[lang]())
 
-/** A label up to its first value, unless `notice.bare` has better words for it. */
+/** A label cut off at its first placeholder, unless `notice.bare` has a better text for it. */
 function bare(key: string, lang: Lang): string {
   const message = messageAt(`notice.bare.${key}`, lang) ?? messageAt(key, lang) ?? messageAt(`${key}_other`, lang)
   if (typeof message !== 'string') return ''
@@ -25,7 +25,10 @@ function textOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
   return day === null ? what : t(`notice.day.${when ?? 'plain'}`, {what, day})
 }
 
-/** The earliest day first. Things that read alike are one line, which leads to 'my work'; so are all secrets. */
+/**
+ * The earliest day first. Items with the same text become one line, as do all secrets; if their links differ, it leads
+ * to the home page.
+ */
 export function linesOf(all: readonly Line[], lang: Lang): {words: string; href: string}[] {
   const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
   const secret = sorted.find(({label}) => label === null)
@@ -37,7 +40,7 @@ export function linesOf(all: readonly Line[], lang: Lang): {words: string; href:
 
 const mostLines = 12
 
-/** @param link makes a whole address of a path */
+/** @param link turns a path into an absolute URL */
 export function letterOf(told: {news: Line[]; still: Line[]}, lang: Lang, link: (path: string) => string) {
   const t = translator(lang)
   const news = linesOf(told.news, lang)

@@ -1,4 +1,4 @@
-// What waits for somebody, asked of the modules as 'my work' asks them, and stripped of all that is personal.
+// Collects somebody's tiles and tasks from the modules, as the home page does, and strips all personal data.
 
 import type {Caller, Deps, Module} from '#core'
 import {blindIndex, once} from '#lib'
@@ -9,7 +9,7 @@ import type {Waiting} from './notice.ts'
 
 /**
  * `between` is awaited before each module is asked.
- * @throws what a module throws: half an answer would make the other half news later
+ * @throws what a module throws, because items missing from a partial result would count as new later
  */
 export async function waitingFor(deps: Deps, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
   const found = new Map<string, Waiting>()
@@ -26,17 +26,17 @@ export async function waitingFor(deps: Deps, caller: Caller, between?: () => Pro
   return [...found.values()]
 }
 
-/** A deadline is told on the last working day before it. A year without a table of holidays has only weekends. */
+/** A deadline is notified on the last working day before it. A year without a holiday table has only weekends. */
 const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
-/** A day that is near, and again one that has passed, is something to tell by itself. */
+/** Strips an item of personal data. A deadline adds an item of its own when it is near, and again when it is late. */
 function stripped({keys, clock}: Deps, module: Module, it: Task | Tile, near: Day): Waiting[] {
   if (it.notice === 'none') return []
   const day = it.dueOn ?? null
   const today = clock.today()
   const count = 'count' in it ? it.count : null
-  // where a count leads changes with what is counted
+  // A count's link changes with what is counted, so the link is not part of its key.
   const which = count === null ? [it.href, day] : it.label.values
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)

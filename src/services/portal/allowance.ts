@@ -1,4 +1,4 @@
-// How much each of many may do: some at once, and then one more from time to time. Kept in memory only.
+// An in-memory rate limiter: each key may do a burst at once, and then one more from time to time.
 
 /** `most` at once; one more after every `seconds`. */
 export type Rate = {most: number; seconds: number}
@@ -7,7 +7,7 @@ const maxSenders = 20_000
 
 /** Instants are in milliseconds. */
 export function allowance({most, seconds}: Rate) {
-  /** When each will have his whole allowance again. */
+  /** When each key will have its whole allowance again. */
   const wholeAt = new Map<string, number>()
   const after = (key: string, now: number, cost: number) => Math.max(wholeAt.get(key) ?? 0, now) + cost * seconds * 1000
   return {
@@ -17,7 +17,7 @@ export function allowance({most, seconds}: Rate) {
     take(key: string, now: number, cost = 1): void {
       const at = after(key, now, cost)
       wholeAt.delete(key)
-      // those who came longest ago stand first
+      // The map is in order of last use, so the oldest keys are evicted first.
       for (const [other, whole] of wholeAt) {
         if (whole > now && wholeAt.size < maxSenders) break
         wholeAt.delete(other)

@@ -1,5 +1,5 @@
-// Lets the letters of strangers in, as many as the office can bear. A person opens the form and takes time to write;
-// a flood does not. Each has a lane of its own, so that a flood uses up nothing of what people need.
+// Rate-limits public submissions. A person opens the form and takes time to write; a flood does not. Each kind has a
+// limit of its own, so that a flood does not use up what people need.
 import {randomUUID} from 'node:crypto'
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Deps} from '#core'
@@ -18,7 +18,10 @@ export function refuseFor(ctx: Ctx, seconds: number): void {
   throw new Refusal('too-many', {key: 'door.wait', values: {count: Math.ceil(seconds / 60)}})
 }
 
-/** One after another, each followed by a rest nine times as long: together they take a tenth of the time. */
+/**
+ * Runs calls one by one, each followed by a pause nine times as long (at most `longestRestMs`), so that they take about
+ * a tenth of the time.
+ */
 function paced() {
   let free: Promise<unknown> = Promise.resolve()
   return <T>(act: () => Promise<T>): Promise<T> => {
@@ -37,7 +40,7 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
   const patient = limit({most: 10, seconds: 300}, {most: 200, seconds: 10})
   const hasty = limit({most: 5, seconds: 600}, {most: 20, seconds: 180})
   const inTurn = paced()
-  /** Tickets that let a letter in, each until it is no longer valid anyway. */
+  /** Used tickets, each remembered until it would have expired anyway. */
   const spent = new Map<string, number>()
 
   function ticketIn({state: {body}}: Ctx, now: number) {
@@ -58,19 +61,19 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
   }
 
   return {
-    /** For the form: it tells when it was opened, and nothing else. A form that comes back keeps its own. */
+    /** A ticket for the form, with only a random id and the time of opening. A form shown again keeps its own. */
     ticketFor: (ctx: Ctx): string =>
       standing(ctx).ticket
         ? String(ctx.state.body.ticket)
         : seal(keys, 'door ticket', `${randomUUID()} ${Date.parse(clock.now())}`),
 
-    /** The seconds to wait for one who did not come by a fresh form, and so has none to get back. */
+    /** The seconds to wait for a request without a valid ticket, which has no form to show again; otherwise 0. */
     turnsAway(ctx: Ctx): number {
       const {ticket, wait} = standing(ctx)
       return ticket ? 0 : wait
     },
 
-    /** Counts a letter, and has it kept when its turn comes. @throws Refusal too-many */
+    /** Counts a submission, and runs `keep` to store it when its turn comes. @throws Refusal too-many */
     pass<T>(ctx: Ctx, keep: () => Promise<T>): Promise<T> {
       const {now, ticket, lane, wait} = standing(ctx)
       refuseFor(ctx, ticket && lane === hasty ? Math.min(wait, writingMs / 1000) : wait)

@@ -1,3 +1,5 @@
+// Public pages where somebody without an account sends a complaint or report and follows it with a receipt code.
+
 export {portalRoutes} from './portal.routes.ts'
 export {
   addingForm,

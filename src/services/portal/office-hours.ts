@@ -5,7 +5,7 @@ import {type Clock, dayBegan} from '#lib'
 import {holidayCalendar, readSettings} from '#services/settings'
 import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#thai'
 
-/** Times are `HH:MM`. In a year without a table of holidays every weekday counts: no clock then starts too late. */
+/** Times are `HH:MM`. In a year without a holiday table every weekday counts, so that no deadline starts too late. */
 export function dayOfReceipt(day: Day, time: string, closesAt: string, calendar: Calendar): Day {
   let count = dayNumber(day) + (time >= closesAt ? 1 : 0)
   while (isWorkingDay(numberedDay(count), calendar) === false) count += 1

@@ -1,4 +1,4 @@
-// What every door has: a form that gives a receipt code, and the progress for whoever comes back with the code.
+// What every portal has: a form that gives a receipt code, and a progress page for whoever returns with the code.
 import {z} from 'zod'
 import {type Deps, type Reader, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
@@ -26,7 +26,7 @@ import {receiptHash} from './receipt-code.ts'
 import {strangersFiles} from './strangers-files.ts'
 import {type Visit, visitsAt} from './visit.ts'
 
-/** What he adds, as it is kept, and what he is then told. */
+/** Something that a sender adds later: how to store it, and the message shown afterwards. */
 type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
 export type Counter<S extends Sender> = {
@@ -34,11 +34,11 @@ export type Counter<S extends Sender> = {
   /** Its file of messages, with `follow`, `another`, `lost.signed` and `lost.anonymous`. */
   area: string
   showForm(ctx: Ctx, formState: FormState, ticket: string): Promise<void>
-  /** Reads the form. @returns what keeps the letter. @throws Refusal invalid */
+  /** Reads the form. @returns a function that stores the submission @throws Refusal invalid */
   readLetter(ctx: Ctx): Promise<(tx: Tx) => Promise<{code: string}>>
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
   showProgress(ctx: Ctx, following: Following<S>, sent: Sent): Promise<void>
-  /** The forms on the page of the progress, by the last word of their addresses. */
+  /** The forms on the progress page, by the last segment of their paths. */
   forms: Record<string, (ctx: Ctx, sender: S) => Addition>
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
@@ -67,7 +67,7 @@ export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, count
   addingRoutes(router, deps, counter, visiting)
 }
 
-/** The answer to a flood asks no database and draws no page. */
+/** Refuses a flood cheaply, without a query or a rendered page. */
 function turnAway(ctx: Ctx, seconds: number): void {
   const message = translatorFor(ctx)('door.turnedAway')
   ctx.status = 429
@@ -88,7 +88,7 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
     return sender ? {sender, visit, megabytes: await readSetting(db, 'files.megabytes', clock.today())} : null
   }
 
-  /** The progress, or else the question for the code. */
+  /** Shows the progress page, or else the form that asks for the code. */
   async function showVisit(ctx: Ctx, visit: Visit | null, sent: Sent): Promise<void> {
     const found = await following(visit)
     const {formState} = sent
@@ -104,7 +104,7 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
     await counter.showProgress(ctx, found, sent)
   }
 
-  /** Leads to the progress. A program gets it at once. */
+  /** Redirects to the progress page; a JSON client gets it directly. */
   async function letIn(ctx: Ctx, visit: Visit, flash?: Message): Promise<Done | null> {
     if (wantsJson(ctx)) {
       await showVisit(ctx, visit, {form: null, formState: fresh})
@@ -145,7 +145,7 @@ function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Cou
   const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
   const takeFiles = strangersFiles(deps)
 
-  /** Whoever has a code may add, so often. */
+  /** A rate-limited form for whoever has entered a receipt code. */
   const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<Done | null>) =>
     formRoute(router, {
       path: `${path}/${form}`,

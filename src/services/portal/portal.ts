@@ -15,16 +15,16 @@ export type Sender = {id: string; reference: string}
 
 export type Following<S extends Sender> = {sender: S; visit: Visit; megabytes: number}
 
-/** Which of the forms on the page of the progress came back. */
+/** Which of the forms on the progress page was submitted. */
 export type Sent = {form: string | null; formState: FormState}
 
-/** In the trail he is the complainant, and nothing more. */
+/** The trail records a sender only as 'the complainant'. */
 export const asSender = (caller: Caller): Caller => ({...caller, actor: {...nobody, name: 'ผู้ร้อง'}})
 
 export const strangersForm = (fields: FieldDefinition[], formState: FormState, t: Translate) =>
   formModel({fields, submission: null}, formState.values ?? {}, formState.problems, t)
 
-/** One of the forms on the page of the progress. */
+/** One of the forms on the progress page. */
 export function addingForm(name: string, fields: FieldDefinition[], {form, formState}: Sent, t: Translate) {
   const own = form === name ? formState : null
   return formModel({fields, submission: newId()}, own?.values ?? {}, own?.problems ?? [], t)
@@ -47,7 +47,7 @@ export const showsWriterField: FieldDefinition = {
   optional: true,
 }
 
-/** The files of somebody who must stay unknown, with what he is answered. Those that he says show him are not clean. */
+/** The files of a sender who must stay unknown, with the flash message. If he says they show him, none is clean. */
 export function secretFiles(body: State['body'], sent: readonly CleanedUpload[]) {
   const {showsWriter} = readForm(z.object({showsWriter: flag()}), body)
   const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))

@@ -3,16 +3,16 @@ import {randomInt} from 'node:crypto'
 import {blindIndex, type Keys} from '#lib'
 import {arabicDigits} from '#thai'
 
-/** Without signs that are mistaken for each other. */
+/** Without characters that are mistaken for each other. */
 const signs = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 export const drawSigns = (count: number): string =>
   Array.from({length: count}, () => signs[randomInt(signs.length)]).join('')
 
-/** Twenty signs: 98 bits. */
+/** Twenty characters: 98 bits. */
 export const newReceiptCode = (): string => Array.from({length: 5}, () => drawSigns(4)).join('-')
 
-/** Whether a code that was made elsewhere is as long as one made here, and of the same signs. */
+/** Whether a code that was made elsewhere has the length and the characters of one made here. */
 export const isReceiptCode = (code: string): boolean => new RegExp(`^[${signs}]{4}(-[${signs}]{4}){4}$`).test(code)
 
 /** The same however the code was typed: in small letters, in Thai digits, with or without its dashes. */

@@ -1,4 +1,4 @@
-// Files from somebody without an account. They are held in memory while they travel, so there is room for only so many.
+// Uploads from somebody without an account. They are held in memory while they arrive, so their total is limited.
 
 import type {Deps} from '#core'
 import {invalidField, Refusal} from '#lib'
@@ -10,7 +10,7 @@ const megabyte = 1024 * 1024
 const roomMegabytes = 128
 const silentMs = 60_000
 
-/** The most that travels at once, where one file may have `megabytes`. */
+/** The most megabytes in one upload, where one file may have `megabytes`. */
 export const mostAtOnce = (megabytes: number): number => Math.max(megabytes, 40)
 
 export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
@@ -18,7 +18,7 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
   const kept = limit({most: 300, seconds: 288}, {most: 2000, seconds: 43})
   const travelling = new Map<Ctx, {sender: string; size: number}>()
 
-  /** Whoever sends again has lost his line, of which this side may not have heard. */
+  /** Aborts a sender's earlier upload: if he sends again, that connection broke, perhaps unnoticed by the server. */
   function cutEarlier(sender: string): void {
     for (const [ctx, earlier] of travelling)
       if (earlier.sender === sender && !ctx.req.complete) {
@@ -28,8 +28,8 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
   }
 
   /**
-   * Reads the files of a request into `state.uploads`, and holds their room until `keep` has stored them.
-   * @throws Refusal invalid: too large; too-many; bad-request: the line broke
+   * Reads the files of a request into `state.uploads`, and counts their memory until `keep` has stored them.
+   * @throws Refusal invalid: too large; too-many; bad-request: the connection broke
    */
   return async function take<T>(ctx: Ctx, sender: string, megabytes: number, keep: () => Promise<T>): Promise<T> {
     const size = ctx.request.length / megabyte

@@ -1,4 +1,4 @@
-// Whoever gave his receipt code stays in for a while, by a sealed cookie. The server keeps nothing of it.
+// A sealed cookie remembers a sender's receipt code for a while. The server stores nothing about the visit.
 
 import type {Deps} from '#core'
 import {seal, unseal} from '#lib'

@@ -6,7 +6,7 @@ declare module '#core' {
   }
 }
 
-/** HR keeps the registers of its province, and the Chief of the Provincial Office may read them. */
+/** HR edits the registers of its province, and the Chief of the Provincial Office may read them. */
 export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account') return
   const keeping: Role[] = ['hr-head', 'hr-officer']

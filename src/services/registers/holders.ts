@@ -1,13 +1,11 @@
-// Which paper has a number, shown only to those who may read that paper.
+// Which document has a number, shown only to those who may read that document.
 import type {Ability, Deps, Reader} from '#core'
 import {readableAmong, readableOf} from '#services/history'
 import type {RegisterNumberTable} from './tables.ts'
 
 type Held = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
 
-/**
- * The addresses of the records that have these numbers, by the id of the number's row; only those the reader may read.
- */
+/** The paths of the readable records that have these numbers, by the id of the number's row. */
 export async function readableHolders(
   {db, modules}: {db: Reader; modules: Deps['modules']},
   ability: Ability,

@@ -1,4 +1,4 @@
-// Registers of numbers, shared by all modules that issue papers or keep the numbers of other offices.
+// Registers of numbers, shared by all modules that issue documents or record the numbers of other offices.
 import {canSome, type Module} from '#core'
 import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'
@@ -43,7 +43,7 @@ export const registers: Module = {
             `${lang === 'th' ? nameTh : nameEn} ${year}`,
           ]),
         ),
-      // what has a number is shown on the register's page, to those who may read that paper
+      // The label is left out of the history; the register's page shows it to those who may read that document.
       fields: () => (field) => field !== 'label',
     },
   },

@@ -1,4 +1,4 @@
-// A number is given within the transaction of its paper: no number without a paper, and no paper with two.
+// A number is given in its document's transaction, so that no number lacks a document and no document has two.
 import {type Deps, isDuplicate, type Tx} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
@@ -8,7 +8,7 @@ import {insertNumbers, lockRegister, numberIn, settledKind, updateNumber, update
 import {firstKinds, orderRegister, registerYear, writtenNumber} from './register.ts'
 import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
-/** What has a number: a record, or a paper kept elsewhere (`subject` is null). */
+/** What has a number: a record, or a document outside this program (`subject` is null). */
 export type Holder = {subject: string | null; subjectId: string | null; label: string; on: Day}
 
 export type NumberInput = {number: number; year: number}
@@ -28,9 +28,9 @@ export const eventOf = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | '
 })
 
 /**
- * Gives a number from the province's register for the calendar year of the holder's day. Whether that is allowed is for
- * the paper's own module to check.
- * @throws Refusal invalid at `number`: it is taken (naming the paper to those who may see it), or was never skipped
+ * Gives a number from the province's register for the calendar year of the holder's day. The document's own module must
+ * check the permission.
+ * @throws Refusal invalid at `number`: it is taken (naming the document to those who may see it), or was never skipped
  */
 export async function takeNumber(
   tx: Tx,
@@ -51,7 +51,7 @@ export async function kindOf(tx: Tx, {provinceId, code}: Which): Promise<Registe
   return settledKind(tx.db, {...named, unitId: provinceId, recordedAt: tx.now})
 }
 
-/** The same, from a register whose row is locked. */
+/** Like `takeNumber`, from a register whose row is already locked. */
 export async function takeFrom(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
@@ -93,7 +93,7 @@ export const numberRow = ({id, unitId}: RegisterTable, number: number, manner: N
   version: 1,
 })
 
-/** A number can be given late only if it was skipped while this register was kept. */
+/** A number can be given late only if it was skipped after this program took over the register. */
 function assertPassedOver(register: RegisterTable, known: RegisterNumberTable | undefined, number: number): void {
   if (known?.state === 'reserved')
     throw invalidField('number', 'register.problem.reservedFor', {number, label: known.label})
@@ -103,7 +103,7 @@ function assertPassedOver(register: RegisterTable, known: RegisterNumberTable | 
     throw invalidField('number', 'register.problem.beforeBegun', {number, last: register.begunAfter})
 }
 
-/** The refusal of a number that is taken; it names the paper to those who may see it. */
+/** The refusal of a number that is taken; it names the document to those who may see it. */
 async function usedBy(
   tx: Tx,
   {modules}: Pick<Deps, 'modules'>,
@@ -128,8 +128,8 @@ async function usedBy(
 }
 
 /**
- * Stores a number of another office's register, as typed from its paper.
- * @throws Refusal invalid at `number`: a paper with that number is here already
+ * Stores a number of another office's register, as typed from its document.
+ * @throws Refusal invalid at `number`: a document with that number is here already
  */
 export async function keepOutsideNumber(
   tx: Tx,
@@ -149,13 +149,13 @@ export async function keepOutsideNumber(
   }
   const running = Number(place.number)
   if ((await ownPapers(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
-  // the province's own paper cannot have a number that its register gave to another record
+  // The province's own document cannot have a number that its register gave to another record.
   const register = await lockRegister(tx.db, await kindOf(tx, {provinceId: unitId, code: orderRegister}), place.year)
   const input = await numberIn(tx.db, register.id, running)
   if (input?.subject) throw await usedBy(tx, deps, input, place.year)
 }
 
-/** Releases another office's number when its paper was never put in force, or has another one. */
+/** Releases another office's number when its document was never put in force, or has another one. */
 export async function freeOutsideNumber(tx: Tx, subject: string, subjectId: string): Promise<void> {
   await deleteOutside(tx.db, subject, subjectId)
 }

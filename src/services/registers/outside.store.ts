@@ -1,5 +1,5 @@
-// Numbers typed from papers. Orders that the province itself issued on paper count in its register of orders. That is
-// worked out when the register is read, so that a mistyped number holds nothing back once it is corrected.
+// Numbers typed from documents. Orders that the province itself issued on paper count in its register of orders. That
+// is worked out when the register is read, so that a mistyped number blocks nothing once it is corrected.
 import type {Reader, Writer} from '#core'
 import {numberKey} from '#thai'
 import {orderRegister, sameIssuer, writtenNumber} from './register.ts'
@@ -7,7 +7,7 @@ import type {RegisterOutsideTable, RegisterTable} from './tables.ts'
 
 type Place = Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>
 
-/** The paper with this number, however issuer and number were written. */
+/** The document with this number, however issuer and number were written. */
 export async function outsideNumber(db: Reader, place: Place): Promise<RegisterOutsideTable | undefined> {
   const rows = await db
     .selectFrom('registerOutside')
@@ -24,7 +24,7 @@ export const insertOutside = (db: Writer, row: RegisterOutsideTable) => db.inser
 export const deleteOutside = (db: Writer, subject: string, subjectId: string) =>
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
 
-/** The province's own papers of a year, by their running number. */
+/** The province's own documents of a year, by their running number. */
 export async function ownPapers(db: Reader, unitId: string, year: number): Promise<Map<number, RegisterOutsideTable>> {
   const rows = await db
     .selectFrom('registerOutside')
@@ -44,14 +44,14 @@ export async function ownPapers(db: Reader, unitId: string, year: number): Promi
 
 type Register = RegisterTable & {code?: string}
 
-/** Those that count in a register. */
+/** The typed numbers that count in this register; only the register of orders has any. */
 export async function papersIn(db: Reader, {kindId, code, unitId, year}: Register): ReturnType<typeof ownPapers> {
   const kind =
     code ?? (await db.selectFrom('registerKind').select('code').where('id', '=', kindId).executeTakeFirst())?.code
   return kind === orderRegister ? ownPapers(db, unitId, year) : new Map()
 }
 
-/** The register standing at least at the highest of them. If it has given no number yet, it begins after that. */
+/** Raises `lastNumber` to the highest typed number. A register that has given no number yet begins after it. */
 export async function withPapers<R extends Register>(db: Reader, register: R): Promise<R> {
   const lastNumber = Math.max(register.lastNumber, ...(await papersIn(db, register)).keys())
   return {...register, lastNumber, ...(register.lastNumber === register.begunAfter && {begunAfter: lastNumber})}

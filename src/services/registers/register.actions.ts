@@ -64,7 +64,7 @@ export async function releaseNumber(tx: Tx, registerId: string, number: number):
   tx.record({...eventOf('released', register), after: {number: writtenNumber({number, year: register.year})}})
 }
 
-/** Gives a number to a paper that is kept outside this program. */
+/** Gives a number to a document that exists only outside this program. */
 export async function enterPaper(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
@@ -97,7 +97,7 @@ export async function settleStanding(
   tx.record({...eventOf('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
 }
 
-/** Adds another kind of numbered paper, with its register of the year. */
+/** Adds another kind of numbered document, with its register of the year. */
 export async function addKind(
   tx: Tx,
   provinceId: string,

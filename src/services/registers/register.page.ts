@@ -61,7 +61,7 @@ type Shown = {
   state: NumberState | null
   below: number | null
   more: boolean
-  /** The address of each number's paper, as far as this reader may see it. */
+  /** The path of each number's document, as far as this reader may see it. */
   hrefs: ReadonlyMap<string, string>
   history: {events: TimelineEvent[]; all: string | null}
 }
@@ -141,7 +141,7 @@ const labelField: FieldDefinition = {
 const dayField: FieldDefinition = {name: 'takenOn', kind: 'date', label: 'register.takenOn'}
 const numberField: FieldDefinition = {name: 'number', kind: 'number', label: 'register.number'}
 
-/** The forms of one register, by the last part of their address. */
+/** The forms of one register, by the last segment of their path. */
 export const registerForms = {
   entries: [labelField, dayField],
   reservations: [

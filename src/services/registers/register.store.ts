@@ -148,7 +148,7 @@ export async function nextOrderNumber(db: Reader, unitId: string, year: number):
   return Math.max(register?.lastNumber ?? 0, ...(await ownPapers(db, unitId, year)).keys()) + 1
 }
 
-/** The province whose registers an ability keeps; null where there is none. */
+/** The province whose registers an ability may edit; null where there is none. */
 export async function editableProvince(db: Reader, ability: Ability): Promise<string | null> {
   const provinces = db
     .selectFrom('unit')

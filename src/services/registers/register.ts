@@ -1,4 +1,4 @@
-// Registers of numbers (ทะเบียน): one for each kind of paper and calendar year, starting at 1 in January.
+// Registers of numbers (ทะเบียน): one for each kind of document and calendar year, starting at 1 in January.
 import {z} from 'zod'
 import {buddhistOffset, type Day, plainNumber, searchText, yearOf} from '#thai'
 import {requiredText, thaiDate, wholeNumber} from '#web/fields'
@@ -30,16 +30,16 @@ const highest = 999_999
 /** The year whose register a day belongs to: the calendar year, in the Buddhist Era. */
 export const registerYear = (day: Day): number => yearOf(day) + buddhistOffset
 
-/** The number as written on the paper: `12/2570`. Earlier versions stored some numbers together with their year. */
+/** The number as written on the document: `12/2570`. Earlier versions stored some numbers together with their year. */
 export const writtenNumber = ({number, year}: {number: number | string; year: number}): string =>
   String(number).endsWith(`/${year}`) ? String(number) : `${number}/${year}`
 
-/** The years that a paper's number may be of. */
+/** The range of years allowed in a document's number. */
 export const paperYears = {from: 2480, to: 2700}
 
 /**
- * A number as typed from a paper, `ที่ ๒๔๕/๒๕๗๐`, taken apart. What follows the last stroke belongs to the number unless
- * it can be a year, as in `มท 0208/145`.
+ * Parses a typed document number, such as `ที่ ๒๔๕/๒๕๗๐`. What follows the last slash belongs to the number unless it
+ * can be a year, as in `มท 0208/145`.
  */
 export function readPaperNumber(text: string): {number: string; year: number | null} {
   const typed = plainNumber(text)
@@ -56,7 +56,7 @@ export function readPaperNumber(text: string): {number: string; year: number | n
 
 const bareIssuer = (name: string): string => searchText(name).replace(/^(คำสั่ง)?(ผู้ว่าราชการ)?(จังหวัด|จ\.)?/, '')
 
-/** Whether two papers come from the same office. The governor's are those of his province. */
+/** Whether two issuers are the same office. The governor counts as his province. */
 export const sameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)
 
 export const newReservation = z.object({

@@ -9,7 +9,7 @@ declare module '#core' {
   }
 }
 
-/** A kind of numbered paper of one province: คำสั่งจังหวัด, ประกาศ, หนังสือ. */
+/** A kind of numbered document of one province: คำสั่งจังหวัด, ประกาศ, หนังสือ. */
 export type RegisterKindTable = {
   id: string
   unitId: string
@@ -23,7 +23,7 @@ export type RegisterKindTable = {
 
 /**
  * The register of one kind in one calendar year (Buddhist Era). Numbers up to `begunAfter` were given before this
- * program kept it.
+ * program took it over.
  */
 export type RegisterTable = {
   id: string
@@ -44,7 +44,7 @@ export type NumberManner = 'next' | 'reserved' | 'back-filled'
 type Taken = {
   subject: string | null
   subjectId: string | null
-  /** What has the number, in words: the subject of the paper, or the purpose of the reservation. */
+  /** What has the number, in words: the subject of the document, or the purpose of the reservation. */
   label: string
   takenOn: Day
   recordedAt: string
@@ -63,5 +63,5 @@ export type RegisterNumberTable = Taken & {
   version: number
 }
 
-/** A number of another office's register, as written on its paper. */
+/** A number of another office's register, as written on its document. */
 export type RegisterOutsideTable = Taken & {id: string; unitId: string; issuer: string; year: number; number: string}

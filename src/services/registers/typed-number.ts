@@ -7,7 +7,7 @@ import {papersIn} from './outside.store.ts'
 import {numberIn, provinceName, registerOf} from './register.store.ts'
 import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
 
-/** `cited`: the paper was issued outside the program, so the register may have it already, under its day. */
+/** `cited`: the document was issued outside the program, so the register may have it already, under its day. */
 type TypedNumber = {text: string; on: Day; cited?: true}
 
 function runningNumber({text, on}: TypedNumber) {
@@ -15,7 +15,7 @@ function runningNumber({text, on}: TypedNumber) {
   return /^\d{1,6}$/.test(number) ? {number: Number(number), year: year ?? registerYear(on)} : null
 }
 
-/** Null unless the register has given the number to another paper, or has still to give it. It names no paper. */
+/** Null unless the register has given the number to another document, or has not reached it. It names no document. */
 export async function typedNumberProblem(db: Reader, which: Which, typed: TypedNumber): Promise<Message | null> {
   const running = runningNumber(typed)
   const register = running && (await registerOf(db, which, running.year))
@@ -32,7 +32,10 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
   return isInUse && running.number > (typed.cited ? register.lastNumber : next) ? problem('ahead') : null
 }
 
-/** The register of orders goes on after this number. @throws Refusal invalid: another paper took it meanwhile */
+/**
+ * Records a typed order number, so that the register of orders continues after it.
+ * @throws Refusal invalid: another document took it meanwhile
+ */
 export async function keepTypedOrderNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,

@@ -1,9 +1,9 @@
-// Entries lie on shelves by their day, sixteen for each. The latest day has the lowest numbers, so that a search unpacks
-// no more of a trigram's list than its page needs.
+// Entries are grouped into buckets by their day, sixteen for each. The latest day has the lowest numbers, so that a
+// search unpacks no more of a trigram's list than its page needs.
 import {type Buckets, bytesOf} from '#core'
 import {type Day, dayNumber, endOfTime} from '#thai'
 
-/** The shelf of entries whose trigrams are not noted yet. */
+/** The bucket of entries whose trigrams are not indexed yet. */
 export const loose = 0
 
 /** The day of records that have none. */
@@ -19,12 +19,12 @@ export function bucketOf(day: Day, id: string): number {
   return firstBucketOf(day) + (spread & (ofOneDay - 1))
 }
 
-/** A place in a packed list: the shelf that stands there, and where the next begins. */
+/** A cursor in a packed list: `shelf` is the current bucket, `at` the offset of the next. */
 type Reading = {bytes: Uint8Array; at: number; shelf: number}
 
 const ended = 2 ** 30 - 1
 
-/** Reads on to `until`, and gives a further mark to each shelf on the way that has `had` marks. */
+/** Reads on to `until`, and adds a mark to each bucket on the way that has `had` marks. */
 function mark(reading: Reading, marks: Uint8Array, begin: number, until: number, had: number): number {
   let {bytes, at, shelf: bucket} = reading
   let count = 0
@@ -45,11 +45,11 @@ function mark(reading: Reading, marks: Uint8Array, begin: number, until: number,
   return count
 }
 
-/** Beside each word's rarest trigram, so many of the others are read. */
+/** Besides each word's rarest trigram, this many of the others are read. */
 const furtherLists = 3
 const widest = 2 ** 16
 
-/** The shelves from `first` to before `last` that all trigrams name, in growing stretches of whole days. */
+/** The buckets from `first` to before `last` that all trigrams name, in growing stretches of whole days. */
 function* stretchesOf(words: Uint8Array[][][], first: number, last: number): Generator<number[]> {
   const rarest = (lists: Uint8Array[][]) => lists.sort((a, b) => bytesOf(a) - bytesOf(b))
   const further = rarest(words.flatMap((lists) => lists.slice(1))).slice(0, furtherLists)
@@ -76,8 +76,8 @@ function* stretchesOf(words: Uint8Array[][][], first: number, last: number): Gen
 const sizes = [16, 64, 256, 1024]
 
 /**
- * The shelves between two days that may have all words, given as the lists of their trigrams: in growing batches of whole
- * days, the latest first. A batch is filled up by repeating a shelf, so that there are few different statements.
+ * The buckets between two days that may have all words, given as the lists of their trigrams: in growing batches of
+ * whole days, the latest first. A batch is padded by repeating a bucket, so that there are few different statements.
  */
 export function* lotsOf(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
   let lot = 0

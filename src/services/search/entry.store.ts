@@ -1,6 +1,6 @@
-// The index for records that have none of their own. A record's entry is written in its transaction and lies `loose`,
-// where every search looks, until a job puts it on the shelf of its day. So a writer pays for one row, not for one in
-// every list of a trigram.
+// The index for records that have none of their own. A record's entry is written in its transaction into the `loose`
+// bucket, which every search reads, until a job moves it to a bucket of its day. So a write costs one row, not one in
+// the list of every trigram.
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
@@ -60,7 +60,7 @@ type Entry = {id: string; onDay: Day}
 const atOnce = 500
 const bucketedAtOnce = 2000
 
-/** A source whose records are kept in the platform's index. */
+/** A source whose records are in the shared search index. */
 export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
   const {kind, may, part, table, rows} = about
   const buckets = bucketsIn('searchTrigram', part)
@@ -76,7 +76,7 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
       const asked = {...startOf(question), from: question.from ?? '', limit, ...numbered('word', words)}
       const query = cache(ability, '', () => queryFor(ability))
       const on = (lot: Iterable<number>) => query(db, {...asked, ...numbered('shelf', lot)})
-      // the loose ones first, so that one which is shelved meanwhile is seen twice rather than never
+      // Loose entries are read first, so that one moved to its bucket meanwhile is seen twice rather than never.
       const fresh = await on([loose])
       const bucketed: Entry[] = []
       const lists = await Promise.all(leadingOf(words).map((word) => buckets.listsOf(db, word)))
@@ -184,7 +184,7 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<
     },
     async forget(db) {
       if (!about.erasable) return
-      // whoever read a record while it was being destroyed has entered it again
+      // A transaction that read a record while it was being destroyed may have indexed it again.
       const there = rows(db).clearSelect().select(id)
       await db.deleteFrom('searchEntry').where('part', '=', part).where('id', 'not in', there).execute()
       await db.updateTable('searchEntry').set({shelf: loose}).where('part', '=', part).execute()

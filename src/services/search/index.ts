@@ -1,4 +1,4 @@
-// One search over the records of all modules, each of which says what of its own can be found, and by whom.
+// One search over the records of all modules. Each module declares what can be found, and by whom.
 
 import type {Listener, Module} from '#core'
 import {lazy, once} from '#lib'

@@ -20,7 +20,7 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
   const read = searchForm.safeParse({...typed})
   const sources = await sourcesOf(deps)
   const offered = kinds.filter((kind) => sources.some((source) => source.kind === kind && source.may(caller.ability)))
-  // the field asks at the page's own address, so that whoever was signed out meanwhile comes to his answer
+  // Suggestions use the page's own URL, so that somebody who was signed out meanwhile returns to his results.
   ctx.vary('HX-Request')
   if (ctx.get('HX-Request')) {
     const found = read.success ? await find(ctx, deps, offered, read.data, shown.suggested) : null

@@ -1,4 +1,4 @@
-// A question to the search, as it is typed, and how its words are shown in what was found.
+// Parses a search query, and makes excerpts of the hits.
 import {z} from 'zod'
 import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#thai'
 import {alsoBetween, optionalChoice, optionalText, optionalThaiDate, problemAt} from '#web/fields'
@@ -24,7 +24,7 @@ export const wordsOf = (text: string): string[] =>
 /** A single letter is in nearly everything. */
 export const isEnough = (words: readonly string[]): boolean => (words[0]?.length ?? 0) > 1
 
-/** The words by which shelves are looked up: those that hold a whole trigram, or else the longest. */
+/** The words by which buckets are looked up: those that hold a whole trigram, or else the longest. */
 export const leadingOf = (words: readonly string[]): string[] =>
   words.filter((word, at) => at === 0 || word.length > 2).slice(0, 3)
 
@@ -49,7 +49,7 @@ export const searchForm = alsoBetween(
 )
 export type SearchQuery = z.output<typeof searchForm>
 
-/** For records with the latest first: all that are wanted come before this day and id. */
+/** The paging cursor for records sorted latest first: all wanted hits come before this day and id. */
 export function startOf({after, to}: Pick<Question, 'after' | 'to'>): {day: Day; id: string} {
   const day = after?.slice(0, 10) ?? ''
   const last = to ?? endOfTime

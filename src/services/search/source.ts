@@ -1,8 +1,8 @@
-// What a module tells the search about one sort of its records.
+// What a module declares to the search about one kind of its records.
 import type {Ability, Reader, Recorded, Tx, Writer} from '#core'
 import type {Day, Lang} from '#thai'
 
-/** In the order in which they are shown. Words `search.kind.<kind>`. */
+/** In the order in which they are shown. The labels are the messages `search.kind.<kind>`. */
 export const kinds = [
   'people',
   'posts',
@@ -40,15 +40,15 @@ export type Hit = {
   texts?: (string | null)[]
 }
 
-/** The work on the platform's index for one source. The last two do a batch each. */
+/** Maintains the shared index for one source. `enterMissing` and `shelve` do one batch per call. */
 export type Index = {
   part: number
   follow(tx: Tx, events: readonly Recorded[]): Promise<void>
-  /** Takes everything off the shelves, if what was erased from these records must leave no trace there. */
+  /** Empties the buckets of an `erasable` source, so that erased text leaves no trace in them. */
   forget(db: Writer): Promise<void>
   /** Enters records that have no entry. @returns the last id; null when there was none */
   enterMissing(db: Writer, after: string): Promise<string | null>
-  /** @returns how many entries were put on shelves */
+  /** @returns how many loose entries were moved into buckets */
   shelve(db: Writer): Promise<number>
 }
 

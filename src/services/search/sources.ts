@@ -1,4 +1,4 @@
-// Asks the sources of all modules, and keeps their index.
+// Queries the search sources of all modules, and maintains their index.
 import {type Ability, type Deps, letOthersIn, type Module, transact} from '#core'
 import {cacheFor} from '#lib'
 import type {JobRunner} from '#services/jobs'
@@ -17,7 +17,10 @@ export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, question:
   return hits.slice(0, question.limit)
 }
 
-/** Enters the records of earlier versions and shelves what lies loose. It tells no number: its page is open to others. */
+/**
+ * Indexes records from earlier versions and moves loose entries into buckets. It returns no count, because others can
+ * open the job's page.
+ */
 export const indexAll: JobRunner = async (deps, {caller, signal}) => {
   for (const {index} of await sourcesOf(deps)) {
     if (!index) continue

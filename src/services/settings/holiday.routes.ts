@@ -10,7 +10,7 @@ import {buddhistYear, holidayChange, newHoliday, newYear} from './holiday.ts'
 
 const list = '/settings/holidays'
 
-/** The office's holidays, which everybody may see; the administrator and the head of HR keep them. */
+/** The office's holidays, which everybody may see; the administrator and the head of HR edit them. */
 export function holidayRoutes(router: Routes, deps: Deps): void {
   router.get(list, (ctx) => listHolidays(ctx as Ctx, deps))
   formRoute(router, {
@@ -56,7 +56,7 @@ function requireChange(ctx: Ctx): void {
   if (!mayChange(ctx)) throw forbidden()
 }
 
-/** The Buddhist year that the address asks for; by default this year. */
+/** The Buddhist year in the query string; by default this year. */
 function requestedYear(ctx: Ctx, deps: Deps): number {
   const params = buddhistYear().safeParse(ctx.query.year)
   return params.success ? params.data : yearOf(deps.clock.today()) + buddhistOffset

@@ -42,7 +42,7 @@ function lineOf(
   return {day, nameTh, nameEn, source: 'shipped', certainty, removed: change?.verb === 'removed', change}
 }
 
-/** The Buddhist year in an address or form, limited to years that somebody might mean. */
+/** The Buddhist year in a URL or form, limited to years that somebody might mean. */
 export const buddhistYear = () => wholeNumber(2500, 2700)
 
 export const newHoliday = z.object({day: thaiDate(), name: requiredText(200), reason: requiredText(1000)})

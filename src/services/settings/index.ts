@@ -1,3 +1,4 @@
+// The office's settings, each valid from a day on, and its calendar of holidays.
 import {canSome, hasRole, type Module, translator} from '#core'
 import {formatDay, isDay} from '#thai'
 import {settingLabel} from './setting.page.ts'

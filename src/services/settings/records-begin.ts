@@ -14,8 +14,8 @@ export type RecordSource = {
 export type Unrecorded = {beginsOn: Day | null; isWhole: boolean; text: string}
 
 /**
- * The month of the first record. One that stands more than a year before the next was entered afterwards, and does not
- * vouch for the time between. The month hides the day of a record that may be secret.
+ * The month of the first record. A record more than a year before the next counts as entered afterwards and is skipped.
+ * Only the month is given, because the day of a record may be secret.
  */
 export function beginningOf(days: readonly Day[]): Day | null {
   const sorted = days.toSorted()

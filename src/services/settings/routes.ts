@@ -2,7 +2,7 @@ import type {DefinePages} from '#web'
 import {holidayRoutes} from './holiday.routes.ts'
 import {settingRoutes} from './setting.routes.ts'
 
-/** All pages of this part, in the order in which addresses are matched. */
+/** All pages of this service, in the order in which paths are matched. */
 export const routes: DefinePages = (router, deps) => {
   holidayRoutes(router, deps)
   settingRoutes(router, deps)

@@ -31,7 +31,7 @@ export async function changeSetting(tx: Tx, key: SettingKey, change: SettingChan
     if (isDuplicate(error)) throw changedMeanwhile((await settingRows(tx.db, key))[0])
     throw error
   }
-  // the trail has words for the values of a field by this name
+  // The trail translates role names only in a field called `role`.
   const field = definitionOf(key).kind === 'roles' ? 'role' : 'value'
   tx.record({
     type: 'settings.setting.changed',

@@ -20,7 +20,7 @@ export const knownSettings = {
   'office.closesAt': {kind: 'time', default: '16:30'},
   'report.open': {kind: 'switch', default: 'off'},
   ...centreSettings,
-  // aims that slides on individual plans give, not read in the law (DV-02)
+  // targets from slides on individual plans, not checked against the law (DV-02)
   'development.daysPerPerson': {kind: 'number', default: 10, min: 1, max: 60},
   'development.budgetPercent': {kind: 'number', default: 3, min: 1, max: 20},
   // no law sets these
@@ -57,7 +57,7 @@ export const knownSettings = {
   'audit.severities': {kind: 'list', default: ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ'], max: 60},
   // the overall ratings in a report, best first
   'audit.ratings': {kind: 'list', default: ['ดี', 'พอใช้', 'ควรปรับปรุง', 'ต้องปรับปรุงโดยเร็ว'], max: 60},
-  // the usual recipients of each kind of paper, which the office chooses itself
+  // the usual recipients of each kind of document, which the office chooses itself
   'audit.distribution.notice': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
   'audit.distribution.draft-report': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
   'audit.distribution.report': {

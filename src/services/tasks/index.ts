@@ -1,24 +1,24 @@
-// What waits for a person: each module offers tiles and tasks, which the first page and the notifications read.
+// Tasks and tiles: what waits for a person. Modules offer them; the home page and the notifications read them.
 
 import type {Caller, Deps} from '#core'
 import type {Message} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {Panel} from '#web'
 
-/** What a task or a tile may say of its notice. One that says nothing is of the kind `other`. */
+/** How a task or a tile is notified. Without `notice` it is of the kind `other`. */
 type Noticed = {
-  /** `none`: tasks tell of the same. */
+  /** `none`: not notified, because tasks already cover the same. */
   notice?: 'meeting' | 'decide' | 'returned' | 'asked' | 'none'
-  /** Neither its label nor its address leaves the program. */
+  /** Notifications show neither its label nor its link. */
   secret?: boolean
-  /** It is told like its kind, but the administrator must not learn that it came. Of a count: its latest. */
+  /** It is notified as usual, but the administrator must not see that mail. For a count, this is about its latest. */
   unlisted?: boolean
-  /** When the latest of what a tile counts came, so that one gone and one come is news too. */
+  /** When the newest item of a count arrived, so that a new one is notified even if the count stays the same. */
   latest?: string | null
   dueOn?: Day | null
 }
 
-/** A tile of the first page: something that waits for the reader, or a number to begin the day with. */
+/** A tile of the home page: something that waits for the reader, or a number to begin the day with. */
 export type Tile = Noticed & {
   label: Message
   count: number | null
@@ -48,7 +48,7 @@ declare module '#core' {
     tasks?(deps: Deps, caller: Caller): Promise<Task[]>
     /** Notifications say of its tiles and tasks only that something waits. */
     discreet?: true
-    /** Panels on everybody's first page, below the tasks. */
+    /** Panels on everybody's home page, below the tasks. */
     firstPage?(deps: Deps, caller: Caller, lang: Lang): Promise<Panel[]>
   }
 }

@@ -14,8 +14,8 @@ export const plainCode = (typed: string): string => arabicDigits(cleanText(typed
 export const isAppCode = (code: string): boolean => /^\d{6}$/.test(code)
 
 /**
- * The key that a session offers to a new app. It stays the same until an app has taken it, because a phone may load the
- * page again when its owner comes back from the app.
+ * The TOTP key offered to a new app. It stays the same until an app is set up with it, because a phone may reload the
+ * page when its owner comes back from the app.
  */
 export const offeredKey = (keys: Keys, {id, appVersion}: Session): string =>
   Secret.fromHex(blindIndex(keys, 'factor.app', `${id} ${appVersion ?? 0}`).slice(0, 40)).base32
@@ -24,7 +24,7 @@ export const offeredKey = (keys: Keys, {id, appVersion}: Session): string =>
 export const appUrl = (key: string, accountName: string): string =>
   new TOTP({issuer: 'Mukda', label: accountName, secret: key}).toString()
 
-/** The half minute of which this is the code: the present one, or one beside it for a clock that is a little off. */
+/** The 30-second step that the code belongs to: the current one, or a neighbour to allow for clock drift. */
 export function stepOf(key: string, code: string, now: string): number | null {
   const timestamp = Date.parse(now)
   const off = isAppCode(code) ? new TOTP({secret: key}).validate({token: code, timestamp, window: 1}) : null

@@ -1,4 +1,4 @@
-// The second factor: one gate on every session, whichever way it was opened.
+// Multi-factor authentication: one check on every session, however it was opened.
 
 import type {Module} from '#core'
 import {lazy} from '#lib'
@@ -11,7 +11,7 @@ const steps = async () => (await import('./step.routes.ts')).steps
 
 export const mfa: Module = {
   name: 'factor',
-  // a session at the gate is nobody's to every other page, so these ask for it themselves
+  // Other pages treat a session that awaits its second factor as signed out, so these routes load it themselves.
   publicRoutes(router, deps) {
     for (const step of ['proof', 'app', 'passkey'] as const)
       formRoute(router, {

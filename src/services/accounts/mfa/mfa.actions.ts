@@ -12,7 +12,7 @@ import type {Factor} from './tables.ts'
 /** `codes`: the recovery codes that come with a first factor, shown once. */
 export type Added = Proven & {codes: string[] | null}
 
-/** Factors are changed soon after a proof. At the gate only a first one can be added. */
+/** Changing factors needs a recent proof. A session that awaits its second factor can only add a first one. */
 export const mayChange = (session: Session, factors: Factor[], now: string): boolean =>
   session.awaitsSecond ? factors.length === 0 : isWithin(freshMinutes, session.provenAt ?? session.createdAt, now)
 
@@ -27,7 +27,7 @@ const newFactor = ({now}: Tx, accountId: string, input: Pick<Factor, 'kind'> & P
   ...{id: newId(), accountId, createdAt: now, ...input},
 })
 
-/** Takes the app that shows this code, in place of any earlier one. @throws Refusal invalid at `code` */
+/** Registers the app that shows this code, in place of any earlier one. @throws Refusal invalid at `code` */
 export async function addApp(tx: Tx, keys: Keys, session: Session, code: string): Promise<Added> {
   const {accountId} = session
   const before = await lockFactorsToChange(tx, session)

@@ -1,4 +1,4 @@
-// All queries on `account_factor`, and on what a session knows of its proof.
+// All queries on `account_factor`, and on the second-factor columns of `session`.
 import {lockRow, type Reader, type Writer} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -22,11 +22,11 @@ export async function isDemanded(db: Reader, accountId: string, day: Day): Promi
   return demanded.length > 0 && (await grantsInForce(db, accountId, day)).some(({role}) => demanded.includes(role))
 }
 
-/** A session that was opened before the demand goes on without one, but must make nothing that outlives it. */
+/** A session opened before a factor was required stays valid, but must not create anything that outlives it. */
 export const lacksDemandedFactor = async (db: Reader, accountId: string, day: Day): Promise<boolean> =>
   (await isDemanded(db, accountId, day)) && (await factorsOf(db, accountId)).length === 0
 
-/** Whether a new session of the account stops at the gate: to prove a factor, to set one up, or to hear of a reset. */
+/** Whether a new session is held back to prove a factor, to set one up, or to show a notice of a reset. */
 export const stopsAtGate = async (db: Reader, accountId: string, {now, today}: {now: string; today: Day}) =>
   (await factorsOf(db, accountId)).length > 0 ||
   (await isDemanded(db, accountId, today)) ||
@@ -37,7 +37,7 @@ export const insertFactors = (db: Writer, rows: Factor[]) => db.insertInto('acco
 export const changeFactor = (db: Writer, id: string, changes: Partial<Factor>) =>
   db.updateTable('accountFactor').set(changes).where('id', '=', id).execute()
 
-/** Removes those factors of an account that fit; all of them when nothing is said. */
+/** Removes the account's factors that match `which`; by default all of them. */
 export const removeFactors = (db: Writer, accountId: string, which: {id?: string; kind?: Factor['kind']} = {}) =>
   db
     .deleteFrom('accountFactor')

@@ -10,11 +10,11 @@ export const paths = {
 
 export const resetPath = (id: string): string => `/accounts/factor-resets/${id}`
 
-/** A step, with the page that is wanted after it. */
+/** The path of a step, with the page to go to afterwards. */
 export const leadingTo = (step: string, to: string): string =>
   to === '/' ? step : `${step}?to=${encodeURIComponent(to)}`
 
-/** Minutes for which a session may stand at the gate: enough to install an app. */
+/** Minutes for which a session may await its second factor: enough to install an app. */
 export const gateMinutes = 30
 
 /** Minutes after a proof in which factors may be added and removed. */

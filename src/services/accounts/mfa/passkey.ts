@@ -1,4 +1,4 @@
-// Passkeys (WebAuthn): what the browser is asked, and whether its answer is true.
+// Passkeys (WebAuthn): builds the options for the browser and verifies its response.
 import {hash} from 'node:crypto'
 import {isIP} from 'node:net'
 import {blindIndex, type Keys, once} from '#lib'
@@ -7,14 +7,14 @@ import type {Factor} from './tables.ts'
 
 const webauthn = once(() => import('@simplewebauthn/server'))
 
-/** Where a passkey is used, and what it has to sign there. */
+/** The relying party of a passkey, and the challenge that it has to sign. */
 export type Asking = {origin: string; rpID: string; challenge: string}
 
 type Credential = {id: string; publicKey: string; counter: number; transports: string[]}
 
 /**
- * Null at an address where browsers offer no passkeys: a number instead of a name, or no https. The challenge is of
- * this session alone, and another after each proof, so that no answer counts twice.
+ * Null at a URL where browsers offer no passkeys: an IP address, or no https. The challenge is specific to the session
+ * and changes after each proof, so a response cannot be replayed.
  */
 export function askingAt(address: string, keys: Keys, session: Session): Asking | null {
   const url = URL.parse(address)
@@ -34,7 +34,7 @@ const listed = (factors: Factor[]) =>
 
 const timeout = 120_000
 
-// it is the second factor: to have the device is enough
+// A passkey is only the second factor, so having the device is enough.
 const expected = ({origin, rpID, challenge}: Asking) => ({
   expectedOrigin: origin,
   expectedRPID: rpID,
@@ -61,7 +61,7 @@ export const optionsToAdd = async (
 export const optionsToProve = async ({rpID, challenge}: Asking, factors: Factor[]) =>
   (await webauthn()).generateAuthenticationOptions({rpID, challenge, timeout, allowCredentials: listed(factors)})
 
-/** The columns of the passkey that the browser has made; null for any answer that is not a true one. */
+/** The columns of the passkey that the browser has made; null when the response does not verify. */
 export async function passkeyIn(answer: string, asking: Asking) {
   const {verifyRegistrationResponse} = await webauthn()
   try {
@@ -80,7 +80,7 @@ export async function passkeyIn(answer: string, asking: Asking) {
   }
 }
 
-/** The passkey that has signed, with its new counter; null for any answer that is not a true one. */
+/** The passkey that has signed, with its new counter; null when the response does not verify. */
 export async function signerOf(answer: string, asking: Asking, factors: Factor[]) {
   const {verifyAuthenticationResponse} = await webauthn()
   try {

@@ -1,4 +1,4 @@
-// Proves who is there: at the gate, and again before factors are changed.
+// Verifies the user's identity at sign-in, and again before factors are changed.
 
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {conflict, hashToken, invalidField, type Message, networkOf, newToken} from '#lib'
@@ -20,7 +20,7 @@ import {type Asking, signerOf} from './passkey.ts'
 import {seeResets} from './reset.store.ts'
 import type {Factor} from './tables.ts'
 
-/** `token`: the new one of a session that has just passed the gate. */
+/** `token` is the session's new token, when this proof completed its sign-in. */
 export type Proven = {token: string | null; said?: Message}
 
 export const tell = (tx: Tx, accountId: string, verb: string, more: object = {}): void =>
@@ -33,7 +33,7 @@ export async function lockFor(tx: Tx, session: Session): Promise<Factor[]> {
   return factors
 }
 
-/** Notes a proof. A session at the gate passes it and gets a new token: a copy of the old one opens nothing. */
+/** Records a proof. A session that awaited it gets a new token, so a copy of the old token is useless. */
 export async function proven(tx: Tx, session: Session): Promise<Proven> {
   const token = session.awaitsSecond ? newToken() : null
   const passed = token && {awaitsSecond: 0, tokenHash: hashToken(token)}
@@ -53,8 +53,8 @@ const count = (deps: Deps, caller: Caller, key: Counted) =>
   })
 
 /**
- * Six digits can be guessed, so they are counted for the account, from wherever they come. Recovery codes are counted
- * by network as well, and passkeys not at all: whoever knows the password cannot keep the owner out.
+ * Six digits can be guessed, so attempts are counted per account, from any address. Recovery codes are counted per
+ * account and network, and passkeys not at all, so somebody who knows the password cannot lock the owner out.
  * @throws Refusal invalid at `code`; too-many
  */
 export async function proveByCode(deps: Deps, caller: Caller, session: Session, code: string): Promise<Proven> {
@@ -101,7 +101,7 @@ export async function proveByPasskey(tx: Tx, session: Session, answer: string, a
   return proven(tx, session)
 }
 
-/** The fresh proof of somebody who has no factor yet. @throws Refusal invalid at `password`; too-many */
+/** Re-authenticates somebody who has no factor yet. @throws Refusal invalid at `password`; too-many */
 export async function proveByPassword(deps: Deps, caller: Caller, session: Session, password: string) {
   const key = counted(deps, 'code', `old password ${session.accountId}`)
   await count(deps, caller, key)
@@ -114,7 +114,7 @@ export async function proveByPassword(deps: Deps, caller: Caller, session: Sessi
   })
 }
 
-/** Lets somebody through the gate who has no factor and need not have one. @throws Refusal conflict */
+/** Completes the sign-in of somebody who has no factor and needs none. @throws Refusal conflict */
 export async function goOnWithout(tx: Tx, session: Session): Promise<Proven> {
   if ((await lockFor(tx, session)).length > 0 || (await isDemanded(tx.db, session.accountId, tx.today)))
     throw conflict('factor.problem.demanded')

@@ -28,7 +28,7 @@ export const visibleReset = (db: Reader, ability: Ability, id: string) =>
     .where(visible(ability, 'read', 'AccountLink', 'accountFactorReset'))
     .executeTakeFirst()
 
-/** Resets that took effect lately, or of which the owner has not heard yet. */
+/** Resets that the owner has not seen yet, or first saw within `shownDays`. */
 export function resetsToTell(db: Reader, accountId: string, now: string): Promise<Reset[]> {
   const since = new Date(Date.parse(now) - shownDays * 86_400_000).toISOString()
   return resets(db)
@@ -41,7 +41,7 @@ export function resetsToTell(db: Reader, accountId: string, now: string): Promis
 
 export const insertReset = (db: Writer, reset: Reset) => db.insertInto('accountFactorReset').values(reset).execute()
 
-/** Ends the waiting of a reset; false when somebody else has decided it. */
+/** Decides a pending reset; false when somebody else has decided it. */
 export async function settleReset(db: Writer, id: string, changes: Partial<Reset>): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('accountFactorReset')

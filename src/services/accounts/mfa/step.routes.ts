@@ -1,4 +1,4 @@
-// The steps that stand at the gate and behind it alike: a proof, a new app, a new passkey.
+// The pages for a proof, a new app and a new passkey, used both during sign-in and afterwards.
 import encodeQR from 'qr'
 import {z} from 'zod'
 import {type Deps, type Tx, transact} from '#core'
@@ -28,7 +28,7 @@ const password: FieldDefinition = {
   autocomplete: 'current-password',
 }
 
-/** What the pages of all steps have. A code is never shown again. */
+/** The view model shared by all steps. A typed code is never echoed back. */
 function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: FieldDefinition[], formState: FormState) {
   const t = translatorFor(ctx)
   const {atGate, to} = visit

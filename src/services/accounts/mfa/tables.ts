@@ -13,10 +13,10 @@ export type Factor = {
   /** A `recovery` code is removed when it is used. */
   kind: 'app' | 'passkey' | 'recovery'
   name: string | null
-  /** Of an app: its key, and the half minute of the last code that was taken. */
+  /** For an app: its key, and the 30-second step of the last accepted code. */
   secretSealed: string | null
   lastStep: number | null
-  /** Of a recovery code, or of a passkey's id. */
+  /** The hash of a recovery code, or of a passkey's id. */
   lookupHash: string | null
   /** Of a passkey: its id, public key and counter, as JSON. */
   credential: string | null

@@ -1,4 +1,4 @@
-// Who has come to a page of the second factor: somebody who is signed in, or who stands at the gate.
+// Loads the visitor of a second-factor page, who is either signed in or still awaits the second factor.
 
 import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
@@ -33,10 +33,10 @@ export async function visitOf(ctx: Ctx, deps: Deps) {
 
 export type Visit = Awaited<ReturnType<typeof visitOf>>
 
-/** Where a proof is given, before one comes `back` to the page that asked for it. */
+/** The path of the proof page, which leads on to `back`, or during sign-in to the page first requested. */
 export const proofFor = ({atGate, to}: Visit, back = paths.own): string => leadingTo(paths.proof, atGate ? to : back)
 
-/** The visit of a change. @throws Refusal conflict, which leads to the proof, unless there was one lately */
+/** `visitOf` for a change. @throws Refusal conflict, which leads to the proof page, without a recent proof */
 export async function freshVisitOf(ctx: Ctx, deps: Deps, back = paths.own): Promise<Visit> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) throw conflict('factor.problem.meanwhile', {location: proofFor(visit, back)})

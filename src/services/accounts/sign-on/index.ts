@@ -39,7 +39,7 @@ export const signOn: Module = {
   },
   listeners: [
     {hears: ['Account'], listen: lazy(async () => (await actions()).endLinksOfHandedOver)},
-    // also without a provider: a command may run without the server's environment
+    // This runs without a provider too, because a command may run without the server's environment.
     {hears: ['RoleGrant', 'Mandate'], listen: lazy(async () => (await actions()).endLinksOfEmpowered)},
   ],
 }

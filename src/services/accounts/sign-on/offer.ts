@@ -1,4 +1,4 @@
-// What the sign-in page says of the provider, and whose password it takes. Neither asks the provider.
+// The provider's link on the sign-in page, and who may still use a password. Neither contacts the provider.
 import {type Deps, offered, type Reader} from '#core'
 import {Refusal} from '#lib'
 import {readSetting} from '#services/settings'
@@ -10,7 +10,7 @@ export const passwordsAreOff = async (db: Reader, today: string): Promise<boolea
 
 export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/sign-on?to=${encodeURIComponent(to)}`)
 
-/** A link and no form: the content security policy lets no form lead to another host. */
+/** This is a link, not a form, because the content security policy lets no form lead to another host. */
 export async function signOnOffer({config, db, clock}: Deps, to: string) {
   const provider = offered(config)
   return provider && {name: provider.name, href: signOnPath(to), only: await passwordsAreOff(db, clock.today())}

@@ -1,4 +1,4 @@
-// A person's own link: its card on his account's page, and its end.
+// A person's own sign-on link: its card on the account page, and the route that removes it.
 
 import {type Deps, type Provider, transact, translator} from '#core'
 import {conflict} from '#lib'
@@ -16,7 +16,7 @@ export function ownLinkRoutes(router: Routes, deps: Deps): void {
     const {id, sessionId} = ownerOf(ctx)
     const location = await transact(deps, callerOf(ctx), async (tx) => {
       if (!(await endLink(tx, id))) throw conflict('signOn.own.endedAlready')
-      // whoever came in by the link goes with it
+      // Other sessions may have been opened through the link, so they end too.
       await endSessions(tx.db, id, sessionId)
       return '/account'
     })

@@ -1,4 +1,4 @@
-// Talks to the provider: where to send a person, and who came back. Nothing that it says is believed unchecked.
+// The OpenID Connect client: builds the authorisation URL and verifies the provider's response.
 import * as oidc from 'openid-client'
 import type {Provider} from '#core'
 import {readNationalId} from '#thai'
@@ -38,7 +38,7 @@ export type Checks = {state: string; nonce: string; verifier: string}
 /** `email` is null unless the provider has verified it. */
 export type Person = {subject: string; nationalId: string | null; email: string | null}
 
-/** Told what each step that went well has brought. */
+/** Called after each successful step, with its results. */
 export type Watch = (step: Step, values: Record<string, string | number>) => void
 
 /** Seconds by which the provider's clock may differ from ours. */
@@ -55,7 +55,7 @@ const authenticate =
 
 const underWay = new WeakMap<Provider, Promise<oidc.Configuration>>()
 
-/** Asked anew each time, so that nobody is sent to a provider that is down; those who ask at once share the answer. */
+/** Discovery is not cached, so nobody is sent to a provider that is down; concurrent callers share one request. */
 function discover(provider: Provider): Promise<oidc.Configuration> {
   const {issuer, clientId, patience} = provider
   const execute = [oidc.enableNonRepudiationChecks, ...(issuer.startsWith('http:') ? [oidc.allowInsecureRequests] : [])]
@@ -85,7 +85,7 @@ export async function wayTo(provider: Provider, back: string, {state, nonce, ver
   }
 }
 
-/** Who came back to this address. @throws ProviderFault */
+/** Verifies the callback URL `at` and returns the person who signed in. @throws ProviderFault */
 export async function whoCame(provider: Provider, at: URL, checks: Checks, watch: Watch = () => {}): Promise<Person> {
   let step: Step = 'discovery'
   try {
@@ -115,7 +115,7 @@ export async function whoCame(provider: Provider, at: URL, checks: Checks, watch
 
 function personIn({nationalIdClaim: claim}: Provider, token: oidc.IDToken, more: Record<string, unknown>): Person {
   const id = readNationalId(claim === null ? '' : String(token[claim] ?? more[claim] ?? ''))
-  // an address and the word that it is verified come from the same answer
+  // The email address and its `email_verified` flag must come from the same response.
   const {email, email_verified: verified} = token.email === undefined ? more : token
   return {
     subject: token.sub,
@@ -136,7 +136,7 @@ type Link = {message?: string; code?: unknown; error?: unknown; status?: number;
 const causesOf = (error: unknown): Link[] =>
   typeof error === 'object' && error !== null ? [error, ...causesOf((error as Link).cause)].slice(0, 6) : []
 
-/** By what the errors say; the first that fits. */
+/** Classifies an error by its text; the first match wins. */
 const reasons: [Why, RegExp][] = [
   ['down', /fetch failed|terminated|timed out|TIMEOUT|HTTP 5\d\d|HTTP 429|server_error|temporarily_unavailable/],
   ['denied', /access_denied|user_denied/],

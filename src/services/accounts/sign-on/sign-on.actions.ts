@@ -1,5 +1,5 @@
-// Which account a person at the provider may enter. HR can change a national id in a file, and the administrator can
-// tie an account to another file: so what they write finds an account, but alone opens none that has any power.
+// Matches a person at the provider to an account. HR can change a national id in a file, and the administrator can tie
+// an account to another file, so a match alone never opens an account that has had a role or a mandate.
 import {
   type Caller,
   type Deps,
@@ -94,7 +94,7 @@ async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Ma
   })
   const {accountId, foundBy} = match
   const {name} = provider
-  // without the password, dockets treat it as they treat a one-time link
+  // Dockets treat a link made without the password as they treat a one-time link.
   const type = proven ? 'identity.account.sign-on-proven' : 'identity.account.sign-on-linked'
   tx.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
   const t = translator((await ownerOf(tx.db, accountId)).lang)
@@ -114,13 +114,13 @@ export async function endLink(tx: Tx, accountId: string): Promise<boolean> {
 export async function endLinksOfHandedOver(tx: Tx, events: readonly Recorded[]): Promise<void> {
   for (const {type, subjectId} of events) {
     if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await endLink(tx, subjectId))) continue
-    // a one-time link has ended the sessions already, and opened its owner's
+    // Using a one-time link has already ended the old sessions and opened the owner's new one.
     if (type.endsWith('tied')) await endSessions(tx.db, subjectId)
     await tx.flush()
   }
 }
 
-/** Whoever came in without the password must not be inside when the account gets power. */
+/** Somebody who signed on without the password must not stay signed in when the account gets a role or mandate. */
 export async function endLinksOfEmpowered(tx: Tx): Promise<void> {
   for (const {accountId} of await empoweredUnproven(tx.db)) {
     await endLink(tx, accountId)

@@ -31,7 +31,7 @@ export async function leave(ctx: Ctx, deps: Deps): Promise<void> {
 
 export async function comeBack(ctx: Ctx, deps: Deps): Promise<void> {
   const kept = visitOf(ctx, deps)
-  // an answer that this browser did not ask for leaves its own visit alone
+  // A callback with another `state` must not clear the sign-on that this browser has in progress.
   const visit = kept && !kept.match && kept.state === ctx.query.state ? kept : null
   if (visit) keepVisit(ctx, deps, null)
   if (visit?.trialOf) return endTrial(ctx, deps, visit)
@@ -46,7 +46,7 @@ async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   const provider = providerOf(deps)
   const {caller} = ctx.state
   const person = await whoCame(provider, cameAt(ctx, deps), visit)
-  // a visit counts once, like a form, even with a provider that takes a code twice
+  // The visit's id is used as a submission id, so it counts once even if the provider accepts a code twice.
   await transact(deps, {...caller, submission: visit.id}, async () => {}).catch((error) => {
     throw error instanceof Refusal && error.kind === 'conflict' ? stale() : error
   })
@@ -70,7 +70,7 @@ const sentences: Partial<Record<ProviderFault['why'], string>> = {
   clock: 'clock',
 }
 
-/** Answers a failure with what happened and the ways that are left. */
+/** Runs `act`, and on failure shows what happened and the other ways to sign in. */
 async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<void>): Promise<void> {
   const {name} = providerOf(deps)
   try {

@@ -13,7 +13,7 @@ export type SignOnLink = {
   /** Keyed, because ThaiD's subject is the national id. Null once the link has ended. */
   subjectHash: string | null
   foundBy: FoundBy
-  /** 1: the account's password was given for it. */
+  /** 1 when the account's password was entered to make the link. */
   proven: number
   linkedAt: string
 }
@@ -32,7 +32,7 @@ export const subjectHashOf = (keys: Keys, {issuer}: Provider, subject: string): 
 export const linkOfSubject = (db: Reader, subjectHash: string) =>
   db.selectFrom('signOnLink').selectAll().where('subjectHash', '=', subjectHash).executeTakeFirst()
 
-/** Also one that has ended. */
+/** Also returns a link that has ended. */
 export const linkOfAccount = (db: Reader, accountId: string, issuerHash: string) =>
   db
     .selectFrom('signOnLink')
@@ -76,7 +76,7 @@ export async function wasEmpowered(db: Reader, accountId: string): Promise<boole
   return Boolean((await anyIn('roleGrant')) ?? (await anyIn('mandate')))
 }
 
-/** Accounts that have power and a link for which no password was given. */
+/** Accounts that were ever given a role or mandate and have a link made without the password. */
 export const empoweredUnproven = (db: Reader) =>
   db
     .selectFrom('signOnLink')

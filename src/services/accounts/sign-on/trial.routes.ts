@@ -1,4 +1,4 @@
-// The administrator's page of the provider, and a trial that goes the whole way and signs nobody in.
+// The administrator's page of the provider, and a trial that runs the whole flow but signs nobody in.
 import {canSome, type Deps, type Provider, type Translate} from '#core'
 import {notFound} from '#lib'
 import {maskNationalId} from '#thai'
@@ -18,7 +18,7 @@ export const variables = {
 
 const path = '/sign-on/provider'
 
-/** @returns his account's id */
+/** Requires the permission to change settings. @returns the caller's account id */
 function administrator(ctx: Ctx): string {
   if (!ctx.state.account || !canSome(ctx.state.caller.ability, 'change', 'Setting')) throw notFound()
   return ctx.state.account.id
@@ -92,7 +92,7 @@ async function matchLine(deps: Deps, provider: Provider, person: Person, t: Tran
   const account = match && (await openAccount(deps.db, match.accountId))
   const said = [
     nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
-    // some providers make an address of the national id
+    // Some providers build the email address from the national id.
     email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
     match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : t('signOn.found.nobody'),
   ]

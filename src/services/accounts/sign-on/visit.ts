@@ -1,5 +1,5 @@
-// A browser's visit to the provider. What has to be remembered meanwhile travels sealed in a cookie, so that strangers
-// who begin one write nothing here.
+// The state of a sign-on in progress. It is stored in an encrypted cookie, so that anonymous visitors cause no database
+// writes.
 
 import type {Deps, Provider} from '#core'
 import {newId, newToken, seal, unseal} from '#lib'

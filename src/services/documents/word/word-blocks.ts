@@ -1,4 +1,4 @@
-// Turns the parts of a paper into Word's paragraphs and tables.
+// Turns the elements of a document into Word's paragraphs and tables.
 import {AlignmentType, BorderStyle, HeadingLevel, type IParagraphOptions, LineRuleType, TabStopType} from 'docx'
 import {lengthOf} from '../column-widths.ts'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
@@ -28,7 +28,7 @@ const isClosing = (node: DocumentElement, next: DocumentElement | undefined): bo
 function blockOf(node: DocumentElement, place: Place): Block[] {
   const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
   switch (node.tag) {
-    // for screen readers; a paper has a head of its own
+    // The h1 is only for screen readers; a document has a head of its own.
     case 'h1':
       return []
     case 'header':
@@ -150,7 +150,7 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
 
 const leftAt = (position: number) => ({type: TabStopType.LEFT, position})
 
-/** The first stop ends the blank for a number; a number that is printed leaves it to the date. */
+/** The first tab stop ends the blank for a number; after a printed number, the date uses that stop. */
 const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cm(0.3)), leftAt(middle)]})
 
 /** The sender stands to the right of the garuda, on as many lines as its name takes. */

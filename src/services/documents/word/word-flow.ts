@@ -17,12 +17,12 @@ type Row = {cells: Block[][]; head?: boolean; splits?: boolean}
 
 type Grid = {widths: number[]; rows: Row[]; lined: boolean}
 
-/** `clings`: never begins a page, like a signature, but takes the end of the text with it. */
+/** `clings`: the block, such as a signature, never begins a page but takes the end of the text with it. */
 export type Block = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: boolean}
 
 export const clinging = ([first, ...rest]: Block[]): Block[] => (first ? [{...first, clings: true}, ...rest] : [])
 
-/** Paragraphs or rows: the closing words, and something that they close. */
+/** How many paragraphs or rows move with a clinging block: the closing words, and one before them. */
 const takenAlong = 2
 
 export const cellPadding = 80
@@ -36,7 +36,7 @@ export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.
 /** The same where nothing follows it: one point, and hidden. */
 const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
 
-/** LibreOffice keeps no table of one row with the next paragraph, so what clings to signatures becomes a row of theirs. */
+/** LibreOffice cannot keep a one-row table with the next paragraph, so a clinging paragraph becomes a row of it. */
 function withClingingRows(blocks: readonly Block[]): Block[] {
   const joined: Block[] = []
   for (const block of blocks) {
@@ -56,7 +56,7 @@ export function flowOf(blocks: readonly Block[], kept = 0): (Paragraph | Table)[
     const keep = left > 0 && {keepNext: true}
     if ('paragraph' in block) made.push(new Paragraph({widowControl: true, ...block.paragraph, ...keep}))
     else {
-      // the last row stays with the gap, which alone would make a blank page
+      // The last row stays with the gap paragraph, which alone would make a blank page.
       const rows = block.clings ? block.grid.rows.length : Math.max(1, left)
       made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
     }

@@ -11,7 +11,7 @@ type BlocksOf = (nodes: readonly DocumentElement[], place: {width: number; manne
 /** The width of a bold Thai letter for a font size: half points in, twentieths of a point out. */
 export const letterOf = (size: number): number => size * 10 * 0.55
 
-/** A row that is higher may go on overleaf: this is nearly all of a page that lies on its side. */
+/** A taller row may split across pages: this is nearly the height of a landscape page. */
 const highestWhole = cm(16)
 
 const lineOf = (size: number): number => size * 10 * 1.6

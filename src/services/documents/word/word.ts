@@ -1,4 +1,4 @@
-// Writes a paper as a Word file. Loaded with the first one, because the library takes long to load.
+// Writes a document as a Word file. It is imported on first use, because the library is slow to load.
 import {
   AlignmentType,
   Document,
@@ -19,7 +19,7 @@ import {blocksOf} from './word-blocks.ts'
 import {flowOf} from './word-flow.ts'
 import {font, linesOf} from './word-runs.ts'
 
-/** @throws Error when the paper holds an element that is not allowed, or not allowed where it stands */
+/** @throws Error when the document holds an element that is not allowed, or not allowed where it stands */
 export async function wordFile(main: DocumentElement, title: string): Promise<Buffer> {
   const thai = hasClass(main, 'thai-digits')
   const mark = elementsIn(main).find(isMark)
@@ -72,14 +72,14 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
   style: {run: {font: typeface, size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
 })
 
-/** The mark of secrecy leaves the text for the top and bottom of every page. */
+/** The secrecy mark is moved from the text to the header and footer of every page. */
 const isMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
 type Margins = {thai: boolean; secrecy: string | undefined}
 
 type Section = {wide: boolean; parts: DocumentElement[]}
 
-/** Splits the paper into sections: landscape parts get pages of their own. */
+/** Splits the document into sections: landscape parts get pages of their own. */
 function sectionsOf(main: DocumentElement): Section[] {
   const sections: Section[] = []
   for (const part of elementsIn(main).filter((each) => each.tag !== 'h1' && !isMark(each))) {

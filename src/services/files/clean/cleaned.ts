@@ -1,10 +1,10 @@
-/** Not `isClean`: something may be left that tells of its maker. */
+/** When not `isClean`, metadata that identifies the author may be left. */
 export type Cleaned = {bytes: Buffer; isClean: boolean}
 
 /** It may change the bytes it is given. @throws when the file is damaged */
 export type Cleaner = (bytes: Buffer) => Cleaned | Promise<Cleaned>
 
-/** No real file has more; one made of millions of empty pieces would keep everybody waiting. */
+/** No real file has more chunks; one made of millions of empty chunks would block the server. */
 const mostPieces = 100_000
 
 /** @throws when a piece ends beyond the file, or is one too many */

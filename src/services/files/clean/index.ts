@@ -1,4 +1,4 @@
-// Takes out of a file what it says of its maker: name, device, place and time. What it shows or says stays.
+// Strips a file's metadata: author, device, place and time. Its content stays.
 import {extname} from 'node:path'
 import type {Tx} from '#core'
 import {invalid, type Problem} from '#lib'
@@ -15,7 +15,7 @@ const asItIs: Cleaner = (bytes) => ({bytes, isClean: true})
 
 const all = (extensions: string, cleaner: Cleaner) => extensions.split(' ').map((each) => [each, cleaner] as const)
 
-/** By the extension, which was found to fit the content. */
+/** Cleaners by extension, which was already checked against the content. */
 const cleaners = new Map([
   ...all('jpg jpeg', cleanJpeg),
   ...all('png', cleanPng),
@@ -25,7 +25,7 @@ const cleaners = new Map([
   ...all('mp4 m4a mov 3gp', cleanMp4),
   ...all('mp3 aac', cleanMp3),
   ...all('wav', cleanWav),
-  // these have no place for it
+  // These formats have no metadata.
   ...all('txt csv amr', asItIs),
 ])
 
@@ -52,7 +52,7 @@ export async function fileProblems(uploads: readonly Upload[], megabytes: number
   return problems
 }
 
-/** The files cleaned, under names that say nothing. @throws Refusal invalid: of a kind that is not accepted */
+/** The cleaned files, under neutral names. @throws Refusal invalid: of a kind that is not accepted */
 export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedUpload[]> {
   const cleaned: CleanedUpload[] = []
   for (const [at, {field, name, bytes}] of uploads.entries()) {
@@ -67,7 +67,7 @@ export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedU
 /** Whether it bears a name that `cleanUploads` gives. */
 export const hasNeutralName = ({name}: Pick<Upload, 'name'>): boolean => /^ไฟล์-\d+\.\w+$/.test(name)
 
-/** Stores what is not clean with a record that has no readers. @returns the rest, which officers may see */
+/** Attaches files that are not clean to a record that nobody may read. @returns the rest, which officers may see */
 export async function setUncleanAside(
   tx: Tx,
   files: readonly CleanedUpload[],

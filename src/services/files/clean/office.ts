@@ -9,10 +9,10 @@ const mostInflated = 64 * 1024 * 1024
 const mostText = 8 * 1024 * 1024
 const mostParts = 2000
 
-/** Only their outermost element stays. */
+/** Metadata parts, of which only the root element stays. */
 const emptied = /^(docProps\/(core|app|custom)|word\/people|meta|settings)\.xml$/
 
-/** These hold names within their text, or tell where the file has been. */
+/** Parts that hold names within their text, or reveal where the file has been. */
 const telling =
   /^(xl|ppt)\/.*(comment|author|person|revision|connection|external|pivotCache)|^(customXml\/item\d|_xmlsignatures)/i
 
@@ -46,11 +46,11 @@ export async function cleanOffice(input: Buffer): Promise<Cleaned> {
   const zip = await fromBufferPromise(input, {lazyEntries: true})
   if (zip.entryCount > mostParts) return {bytes: input, isClean: false}
   const parts: (Cleaned & {name: string})[] = []
-  // a small file must not make much work
+  // Limits the unpacked size, against zip bombs.
   const room = Math.min(mostInflated, 30 * input.length + 1024 * 1024)
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
-    // the reader stops a part that is larger than it says
+    // The declared size can be trusted, because the reader stops at a part that exceeds it.
     inflated += entry.uncompressedSize
     assertWithin(inflated, room, parts.length)
     const name = entry.fileName

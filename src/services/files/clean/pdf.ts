@@ -1,4 +1,4 @@
-// A PDF points into itself by position, so what it says of its maker is overwritten with blanks where it stands.
+// A PDF refers to its objects by byte offset, so its metadata is overwritten with blanks in place.
 import {inflateSync} from 'node:zlib'
 import {assertWithin, type Cleaned} from './cleaned.ts'
 
@@ -18,7 +18,7 @@ export function cleanPdf(bytes: Buffer): Cleaned {
   const textOf = ({begin, end}: Piece) => bytes.toString('latin1', begin, end)
   const numbered = Map.groupBy(pieces, ({number}) => number)
   const pointedAt = (text: string, by: RegExp) => [...text.matchAll(by)].map(([, number = '']) => number)
-  // a set that grows while it is read: the values of the information may be objects of their own
+  // The set grows during the loop, because values of the Info dictionary may be objects of their own.
   const information = new Set(pointedAt(text, /\/Info\s{0,9}(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R/g))
   for (const number of information)
     for (const piece of numbered.get(number) ?? []) {

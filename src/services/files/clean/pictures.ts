@@ -1,4 +1,4 @@
-// Pictures are put together anew from the pieces that draw them.
+// Pictures are rebuilt from only the segments needed to display them.
 import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
 
 const exif = 0xe1
@@ -32,7 +32,7 @@ function endOfScan(bytes: Buffer, from: number): number {
   throw new RangeError('damaged')
 }
 
-/** A segment that says nothing but how the phone was held; without it the picture would lie on its side. */
+/** An Exif segment with only the orientation; without it the picture would lie on its side. */
 function turnOf(segment: Buffer): Buffer[] {
   if (segment.length < 16 || segment.toString('latin1', 0, 4) !== 'Exif') return []
   const tiff = new DataView(segment.buffer, segment.byteOffset + 6, segment.length - 6)

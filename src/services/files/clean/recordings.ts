@@ -1,9 +1,9 @@
-// Sound and film without their tags.
+// Strips the tags from audio and video files.
 import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
 
 export const cleanWav = (bytes: Buffer): Cleaned => ({bytes: riffWith(bytes, ['fmt ', 'fact', 'data']), isClean: true})
 
-/** ID3 tags stand before and after the sound. Rarer kinds of tag are only noticed. */
+/** ID3 tags come before and after the audio. Rarer kinds of tag are not removed, but mark the file as not clean. */
 export function cleanMp3(input: Buffer): Cleaned {
   let bytes = input
   for (let count = 0; bytes.toString('latin1', 0, 3) === 'ID3'; count++) {
@@ -25,8 +25,8 @@ const playing = new Set(
 )
 
 /**
- * Whatever is not needed to play it becomes empty room of the same size, as the file points into itself. A track that
- * is neither sound nor picture may hold the way that the phone went, in the midst of the film: that is not clean.
+ * Boxes not needed for playback become free space of the same size, because the file uses byte offsets. A track that is
+ * neither audio nor video may hold the phone's route among the media data, so it makes the file not clean.
  */
 export function cleanMp4(bytes: Buffer): Cleaned {
   const tracks: string[] = []

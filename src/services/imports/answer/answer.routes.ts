@@ -1,4 +1,4 @@
-// The words and headings that an office has explained: to look at, to change, and to forget.
+// Pages to view, change and delete an office's saved answers about imported words and headings.
 import {z} from 'zod'
 import {canSome, type Deps, transact} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'

@@ -1,4 +1,4 @@
-// What an office said once about a word or a heading, and is not asked again.
+// An office's saved answer about a word or a heading in an imported table, so that it is not asked again.
 import {createHash} from 'node:crypto'
 import {entity, isDuplicate, type Reader, type Translate, type Tx, translator} from '#core'
 import {conflict} from '#lib'
@@ -10,7 +10,7 @@ declare module '#core' {
   }
 }
 
-/** Whose answers hold. `area` is a module: the auditors' words are not those of HR. */
+/** The scope of saved answers. `area` is a module, because a word may mean one thing to auditors and another to HR. */
 export type Office = {area: string; unitId: string | null}
 
 /** `written` is a word under `heading`, or a heading itself where that is null. `choices` are JSON. */
@@ -36,14 +36,14 @@ export const optionsOf = (choices: readonly Choice[], t: Translate) =>
 export const meaningOf = ({answer, choices}: AnswerTable, t: Translate): string =>
   optionsOf(JSON.parse(choices), t).find(({value}) => value === answer)?.label ?? answer
 
-/** Each module allows `read` and `keep` for its own area. */
+/** Each module allows `read` and `edit` for its own area. */
 export const tableAnswers = entity('tableAnswer', {
   subject: 'TableAnswer',
   event: 'table.answer',
   name: 'written',
   known: ['written'],
   say: {answer: (_, row) => meaningOf(row, translator('th'))},
-  // they follow from the word and from who answered
+  // These columns follow from the word and from who answered.
   unlogged: ['area', 'mark', 'question', 'choices'],
   page: {label: 'table.answer.one', messages: 'table', href: answerPath},
 })
@@ -60,11 +60,11 @@ export async function answersOf(db: Reader, {area, unitId}: Office): Promise<Ans
 
 export const markOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-/** That a column under its declared heading is not to be read is meant for one file. */
+/** Whether an answer is saved for later files. Skipping a column with a known heading applies to one file only. */
 export const isLasting = ({lasting, answer, column, choices}: Question): boolean =>
   lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
 
-/** Keeps those answers that hold for later files. @throws Refusal conflict: a colleague answered at the same moment */
+/** Saves the answers that apply to later files. @throws Refusal conflict: a colleague answered at the same moment */
 export async function remember(tx: Tx, {area, unitId}: Office, answered: readonly Question[]): Promise<void> {
   for (const {id, column = '', value, answer, choices} of answered.filter(isLasting)) {
     if (answer === null) continue

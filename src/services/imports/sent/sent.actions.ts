@@ -1,4 +1,4 @@
-// Takes a table from a form, and takes it again when its questions were answered.
+// Receives an uploaded table, and reads it again when its questions are answered.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
 import {invalid, invalidField, type Keys, newId, notFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
@@ -34,8 +34,9 @@ export async function retainedUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 't
 }
 
 /**
- * Takes the table in the field `file`. It leads to the module's preview, or to its reading if somebody has to look at that
- * first. A program is refused instead. @throws Refusal invalid at `file`
+ * Receives the table in the field `file`, and leads to the module's preview, or to the questions if somebody has to
+ * check them first. A JSON client gets a refusal instead of the questions.
+ * @throws Refusal invalid at `file`
  */
 export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: About = {}): Promise<Done> {
   const intake = await intakeOf(deps, ctx.state.caller, {kind, about})
@@ -71,7 +72,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
 
 function needsLook({reading, rows}: Table, atOnce: boolean): boolean {
   const open = openQuestions(reading)
-  // a value for the whole table does not help one that lacks other columns too
+  // Asking for a value for the whole table does not help when other columns are missing too.
   const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
@@ -86,7 +87,7 @@ export function refuseUnread({reading: {problems}, rows}: Table): void {
   if (rows.length === 0) throw invalidField('file', 'table.problem.empty')
 }
 
-/** Keeps the answers and reads the file with them. @throws Refusal conflict: answered meanwhile, or too late */
+/** Saves the answers and reads the file with them. @throws Refusal conflict: answered meanwhile, or too late */
 export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answered: readonly Question[]): Promise<Led> {
   const intake = await intakeOf(deps, caller, sent)
   const byId = (some: readonly Question[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
@@ -97,7 +98,7 @@ export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answer
     const row = await sentTables.lockForUpdate(tx, sent.id, 'read', sent.version)
     const forOffice = can(tx.ability, 'edit', 'TableAnswer', row)
     if (forOffice) await remember(tx, row, answered)
-    // a preview that exists must not go on showing what an earlier reading gave
+    // An existing preview is always replaced, so that it never shows the result of an earlier reading.
     const taken = waits && row.location === null ? null : await take(tx, intake, sent, table)
     const own = {
       ...sent.answers,
@@ -115,7 +116,7 @@ function take(tx: Tx, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'location
   return 'later' in intake ? intake.later(tx, taken) : intake.take(tx, taken, table as Table)
 }
 
-/** A form that is sent twice leads to the same place. */
+/** Returns the location from the transaction, so that a form sent twice leads to the same place. */
 async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Led>): Promise<Led> {
   let led: Led = {location: ''}
   await transact(deps, caller, async (tx) => {
@@ -125,7 +126,7 @@ async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Led>
   return led
 }
 
-/** A file that is kept, with all answers that hold for it. */
+/** A stored file, with all answers that apply to it. */
 export async function storedTable(deps: Deps, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
   const sent = await sentOf(deps, id)
   const bytes = await wholeFile(deps, id)
@@ -146,7 +147,7 @@ export async function tableIn<F extends string>(
   return readTable(sheets, form, {answers, today: clock.today()})
 }
 
-/** Keeps how a job read the file. */
+/** Stores how a job read the file. */
 export async function keepReading(tx: Tx, keys: Keys, id: string, reading: Reading): Promise<void> {
   const sent = await sentOf({db: tx.db, keys}, id)
   if (sent) await sentTables.update(tx, sent, {contentSealed: sealContent(keys, {...sent, reading})})
@@ -158,7 +159,7 @@ export const dropTable = (tx: Tx, id: string): Promise<void> =>
     if (error.kind !== 'not-found') throw error
   })
 
-/** Its kind is found from its content, so that a program disguised as a workbook is never kept. */
+/** The uploaded file. Its kind is found from its content, so a program disguised as a workbook is never stored. */
 async function fileSent(ctx: Ctx) {
   const [file, ...others] = ctx.state.uploads.filter(({field}) => field === 'file')
   if (!file) throw invalidField('file', 'table.problem.noFile')

@@ -1,4 +1,4 @@
-// What a module does with the tables that it takes.
+// What a module does with the tables that it imports.
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
@@ -6,7 +6,7 @@ import type {Table, TableForm} from '#lib/tables'
 import type {Office} from '../answer/answer.ts'
 import type {About} from './sent.ts'
 
-/** `id` serves as that of the preview too. `again`: it was taken before, and is to be replaced. */
+/** `id` is also the preview's id. `again`: the table was imported before, and its preview is to be replaced. */
 export type Taken = {id: string; name: string; again: boolean}
 
 export type Led = {location: string; said?: Message}
@@ -22,7 +22,7 @@ export type Intake<F extends string = string> = {
 } & (
   | {
       form: TableForm<F>
-      /** It has no preview, so it is taken only when its sender has seen whatever is unusual about it. */
+      /** The import has no preview, so it runs only after the sender has seen whatever is unusual about the table. */
       atOnce?: true
       /** @throws Refusal conflict when it is too late to read it again */
       take(tx: Tx, taken: Taken, table: Table<F>): Promise<Led>

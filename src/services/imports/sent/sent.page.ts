@@ -1,4 +1,4 @@
-// Shows how a table was read, with a choice wherever its sender may say otherwise (partial `table/reading`).
+// Shows how a table was read, with a choice wherever its sender may correct that (partial `table/reading`).
 
 import {can, type Translate} from '#core'
 import {type Message, newId} from '#lib'
@@ -68,7 +68,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
   })
   const columns = all.filter(({answer, samples}) => answer !== null && samples)
   const isPlain = ({column, means}: (typeof all)[number]) => column === means
-  // whoever turns to the rows has seen the columns
+  // A query string means that the reader is browsing the rows, so he has seen the columns already.
   const isFirstLook = ctx.querystring === ''
   return {
     action: sentPath(sent.id),

@@ -101,7 +101,7 @@ async function submitAnswers(ctx: Ctx, deps: Deps): Promise<Done> {
   return {flash: {key: 'table.sent.answered'}, ...(await answerTable(deps, callerOf(ctx), sent, answeredIn(ctx, sent)))}
 }
 
-/** What is chosen on the page is kept at once, and takes effect when the form is sent. */
+/** Saves the page's choices as a draft; they take effect when the form is sent. */
 async function keepDraft(ctx: Ctx, deps: Deps): Promise<void> {
   const sent = await sentAt(ctx, deps)
   const draft = JSON.stringify(Object.fromEntries(answeredIn(ctx, sent).map((each) => [fieldName(each), each.answer])))

@@ -11,8 +11,8 @@ declare module '#core' {
 }
 
 /**
- * `id` is that of the file, with which it is deleted. `location` shows what came of it. `draft`: what was chosen on the
- * page and not sent yet, as JSON.
+ * `id` is that of the file, with which it is deleted. `location` is the page of the result. `draft`: what was chosen on
+ * the page and not sent yet, as JSON.
  */
 export type SentTable = Office & {
   id: string
@@ -41,7 +41,7 @@ export const sentTables = entity('sentTable', {
   event: 'table.sent',
   own: ['version'],
   name: null,
-  // names and values from the file
+  // The row holds names and values from the file.
   unlogged: 'all',
   page: {label: 'table.sent.one', href: sentPath, confidential: true},
 })
@@ -60,7 +60,7 @@ export function opened(keys: Keys, row: SentTable): Sent | null {
   }
 }
 
-/** For a record that the reader may see. Null when the file is gone, or was sent before answers were kept. */
+/** The caller must check the permission. Null when the file is gone, or was sent before answers were stored. */
 export async function sentOf({db, keys}: {db: Reader; keys: Keys}, id: string | null): Promise<Sent | null> {
   const row = id === null ? null : await db.selectFrom('sentTable').selectAll().where('id', '=', id).executeTakeFirst()
   return row ? opened(keys, row) : null
