@@ -5,7 +5,7 @@ import {forbidden} from '#lib'
 import {successorOf} from '#modules/personnel'
 import type {Day} from '#thai'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
+import {type Impairment, impairmentsInEach} from '../team/impairment.store.ts'
 import type {FindingTable} from './tables.ts'
 
 type Of = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
@@ -15,19 +15,28 @@ type Of = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
  * today or before the audit began, or an undisclosed impairment declared for the audit.
  */
 export async function barsOf(db: Reader, finding: Of, officialId: string, today: Day): Promise<Impairment[]> {
-  const engagement = finding.engagementId === null ? undefined : await engagementById(db, finding.engagementId)
-  const successor = await successorOf(db, finding.agencyId)
-  const of = {
-    id: engagement?.id ?? '',
-    unitId: finding.unitId,
-    kind: engagement?.kind ?? 'follow-up',
-  }
+  const [bars = []] = await barsInEach(db, [finding], [officialId], today)
+  return bars
+}
+
+/** The same for several findings, in their order, and several auditors. */
+export async function barsInEach(db: Reader, findings: readonly Of[], officialIds: readonly string[], today: Day) {
+  const views = await Promise.all(findings.map((finding) => viewsOf(db, finding)))
+  const found = await impairmentsInEach(db, views.flat(), officialIds, today)
+  return views.map(({length}): Impairment[] => found.splice(0, length).flatMap((all) => all.filter(({bars}) => bars)))
+}
+
+/** The finding's audit for its agency and its successor, each as seen today and when it began. */
+async function viewsOf(db: Reader, {engagementId, agencyId, unitId}: Of) {
+  const [engagement, successor] = await Promise.all([
+    engagementId === null ? undefined : engagementById(db, engagementId),
+    successorOf(db, agencyId),
+  ])
+  const of = {id: engagement?.id ?? '', unitId, kind: engagement?.kind ?? 'follow-up'}
   const starts = [null, ...(engagement?.startedOn ? [engagement.startedOn] : [])]
-  const found: Impairment[] = []
-  for (const agencyId of [finding.agencyId, ...(successor ? [successor.id] : [])])
-    for (const startedOn of starts)
-      found.push(...(await impairmentsOf(db, {...of, agencyId, startedOn}, [officialId], today)))
-  return found.filter(({bars}) => bars)
+  return [agencyId, ...(successor ? [successor.id] : [])].flatMap((id) =>
+    starts.map((startedOn) => ({...of, agencyId: id, startedOn})),
+  )
 }
 
 /**

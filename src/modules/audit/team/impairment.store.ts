@@ -28,17 +28,23 @@ export async function impairmentsOf(
   officialIds: readonly string[],
   today: Day,
 ): Promise<Impairment[]> {
-  if (officialIds.length === 0) return []
-  return findImpairments(await recordsOf(db, engagement, officialIds, today), engagement, today)
+  const [found = []] = await impairmentsInEach(db, [engagement], officialIds, today)
+  return found
 }
 
-async function recordsOf(
+/** The same for several engagements, in their order and still with one query. */
+export async function impairmentsInEach(
   db: Reader,
-  engagement: ImpairmentOf,
+  engagements: readonly ImpairmentOf[],
   officialIds: readonly string[],
   today: Day,
-): Promise<ImpairmentRecords> {
-  const found = await foundOf(db, engagement, officialIds, today)
+): Promise<Impairment[][]> {
+  const isNeeded = officialIds.length > 0 && engagements.length > 0
+  const found = isNeeded ? await foundOf(db, engagements, officialIds, today) : []
+  return engagements.map((engagement) => findImpairments(recordsOf(found, engagement), engagement, today))
+}
+
+function recordsOf(found: readonly Found[], engagement: ImpairmentOf): ImpairmentRecords {
   const of = (kind: Kind) => found.filter((each) => each.kind === kind)
   return {
     postings: of('posting').map(({officialId, reference, what, note, fromDay}) => ({
@@ -78,9 +84,10 @@ async function recordsOf(
       fromDay: fromDay ?? '',
       toDay,
     })),
-    firstSlot: of('slot')[0]?.fromDay ?? null,
+    firstSlot: of('slot').find(({reference}) => reference === engagement.id)?.fromDay ?? null,
     chiefs: of('chief').map(({officialId}) => officialId),
     rows: of('impairment')
+      .filter(({engagementId}) => engagementId === engagement.id)
       .map((row) => impairmentIn(row, engagement.id))
       .sort((a, b) => (a.id < b.id ? -1 : 1)),
   }
@@ -102,6 +109,7 @@ type Found = {
 
 /** Set only for an impairment that is on record. */
 const ownColumns = [
+  'engagementId',
   'endReason',
   'disclosedOn',
   'disclosureLetter',
@@ -135,24 +143,24 @@ const impairmentIn = (row: Found, engagementId: string): ImpairmentTable => ({
 
 async function foundOf(
   db: Reader,
-  engagement: ImpairmentOf,
+  engagements: readonly ImpairmentOf[],
   officialIds: readonly string[],
   today: Day,
 ): Promise<Found[]> {
-  const {id, agencyId, unitId} = engagement
+  const all = (column: 'id' | 'agencyId' | 'unitId') => sql.join([...new Set(engagements.map((each) => each[column]))])
   const officials = sql.join(officialIds)
   const {rows} = await sql<Found>`
     with recursive concerned (unit_id) as (
-      select unit.id from unit where unit.id = ${agencyId}
+      select unit.id from unit where unit.id in (${all('agencyId')})
       union
       select unit_state.unit_id from concerned
       join unit_state on unit_state.parent_id = concerned.unit_id or unit_state.reports_to_id = concerned.unit_id
         or unit_state.merged_into_id = concerned.unit_id
-      where unit_state.superseded_at is null and unit_state.unit_id <> ${unitId}
+      where unit_state.superseded_at is null and unit_state.unit_id not in (${all('unitId')})
     )
     select 'impairment' as kind, it.official_id as official_id, it.reference as reference, it.what as what,
       it.kind as note, it.id as other, it.declared_on as from_day, it.ended_on as to_day, ${own}
-    from impairment it where it.engagement_id = ${id} and it.official_id in (${officials})
+    from impairment it where it.engagement_id in (${all('id')}) and it.official_id in (${officials})
     union all
     select 'posting', it.official_id, it.unit_id, it.position_title, unit.name, null, it.valid_from, null, ${noneOfThem}
     from official_posting it join unit on unit.id = it.unit_id
@@ -173,7 +181,7 @@ async function foundOf(
     where it.official_id in (${officials}) and given.kind = 'consulting' and given.state <> 'cancelled'
     union all
     select 'slot', null, it.engagement_id, null, null, null, min(it.from_day), null, ${noneOfThem}
-    from engagement_slot it where it.engagement_id = ${id} group by it.engagement_id
+    from engagement_slot it where it.engagement_id in (${all('id')}) group by it.engagement_id
     union all
     select 'chief', it.official_id, it.id, null, null, null, null, null, ${noneOfThem}
     from account it

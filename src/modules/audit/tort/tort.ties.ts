@@ -1,23 +1,20 @@
 // Keeps the cases of an agency from auditors who are impaired with regard to it, through their abilities.
 import {hasRole, type Listener, type Reader, type Recorded, type TiesOf} from '#core'
 import {bumpAccess, holders} from '#services/accounts'
-import {barsOf} from '../finding/bars.ts'
+import {barsInEach} from '../finding/bars.ts'
 import {barredTorts, findingsInTort, tortsToHandOver} from './tort.store.ts'
 
 /** The head of the unit is barred from no case, because only he hands one over. He gets those that need it. */
 export const tortTies: TiesOf = async (db, actor, day) => {
   const isHead = hasRole(actor, 'chief-auditor')
   if (!isHead && !hasRole(actor, 'auditor')) return {}
-  const known = new Map<string, boolean>()
-  const ids: string[] = []
-  for (const finding of await findingsInTort(db).execute()) {
+  const cases = (await findingsInTort(db).execute()).flatMap((finding) => {
     const isOthers = finding.closedOn === null && finding.auditorId !== actor.officialId
     const officialId = isHead ? (isOthers ? finding.auditorId : null) : actor.officialId
-    if (officialId === null) continue
-    const key = [officialId, finding.unitId, finding.agencyId, finding.engagementId].join()
-    if (!known.has(key)) known.set(key, (await barsOf(db, finding, officialId, day)).length > 0)
-    if (known.get(key)) ids.push(finding.id)
-  }
+    return officialId === null ? [] : [{...finding, officialId}]
+  })
+  const bars = await barsInEach(db, cases, [...new Set(cases.map(({officialId}) => officialId))], day)
+  const ids = cases.filter((each, at) => bars[at]?.some((bar) => bar.officialId === each.officialId)).map(({id}) => id)
   return isHead ? {[tortsToHandOver]: ids} : {[barredTorts]: ids}
 }
 

@@ -6,8 +6,8 @@ import {addresseeOf, partiesOf} from '../../engagement/notice.page.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {editionById} from './edition.store.ts'
-import {contentOf, editionPath} from './edition.ts'
 import {editionBlocks} from './edition.text.ts'
+import {contentOf, editionPath} from './edition.ts'
 
 /** An edition with its finding, and how papers call the two. For a document, so without checking who reads. */
 export async function editionToWrite(db: Reader, id: string) {

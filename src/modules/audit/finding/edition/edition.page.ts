@@ -10,8 +10,8 @@ import type {PageReader} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
-import {amendable, contentOf, editionPath, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
 import {changesInWords, partInWords} from './edition.text.ts'
+import {amendable, contentOf, editionPath, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
 
 type Locale = Pick<PageReader, 'lang' | 't'>
 

@@ -8,8 +8,8 @@ import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import {editionEnded} from './edition.actions.ts'
 import {editionLetter, editionToWrite} from './edition.letter.ts'
-import {contentOf, editionPath, editionSubject} from './edition.ts'
 import {editionBlocks} from './edition.text.ts'
+import {contentOf, editionPath, editionSubject} from './edition.ts'
 
 /** No order names its finding, so the governor is shown all that he gave this agency. */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
