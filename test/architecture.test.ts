@@ -219,3 +219,21 @@ test('every file that a document names is there', (t) => {
   })
   t.is(list(wrong), '')
 })
+
+test('the lines that the architecture page quotes stand, in that order, in the file it names', (t) => {
+  const blocks = [...readFileSync('docs/architecture.md', 'utf8').matchAll(/^```(?!mermaid)\w+\n(.*?)\n```$/gms)]
+  const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
+  const wrong = blocks.flatMap(([, block = '']) => {
+    const [heading = '', ...quoted] = linesOf(block).filter((line) => line !== '// …')
+    const path = heading.replace('// ', '')
+    const lines = linesOf(readFileSync(path, 'utf8'))
+    let next = 0
+    for (const line of quoted) {
+      next = lines.indexOf(line, next) + 1
+      if (next === 0) return [`${path}: ${line}`]
+    }
+    return []
+  })
+  t.not(blocks.length, 0)
+  t.is(list(wrong), '')
+})
