@@ -1,3 +1,5 @@
+// What every module builds on: database, transactions, permissions, audit trail, translation and configuration.
+
 export {called} from './config/command-name.ts'
 export {type Config, ConfigError, readConfig, shownUrl} from './config/config.ts'
 export {adoptKeys, confirmKeys} from './config/installation.store.ts'
@@ -43,21 +45,7 @@ export {entity, namesFrom} from './entity.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
 export type {Deps, Module, ResolveScope, TiesOf} from './module.ts'
 /** @public Modules add to these with `declare module '#core'`. */
-export type {Permissions, TieLists} from './permissions/ability.ts'
-export {
-  type Abilities,
-  type Ability,
-  type Action,
-  buildAbility,
-  can,
-  canOn,
-  canSome,
-  type DefineAbilities,
-  provinceOfGrant,
-  type Subject,
-  type TieName,
-  type Ties,
-} from './permissions/ability.ts'
+export {type Permissions, type TieLists, type Abilities, type Ability, type Action, buildAbility, can, canOn, canSome, type DefineAbilities, provinceOfGrant, type Subject, type TieName, type Ties} from './permissions/ability.ts'
 export {
   type Actor,
   console,

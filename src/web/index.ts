@@ -1,5 +1,7 @@
+// The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
 export * as field from './forms/field.ts'
 export type {Input} from './forms/field-set.ts'
+
 export {
   type FieldDefinition,
   type FieldKind,
@@ -40,13 +42,13 @@ export {health} from './http/health.ts'
 export {counted, pagesFirst} from './http/pages-first.ts'
 export {queryOf} from './http/query.ts'
 export {begin, chosenLang, keepLang, logged} from './http/request.ts'
-export {Router} from './http/router.ts'
+export {Router, type Routes} from './http/router.ts'
 export {onlyHere, sameOrigin, securityHeaders} from './http/security.ts'
 export {uploadMegabytes} from './http/sent.ts'
 export {type Filtered, filtersPage, isFetched} from './lists/filters-page.ts'
 export {listPage} from './lists/list-page.ts'
 export {sendWorkbook} from './lists/send-workbook.ts'
-export {type DefinePages, pages, publicRoutesOf, type Routes, routesOf} from './module-routes.ts'
+export {type DefinePages, pages, publicRoutesOf, routesOf} from './module-routes.ts'
 export {type Panel, type PanelsFor, panelsOf} from './panels.ts'
 export {type Portal, portals, portalsOf, routesBehind} from './portals.ts'
 export {assets} from './rendering/assets.ts'

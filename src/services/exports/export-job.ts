@@ -12,7 +12,7 @@ export type ExportPayload = SheetQuery & {form: SheetForm}
 
 const rowsATime = 500
 
-/** The job that writes such a list, with the rows its asker may export at the time it runs. */
+/** The job that writes such a list, with the rows that the requester may export at the time it runs. */
 export const exportJob =
   (sheetOf: SheetOf): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {
@@ -37,7 +37,7 @@ export const exportJob =
       await keepFile(tx, file, until)
       tx.record(sheet.told(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
-      const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, flash: message, rows: count}
+      const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, said: message, rows: count}
       await conclude(tx, result)
       return result
     })

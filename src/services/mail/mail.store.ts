@@ -1,13 +1,13 @@
-// Mail as the other parts see it: queued with their work, and asked after.
+// The mail API for other code: queue a mail in the caller's transaction, and look up its state.
 import {type Deps, isDuplicate, type Reader, type Tx, type Writer} from '#core'
 import {blindIndex, type Keys, newId, seal, unseal} from '#lib'
 import {keepContent} from './content.store.ts'
 import {after, hasMail, type Mail, triedForMs} from './mail.ts'
 
-export const sealPath = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
+export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
 
 /** Null for none, and for one that was sealed with another key. */
-export function openPath(keys: Keys, sealed: string | null): string | null {
+export function unsealAddress(keys: Keys, sealed: string | null): string | null {
   try {
     return sealed === null ? null : unseal(keys, 'mail.address', sealed)
   } catch {
@@ -27,7 +27,7 @@ export async function queueMail(
   const row = {
     id,
     accountId: to.accountId ?? null,
-    address: to.address === undefined ? null : sealPath(keys, to.address),
+    address: to.address === undefined ? null : sealAddress(keys, to.address),
     once: once ? blindIndex(keys, 'mail.once', `${to.accountId ?? to.address.toLowerCase()} ${once}`) : null,
     aboutSubject: about?.subject ?? null,
     aboutId: about?.id ?? null,
@@ -58,10 +58,10 @@ export async function mailAbout(db: Reader, keys: Keys, about: {subject: string;
     .where('aboutSubject', '=', about.subject)
     .orderBy('id')
     .execute()
-  return rows.map(({sentTo, ...row}) => ({...row, address: openPath(keys, sentTo ?? row.address)}))
+  return rows.map(({sentTo, ...row}) => ({...row, address: unsealAddress(keys, sentTo ?? row.address)}))
 }
 
-/** For records that are destroyed or hidden: what has not gone yet never goes. */
+/** For records that are destroyed or hidden: mail that is still queued is never sent. */
 export async function forgetMailAbout(db: Writer, subject: string, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return
   const rows = db.selectFrom('mail').select('id').where('aboutId', 'in', ids).where('aboutSubject', '=', subject)
@@ -69,7 +69,7 @@ export async function forgetMailAbout(db: Writer, subject: string, ids: readonly
   await db.deleteFrom('mail').where('aboutId', 'in', ids).where('aboutSubject', '=', subject).execute()
 }
 
-/** The newest that went to an account. */
+/** The newest mail sent to an account. */
 export const sentTo = (db: Reader, accountId: string) =>
   db
     .selectFrom('mail')

@@ -17,7 +17,7 @@ import {readForm} from '#web/fields'
 import {addressField, addressInput, ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
 import {mailCheck} from './check.ts'
-import {forgetMailAbout, mailAbout, openPath, queueMail} from './mail.store.ts'
+import {forgetMailAbout, mailAbout, unsealAddress, queueMail} from './mail.store.ts'
 import {after, mailLink, minute} from './mail.ts'
 import {tryAgainFor, unreached} from './trouble.store.ts'
 
@@ -59,7 +59,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
         subject: t('mail.letter.test.subject'),
         text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
       }
-      // its fate stands beside the form, not among those who could not be reached
+      // `secret` keeps the test off the list of unreached people; its result is shown beside the form.
       await queueMail(tx, deps, {
         to: {accountId, address: email},
         about,
@@ -119,7 +119,7 @@ async function showOutbox(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   show(ctx, deps, 'mail/outbox', model, formState.status)
 }
 
-/** Where to look. */
+/** The environment variables to check for each failure. */
 const settings: Record<string, string> = {
   down: 'SMTP_URL',
   tls: 'SMTP_URL, SMTP_CA',
@@ -134,7 +134,7 @@ function reason({why, answer}: {why: string | null; answer: string | null}, t: T
 
 function unreachedRows({keys}: Deps, rows: Awaited<ReturnType<typeof unreached>>, t: Translate) {
   const shown = rows.map((row) => ({
-    name: row.name ?? hinted(openPath(keys, row.address) ?? ''),
+    name: row.name ?? hinted(unsealAddress(keys, row.address) ?? ''),
     href: row.accountId ? `/accounts/${row.accountId}` : null,
     why: reason(row, t),
     since: row.since,

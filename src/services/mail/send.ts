@@ -1,9 +1,9 @@
-// Sends what is due. It is no job: a server that hangs must hold up nothing else.
+// Sends due mail. This is not a job, so that a hanging mail server holds up nothing else.
 import {setTimeout as pause} from 'node:timers/promises'
 import {allDone, type Deps} from '#core'
 import {isMailAddress, newId} from '#lib'
 import {contentOf} from './content.store.ts'
-import {openPath, sealPath} from './mail.store.ts'
+import {unsealAddress, sealAddress} from './mail.store.ts'
 import {after, hasMail, isOfServer, minute, pauseAfter, type Why} from './mail.ts'
 import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
 import {connections, type Line, openLine, type Trouble} from './smtp.ts'
@@ -15,12 +15,12 @@ export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: num
 const attemptMs = 3 * minute
 const leaseMs = 5 * minute
 
-/** When the program closes, a mail on its way may still arrive. */
+/** At shutdown, a mail that is being sent gets this long to finish. */
 const graceMs = 5000
 
 const nowhere: Line = {send: async () => null, close() {}}
 
-/** Returns how many the server took. */
+/** Returns how many mails the server accepted. */
 export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number> {
   const {closing, patienceMs = minute} = sending
   if (!hasMail(deps)) return 0
@@ -48,7 +48,7 @@ export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number
   }
 }
 
-/** Several at a time, until the server itself is in trouble. */
+/** Sends several mails at a time, and stops when the server itself fails. */
 async function round(
   due: Due[],
   one: (mail: Due) => Promise<Trouble | 'sent' | null>,
@@ -84,13 +84,13 @@ async function attempt(deps: Deps, row: Line, mail: Due, cut: AbortSignal): Prom
   if (mail.giveUpAt < clock.now()) return end('failed', mail.why ?? 'stale')
   const content = await contentOf(db, keys, mail.id)
   if (!content) return end('dropped', 'unreadable')
-  const to = mail.address ? openPath(keys, mail.address) : account?.address
+  const to = mail.address ? unsealAddress(keys, mail.address) : account?.address
   if (!to) return end('dropped', 'noAddress')
   if (!isMailAddress(to)) return end('failed', 'refused')
   const signal = AbortSignal.any([cut, AbortSignal.timeout(attemptMs)])
   const trouble = await row.send({...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt}, signal)
   const now = clock.now()
-  const tried = {attempts: mail.attempts + 1, sentTo: sealPath(keys, to), why: null, answer: null, ...trouble}
+  const tried = {attempts: mail.attempts + 1, sentTo: sealAddress(keys, to), why: null, answer: null, ...trouble}
   const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'
   const next = over
     ? ({state: trouble ? 'failed' : 'sent', endedAt: now} as const)
