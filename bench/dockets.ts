@@ -1,7 +1,7 @@
 // Measures the lists of dockets among 20,000 complaints and 3,000 cases against their SQL run plainly, and what it takes
 // to look through all of them when an office changes hands. On the embedded database.
 
-import {askPlainly, insertMany} from '#core'
+import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
 import {listed, listQuery, valuesOf} from '#modules/integrity/docket/list/list.store.ts'
 import {type ListName, parseQuery} from '#modules/integrity/docket/list/list.ts'
@@ -77,7 +77,7 @@ for (const [name, who] of Object.entries({head, officer, governor, investigator}
     const wanted = parseQuery(list, query)
     const path = `/integrity/${list}?${new URLSearchParams(query)}`
     const {sql, parameters} = listQuery(db, ability, wanted, valuesOf(wanted)).compile()
-    const acts = [() => listed(db, ability, wanted), () => askPlainly(db, sql, parameters), () => who.get(path)]
+    const acts = [() => listed(db, ability, wanted), () => rawQuery(db, sql, parameters), () => who.get(path)]
     const taken = acts.map((): number[] => [])
     // each twice in a row, because the first run after another act pays for that one
     for (let round = 0; round < rounds; round++)

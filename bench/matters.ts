@@ -1,6 +1,6 @@
 // Measures the centre's desk, search and month's table among 100,000 matters against their SQL run plainly. On the embedded database.
 import type {Compilable} from 'kysely'
-import {askPlainly, insertMany} from '#core'
+import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
 import {awaiting, countsQuery, firstQuery, waiting} from '#modules/damrongtham/desk/desk.store.ts'
 import {listed, listQuery, valuesOf} from '#modules/damrongtham/list/list.store.ts'
@@ -75,7 +75,7 @@ const queries = countQueries(deps)
 
 async function compare(path: string, read: () => Promise<unknown>, statements: Compilable[]): Promise<void> {
   const compiled = statements.map((each) => each.compile())
-  const plainly = () => Promise.all(compiled.map(({sql, parameters}) => askPlainly(db, sql, parameters)))
+  const plainly = () => Promise.all(compiled.map(({sql, parameters}) => rawQuery(db, sql, parameters)))
   const [own = 0, bare = 0, page = 0] = await mediansOf(read, plainly, () => officer.get(path))
   queries.reset()
   await officer.get(path)

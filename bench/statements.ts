@@ -1,5 +1,5 @@
 import {type CompiledQuery, DeduplicateJoinsPlugin, DefaultQueryExecutor} from 'kysely'
-import {askPlainly, type Deps} from '#core'
+import {type Deps, rawQuery} from '#core'
 
 /** The statements that `act` reads with, and a way to run just these. */
 export async function statementsOf(deps: Deps, act: () => Promise<unknown>) {
@@ -16,7 +16,7 @@ export async function statementsOf(deps: Deps, act: () => Promise<unknown>) {
   deps.db = db
   DefaultQueryExecutor.prototype.executeQuery = executeQuery
   const plainly = async () => {
-    for (const {sql, parameters} of seen) await askPlainly(db, sql, parameters)
+    for (const {sql, parameters} of seen) await rawQuery(db, sql, parameters)
   }
   return {count: seen.length, plainly}
 }

@@ -1,18 +1,18 @@
 import Koa from 'koa'
 import type {Deps} from '#core'
 import {noteRequests} from '#modules/privacy'
-import {signedIn, whoAsks} from '#services/accounts'
+import {authenticate, signedIn} from '#services/accounts'
 import {bearer} from '#services/api'
 import {sayFileLimit} from '#services/files'
 import {
   assets,
   begin,
   body,
-  counted,
+  countRequests,
   failures,
   health,
+  localhostOnly,
   logged,
-  onlyHere,
   pages,
   portals,
   publicRoutesOf,
@@ -26,19 +26,19 @@ import {
 export function createApp(deps: Deps): Koa<State> {
   const app = new Koa<State>()
   app.use(health(deps))
-  app.use(counted())
+  app.use(countRequests())
   app.use(begin(deps.config))
   app.use(logged(deps))
   app.use(securityHeaders(deps.config))
   app.use(assets())
   app.use(failures(deps))
-  if (deps.config.demo) app.use(onlyHere())
+  if (deps.config.demo) app.use(localhostOnly())
   // before anybody is looked up, so that the traffic log also has those who are refused at once
   app.use(noteRequests(deps))
   app.use(bearer(deps))
   app.use(sameOrigin(deps.config))
   app.use(portals(deps, sayFileLimit(deps)))
-  app.use(whoAsks(deps))
+  app.use(authenticate(deps))
   app.use(body({fileMegabytes: uploadMegabytes}))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
   app.use(publicRoutesOf(deps).routes() as Koa.Middleware<State>)

@@ -3,12 +3,12 @@ import {join} from 'node:path'
 import {readConfig} from '#core'
 import {giveAddresses, writeExample} from '#example'
 import {serve} from './serve.ts'
-import {loadEnvironment, orExplain} from './start.ts'
+import {loadEnvironment, runOrExit} from './start.ts'
 
 /** The legal day in the demo, unless `TODAY` says otherwise: within fiscal year 2570. */
 const exampleDay = '2027-01-15'
 
-await orExplain(async () => {
+await runOrExit(async () => {
   const input = loadEnvironment()
   // a folder of its own inside the data folder, so that an office's own data are never overwritten
   const folder = join(input.DATA_DIR || 'data', 'demo')

@@ -1,6 +1,6 @@
 // The home page, 'My work'. It collects the tiles and tasks of all modules at once, through their hooks.
 
-import {type Actor, type Deps, type Grant, gathered, type Module, type Translate} from '#core'
+import {type Actor, batched, type Deps, type Grant, type Module, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {type Task, type Tile, waits} from '#services/tasks'
@@ -18,7 +18,7 @@ export const home: Module = {
 }
 
 async function showHome(ctx: Ctx, all: Deps): Promise<void> {
-  const deps = {...all, db: gathered(all.db)}
+  const deps = {...all, db: batched(all.db)}
   const {lang, caller} = ctx.state
   const [tiles, tasks, panels, office, roles, agency] = await Promise.all([
     fromModules(ctx, deps, (module) => module.tiles?.(deps, caller)),

@@ -12,7 +12,7 @@ export function loadEnvironment(): NodeJS.ProcessEnv {
 }
 
 /** Runs the program. A wrong setting, or whatever else prevents the start, is reported in plain words and ends it. */
-export async function orExplain(program: () => Promise<void>): Promise<void> {
+export async function runOrExit(program: () => Promise<void>): Promise<void> {
   try {
     await program()
   } catch (error) {

@@ -11,8 +11,8 @@ import type {Tx} from './transaction.ts'
 import {
   anyTable,
   assertUnchanged,
+  type EventExtras,
   type EventOptions,
-  type More,
   type NewRow,
   type RowOf,
   type Table,
@@ -50,7 +50,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
   const {name, page} = about
   const subject: Subject = about.subject
   const seenBy: Action = about.seenBy ?? 'read'
-  const toldTo: Action = about.historyReadBy ?? seenBy
+  const historyReadBy: Action = about.historyReadBy ?? seenBy
   const rows = withEvents(table, about)
   const seen = (db: Reader, ability: Ability, action: Action = seenBy) =>
     anyTable(db)
@@ -71,8 +71,8 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
     return new Map(found.map((row) => [String(row.id), String((row as Record<string, unknown>)[name] ?? '')]))
   }
   const readable: RecordKind['readable'] = (db, ability) =>
-    canSome<Subject>(ability, toldTo, subject)
-      ? seen(db, ability, toldTo).select(about.of ? `${about.of} as id` : 'id')
+    canSome<Subject>(ability, historyReadBy, subject)
+      ? seen(db, ability, historyReadBy).select(about.of ? `${about.of} as id` : 'id')
       : null
 
   return {
@@ -107,7 +107,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
      * @param action null if the permission follows from another one that was already checked
      * @returns the id of the new record. @throws Refusal forbidden
      */
-    add(tx: Tx, action: Action<S> | null, input: NewRow<T>, verb?: string, more?: More): Promise<string> {
+    add(tx: Tx, action: Action<S> | null, input: NewRow<T>, verb?: string, more?: EventExtras): Promise<string> {
       if (action !== null) tx.require(action, about.subject, input)
       return rows.add(tx, input, verb, more)
     },

@@ -1,21 +1,22 @@
 // What every module builds on: database, transactions, permissions, audit trail, translation and configuration.
 
-export {called} from './config/command-name.ts'
+export {cliCommand} from './config/command-name.ts'
 export {type Config, ConfigError, readConfig, shownUrl} from './config/config.ts'
 export {adoptKeys, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
-export {offered, type Provider} from './config/provider-config.ts'
-export {atOnce} from './db/at-once.ts'
-export {allDone, inBatches, letOthersIn, oneAhead} from './db/batches.ts'
+export {type Provider, signOnProvider} from './config/provider-config.ts'
+export {awaitAll} from './db/await-all.ts'
+export {batched, columnsOfTable} from './db/batched.ts'
+export {allDone, inBatches, oneAhead, yieldToEventLoop} from './db/batches.ts'
 export {bucketsIn, bytesOf, type TrigramTable} from './db/bucket-index.ts'
 export type {Buckets} from './db/buckets.ts'
 export {batchRows, changeMany, insertMany, overwriteMany} from './db/cached-insert.ts'
-export {askPlainly, cachedQuery} from './db/cached-query.ts'
+export {cachedQuery, rawQuery} from './db/cached-query.ts'
 export type {Database, Reader, Writer} from './db/database.ts'
 export {
   byIndex,
   contains,
-  isAway,
+  isDatabaseUnavailable,
   isDenied,
   isDuplicate,
   isFull,
@@ -23,29 +24,43 @@ export {
   isReferenced,
   isServer,
   joinedInOrder,
+  likePattern,
   lockRow,
   matches,
   openDatabase,
-  partOf,
   upsert,
 } from './db/dialect.ts'
-export {dropTables, inEmpty} from './db/dialect-fill.ts'
+export {dropTables, fillEmptyDatabase} from './db/dialect-fill.ts'
 export {indexedAfterwards} from './db/dialect-indexes.ts'
 export {type DatabaseSize, databaseSize, databaseVersion, triggersOn} from './db/dialect-measure.ts'
 export {isOnlyServer} from './db/dialect-one-server.ts'
 export {inSnapshot, type Row} from './db/dialect-snapshot.ts'
 export {confirmTables, tablesOf} from './db/dialect-tables.ts'
-export {columnsOfTable, gathered} from './db/gathered.ts'
+export {insertOrRefuse} from './db/insert-or-refuse.ts'
 export {LaterVersion, migrate, pendingMigrations, seenMigrations} from './db/migrator.ts'
 export {askTexts, cachedTextsQuery, type Shown, textsQuery} from './db/texts.ts'
 export {together} from './db/together.ts'
 export {tryAgain} from './db/try-again.ts'
-export {unlessThere} from './db/unless-there.ts'
 export {entity, namesFrom} from './entity.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
 export type {Deps, Module, ResolveScope, TiesOf} from './module.ts'
 /** @public Modules add to these with `declare module '#core'`. */
-export {type Permissions, type TieLists, type Abilities, type Ability, type Action, buildAbility, can, canOn, canSome, type DefineAbilities, provinceOfGrant, type Subject, type TieName, type Ties} from './permissions/ability.ts'
+export {
+  type Abilities,
+  type Ability,
+  type Action,
+  buildAbility,
+  can,
+  canOn,
+  canSome,
+  type DefineAbilities,
+  type Permissions,
+  provinceOfGrant,
+  type Subject,
+  type TieLists,
+  type TieName,
+  type Ties,
+} from './permissions/ability.ts'
 export {
   type Actor,
   console,
@@ -59,19 +74,27 @@ export {
 } from './permissions/actor.ts'
 export {always, type ConditionSource} from './permissions/conditions.ts'
 export {type Mandate, type MandateKind, mandateKinds, type Office, offices, placeOf} from './permissions/mandate.ts'
-export {amongFew, branches, branchesOf, reaches, visible} from './permissions/visible.ts'
-export {allRecorded, recordSeen, soon} from './record-access.ts'
+export {branches, branchesOf, reaches, visible, withoutIndex} from './permissions/visible.ts'
+export {allRecorded, awaitBriefly, recordSeen} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {actorText} from './trail/actor-name.ts'
-export type {Happening} from './trail/event.ts'
+export type {NewEvent} from './trail/event.ts'
 export type {EventTable} from './trail/tables.ts'
 export {hashPayload, historyOf, latestEvents, newestEvent, type Payload} from './trail/trail.store.ts'
-export {type Caller, type Hearing, heardBy, type Listener, type Recorded, type Tx, transact} from './transaction.ts'
+export {
+  type Caller,
+  type EventFilter,
+  eventsFor,
+  type Listener,
+  type Recorded,
+  type Tx,
+  transact,
+} from './transaction.ts'
 export {
   anyTable,
   assertUnchanged,
   differs,
-  type More,
+  type EventExtras,
   type NewRow,
   type RowOf,
   type Table,

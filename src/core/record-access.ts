@@ -17,10 +17,10 @@ export const allRecorded = async (): Promise<void> => void (await Promise.allSet
 
 /** Runs `act` in a transaction, retried while the database is busy. @throws its error, if it fails at once */
 export const recordSeen = (deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> =>
-  soon(deps, untilWritten(deps, caller, act))
+  awaitBriefly(deps, untilWritten(deps, caller, act))
 
 /** Waits briefly for a page's incidental write. @throws its error if it fails by then; a later one is logged */
-export async function soon({log}: Pick<Deps, 'log'>, write: Promise<void>): Promise<void> {
+export async function awaitBriefly({log}: Pick<Deps, 'log'>, write: Promise<void>): Promise<void> {
   let isWaited = true
   const written = write.catch((error: unknown) => {
     if (isWaited) throw error

@@ -16,7 +16,7 @@ import {isBusy, isDuplicate} from './db/dialect.ts'
 import {tryAgain} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'
-import type {Happening} from './trail/event.ts'
+import type {NewEvent} from './trail/event.ts'
 import type {EventTable} from './trail/tables.ts'
 import {appendEvents} from './trail/trail.store.ts'
 
@@ -40,18 +40,18 @@ export type Tx = {
   /** @throws Refusal forbidden, unless the actor's ability allows the action on this row */
   require<S extends Subject>(action: Action<S>, subject: S, row: object, field?: string): void
   /** Records what was done; at least one event for every transaction that writes. */
-  record(...happenings: Happening[]): void
+  record(...pending: NewEvent[]): void
   /** Writes the events recorded so far, so that work on many thousands of records need not keep them all in memory. */
   flush(): Promise<void>
 }
 
 /** Runs in the same transaction after events were recorded, for instance to plan a check. */
-export type Listener = Hearing & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
+export type Listener = EventFilter & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
 
 /** The subjects whose events a listener handles; by default all. For others its code is neither run nor loaded. */
-export type Hearing = {hears?: readonly string[]}
+export type EventFilter = {hears?: readonly string[]}
 
-export const heardBy = ({hears}: Hearing, events: readonly Recorded[]): readonly Recorded[] =>
+export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): readonly Recorded[] =>
   hears ? events.filter(({subject}) => hears.includes(subject)) : events
 
 /** The part of an event that says which record it is about. */
@@ -70,7 +70,7 @@ export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promi
   })
 
 async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
-  let happenings: Happening[] = []
+  let pending: NewEvent[] = []
   const events: Recorded[] = []
   const written = new Set<string>()
   const db = raw.withPlugin(noticeWrites(written)) as Writer
@@ -95,11 +95,11 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       throw forbidden()
     },
     record: (...more) => {
-      happenings.push(...more)
+      pending.push(...more)
     },
     async flush() {
-      const some = happenings
-      happenings = []
+      const some = pending
+      pending = []
       if (some.length === 0) return
       await appendEvents(db, origin, some)
       // keeps only what listeners need, to save memory when many thousands of records change
@@ -108,7 +108,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
   }
   if (caller.submission) await claim(db, tx, caller.submission)
   const result = await act(tx)
-  if (written.size > 0 && happenings.length + events.length === 0)
+  if (written.size > 0 && pending.length + events.length === 0)
     throw new Error(`written without a trail record: ${[...written].join(', ')}`)
   await tx.flush()
   await notifyListeners(deps.listeners, tx, events)
@@ -125,7 +125,7 @@ async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: R
     if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
     const fresh = events.splice(0)
     for (const listener of listeners) {
-      const heard = heardBy(listener, fresh)
+      const heard = eventsFor(listener, fresh)
       if (heard.length > 0) await listener.listen(tx, heard)
     }
   }

@@ -4,7 +4,7 @@ import {conflict, newId, notFound} from '#lib'
 import {insertMany} from './db/cached-insert.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
-import type {Happening} from './trail/event.ts'
+import type {NewEvent} from './trail/event.ts'
 import type {Tx} from './transaction.ts'
 
 export type Table = keyof Database & string
@@ -42,7 +42,7 @@ export type EventOptions<T extends Table> = {
 }
 
 /** What an event says beside the columns that were written. */
-export type More = Partial<Omit<Happening, 'type'>>
+export type EventExtras = Partial<Omit<NewEvent, 'type'>>
 
 type Fields = Record<string, unknown>
 type Saying = (is: unknown, row: object) => unknown
@@ -58,7 +58,7 @@ const onEvent = ['id', ...usual]
 /** Likewise left out for a new row. When a record moves, the old and the new value are logged. */
 const placeOnEvent = ['unitId', 'provinceId']
 
-export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) {
+export function withEvents<T extends Table>(table: T, options: EventOptions<T>) {
   type Row = RowOf<T>
   const {
     subject,
@@ -68,12 +68,12 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     as = {},
     say = {},
     known = [],
-    unlogged: untold = [],
+    unlogged = [],
     lists = [],
     long = [],
-  } = telling
-  const silent = new Set<unknown>([...onEvent, of, ...untold])
-  const isTold = (name: string) => untold !== 'all' && !silent.has(name)
+  } = options
+  const silent = new Set<unknown>([...onEvent, of, ...unlogged])
+  const isLogged = (name: string) => unlogged !== 'all' && !silent.has(name)
   const names = as as Record<string, string>
   const silentAtFirst = new Set<unknown>(placeOnEvent.filter((name) => !(name in names)))
   const sayings: Record<string, Saying | undefined> = {
@@ -88,14 +88,14 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
 
   /** These columns of a row, under their names in the trail. */
   const fieldsOf = (row: Fields, columns: readonly string[]): Fields =>
-    Object.fromEntries(columns.filter(isTold).map((name) => [names[name] ?? name, payloadOf(row, name)]))
+    Object.fromEntries(columns.filter(isLogged).map((name) => [names[name] ?? name, payloadOf(row, name)]))
   const filled = (row: object) =>
     fieldsOf(
       row as Fields,
       Object.entries(row).flatMap(([name, is]) => (is === null || silentAtFirst.has(name) ? [] : [name])),
     )
 
-  function changed(row: object, changes: object): Required<Pick<More, 'before' | 'after'>> {
+  function changed(row: object, changes: object): Required<Pick<EventExtras, 'before' | 'after'>> {
     const was = row as Fields
     const is = {...row, ...changes}
     const columns = changedIn(was, changes as Fields)
@@ -106,7 +106,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     return {before: fieldsOf(was, columns), after: {...told, ...fieldsOf(is, columns)}}
   }
 
-  function record(tx: Tx, verb: string, row: Fields, payload: More, more: More): void {
+  function record(tx: Tx, verb: string, row: Fields, payload: EventExtras, more: EventExtras): void {
     /** The action's own fields come first and win: often they name the person the row is about. */
     const all = (side: 'before' | 'after') => {
       const fields = {...more[side], ...payload[side], ...more[side]}
@@ -131,7 +131,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
   const newRow = (tx: Tx, input: NewRow<T>, id = newId()): Fields => ({...input, id, ...signed(tx)})
 
   /** Inserts a row without an event. The caller must put the returned `payload` into another event. */
-  async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; payload: More}> {
+  async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; payload: EventExtras}> {
     const row = newRow(tx, input, id)
     await anyTable(tx.db)
       .insertInto(table as 'any')
@@ -141,8 +141,8 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
   }
 
   /** The same for many rows. @returns their ids */
-  async function insertAll(tx: Tx, given: readonly NewRow<T>[]): Promise<string[]> {
-    const rows = given.map((each) => newRow(tx, each))
+  async function insertAll(tx: Tx, inputs: readonly NewRow<T>[]): Promise<string[]> {
+    const rows = inputs.map((each) => newRow(tx, each))
     const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
     const even = rows.map((row) => Object.fromEntries(columns.map((name) => [name, row[name] ?? null])))
     await insertMany(tx.db, table, even as never)
@@ -150,7 +150,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
   }
 
   /** Updates a locked row without an event. The caller must put the returned changes into another event. */
-  async function update(tx: Tx, row: Row, changes: Partial<Database[T]>): Promise<More> {
+  async function update(tx: Tx, row: Row, changes: Partial<Database[T]>): Promise<EventExtras> {
     await anyTable(tx.db)
       .updateTable(table as 'any')
       .set({...changes, ...('version' in row ? {version: Number(row.version) + 1} : {})})
@@ -160,7 +160,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
   }
 
   /** @param own its id, if the caller needs to know it beforehand @returns the id of the new row */
-  async function add(tx: Tx, input: NewRow<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
+  async function add(tx: Tx, input: NewRow<T>, verb = 'added', more: EventExtras = {}, own?: string): Promise<string> {
     const {id, payload} = await insert(tx, input, own)
     record(tx, verb, {...input, id}, payload, more)
     return id
@@ -172,7 +172,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     row: Row,
     changes: Partial<Database[T]>,
     verb = 'changed',
-    more: More = {},
+    more: EventExtras = {},
   ): Promise<void> {
     record(tx, verb, {...row, ...changes}, await update(tx, row, changes), more)
   }
@@ -188,7 +188,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     changed,
 
     /** Records an event without writing a row, for an action on several rows or on none. */
-    tell: (tx: Tx, row: object, verb: string, more: More = {}) => record(tx, verb, row as Fields, {}, more),
+    tell: (tx: Tx, row: object, verb: string, more: EventExtras = {}) => record(tx, verb, row as Fields, {}, more),
 
     /**
      * Locks a row. It checks no permission: the caller must have. `within`: column values that the row must have.
@@ -208,9 +208,9 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     add,
 
     /** Many rows, each with its event. @returns their ids */
-    async addAll(tx: Tx, given: readonly NewRow<T>[], verb = 'added', more: More = {}): Promise<string[]> {
-      const ids = await insertAll(tx, given)
-      for (const [index, each] of given.entries())
+    async addAll(tx: Tx, inputs: readonly NewRow<T>[], verb = 'added', more: EventExtras = {}): Promise<string[]> {
+      const ids = await insertAll(tx, inputs)
+      for (const [index, each] of inputs.entries())
         record(tx, verb, {...each, id: ids[index]}, {after: filled(each)}, more)
       return ids
     },
@@ -218,7 +218,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     change,
 
     /** Updates the locked row, with who recorded it and when, or adds it if there is none. @returns its id */
-    async put(tx: Tx, there: Row | undefined, input: NewRow<T>, verb: string, more?: More): Promise<string> {
+    async put(tx: Tx, there: Row | undefined, input: NewRow<T>, verb: string, more?: EventExtras): Promise<string> {
       if (!there) return add(tx, input, verb, more)
       const {version: _, ...by} = signed(tx)
       await change(tx, there, {...input, ...by} as unknown as Partial<Database[T]>, verb, more)
@@ -226,7 +226,7 @@ export function withEvents<T extends Table>(table: T, telling: EventOptions<T>) 
     },
 
     /** Deletes a row that was written by mistake. The trail keeps what stood in it. */
-    async remove(tx: Tx, row: Row, verb = 'removed', more: More = {}): Promise<void> {
+    async remove(tx: Tx, row: Row, verb = 'removed', more: EventExtras = {}): Promise<void> {
       await anyTable(tx.db)
         .deleteFrom(table as 'any')
         .where('id', '=', row.id)

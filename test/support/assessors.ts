@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice, type Staff} from './audit-office.ts'
 import {idIn, send} from './audit-plans.ts'
-import {engagementIn} from './judged-work.ts'
 import {external, externals} from './quality.ts'
+import {engagementIn} from './rule-subjects.ts'
 
 export const assessors = '/audit/quality/assessors'
 

@@ -40,7 +40,8 @@ export const readRecords = (folder: string): TestRecord[] =>
  * Files that the record does not describe: they write SQL or migrate, start programs, share a database among their tests,
  * or do other things on a server.
  */
-const runsWhole = /from 'kysely'|emptyDatabaseUrl|releasedDatabase|child_process|test\.before|\bruns\(|TEST_DATABASE_SERVER/
+const runsWhole =
+  /from 'kysely'|emptyDatabaseUrl|releasedDatabase|child_process|test\.before|\bruns\(|TEST_DATABASE_SERVER/
 
 const isOfDatabase = /[\\/](db|database)[\\/]/
 

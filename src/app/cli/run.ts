@@ -1,4 +1,4 @@
-import {ConfigError, called} from '#core'
+import {ConfigError, cliCommand} from '#core'
 import {Refusal} from '#lib'
 import {type Command, type Exit, refusalLines, t, tell, WrongUse} from './command.ts'
 import {commands} from './commands.ts'
@@ -41,6 +41,6 @@ function wrong(why: string, known: Command[]): Exit {
 
 function usageOf(known: Command[]): string[] {
   const ways = known.flatMap(({usage}) => Object.entries(usage))
-  const start = `${t('cli.usage')}: ${called} <${t('cli.command')}> [--json]`
+  const start = `${t('cli.usage')}: ${cliCommand} <${t('cli.command')}> [--json]`
   return [start, ...ways.flatMap(([line, does]) => [`  ${line}`, `      ${t(`cli.does.${does}`)}`])]
 }

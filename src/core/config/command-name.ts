@@ -1,2 +1,2 @@
 /** How a person calls the command line here, as help texts have to name it. */
-export const called = process.env.MUKDA_CALLED ?? 'npm run -s mukda --'
+export const cliCommand = process.env.MUKDA_CALLED ?? 'npm run -s mukda --'

@@ -63,5 +63,5 @@ export function readProvider(env: Record<string, string | undefined>, wrong: str
 }
 
 /** The provider by which people sign in, if there is one. */
-export const offered = ({provider}: {provider: Provider | null}): Provider | null =>
+export const signOnProvider = ({provider}: {provider: Provider | null}): Provider | null =>
   provider && !provider.trialOnly ? provider : null

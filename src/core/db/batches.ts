@@ -9,7 +9,7 @@ export async function inBatches<T>(rows: T[], write: (batch: T[]) => Promise<unk
  * Lets other requests run. The embedded database works on the thread that answers pages, and a long import must not
  * hold them up.
  */
-export const letOthersIn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
 /**
  * Waits for statements that do not need each other's results. They run one after another, but while the server works on

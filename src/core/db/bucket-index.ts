@@ -4,10 +4,10 @@
 import type {Kysely} from 'kysely'
 import {newId} from '#lib'
 import {inBatches} from './batches.ts'
+import {type Buckets, bothOf, inOrder, packBuckets, soughtFor, trigramsOf, unpackBuckets} from './buckets.ts'
 import {insertMany} from './cached-insert.ts'
 import {cachedQuery} from './cached-query.ts'
 import type {Reader, Writer} from './database.ts'
-import {type Buckets, bothOf, inOrder, packBuckets, soughtFor, trigramsOf, unpackBuckets} from './buckets.ts'
 
 /**
  * `shelves`: the packed buckets in which a trigram occurs. A trigram can have several rows, which together hold all of

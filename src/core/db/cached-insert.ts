@@ -1,6 +1,6 @@
 // Inserts and updates whose SQL is built only once, because building a statement again costs more than running it.
 import type {CompiledQuery, Insertable} from 'kysely'
-import {letOthersIn} from './batches.ts'
+import {yieldToEventLoop} from './batches.ts'
 import {keepText} from './cached-texts.ts'
 import type {Database, Writer} from './database.ts'
 import {isServer, overwriting, updating} from './dialect.ts'
@@ -72,7 +72,7 @@ export async function changeMany<T extends keyof Database & string>(
     const batch = changes.slice(from, from + batchRows)
     const parameters = batch.flatMap(({next}) => written.map((name) => (next as Fields)[name]))
     await db.executeQuery({...one, sql: updating(db, target, names, batch.length), parameters})
-    if (batch.length >= turnRows) await letOthersIn()
+    if (batch.length >= turnRows) await yieldToEventLoop()
   }
 }
 
@@ -98,6 +98,6 @@ async function writeMany<T extends keyof Database & string>(
     if (batch.length === batchRows) keepText(sql)
     const parameters = batch.flatMap((row) => Object.values(row))
     await db.executeQuery({...one, sql, parameters})
-    if (batch.length >= turnRows) await letOthersIn()
+    if (batch.length >= turnRows) await yieldToEventLoop()
   }
 }

@@ -1,10 +1,10 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
 import {type Compilable, CompiledQuery, type Kysely} from 'kysely'
+import {isGathered} from './batched.ts'
 import {keepText} from './cached-texts.ts'
 import {camelCase} from './camel-case.ts'
 import type {Database, Reader} from './database.ts'
 import {isServer, readAtOnce} from './dialect.ts'
-import {isGathered} from './gathered.ts'
 
 const mark = '\u0000'
 
@@ -34,7 +34,7 @@ export function cachedQuery<V extends Values, R>(
     if (isGathered(db)) return (await db.executeQuery<R>({...found.query, parameters})).rows
     const read = readAtOnce(db)
     if (read) return read<R>(found.query.sql, parameters, true)
-    const rows = await askPlainly<Row>(db, found.query.sql, parameters)
+    const rows = await rawQuery<Row>(db, found.query.sql, parameters)
     const [first] = rows
     if (!first) return []
     found.rowOf ??= inCamelCase<R>(Object.keys(first))
@@ -65,7 +65,7 @@ function inCamelCase<R>(columns: readonly string[]): (row: Row) => R {
  * Runs a handwritten statement that is used often. It must begin with `select ` and name its columns as the rows should
  * have them.
  */
-export async function askPlainly<R>(db: Reader, text: string, values: readonly unknown[]): Promise<R[]> {
+export async function rawQuery<R>(db: Reader, text: string, values: readonly unknown[]): Promise<R[]> {
   keepText(text)
   const read = readAtOnce(db)
   return read ? read(text, values) : (await plain(db).executeQuery<R>(CompiledQuery.raw(text, [...values]))).rows

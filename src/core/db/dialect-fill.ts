@@ -22,7 +22,7 @@ const unchecked = <Result>(db: Kysely<Database>, act: (held: Kysely<Database>) =
     })
 
 /** Runs in one transaction. Rows may come before those they refer to. `insert` takes names as in the database. */
-export const inEmpty = (
+export const fillEmptyDatabase = (
   db: Kysely<Database>,
   fill: (insert: (table: string, rows: readonly Row[]) => Promise<void>) => Promise<void>,
 ): Promise<void> =>

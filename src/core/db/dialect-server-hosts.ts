@@ -28,7 +28,7 @@ const answerMs = 2000
 let patient = 0
 
 /** Switches the query timeout off, for the whole process, while `act` runs. */
-export async function patiently<T>(act: () => Promise<T>): Promise<T> {
+export async function withoutQueryTimeout<T>(act: () => Promise<T>): Promise<T> {
   patient++
   try {
     return await act()

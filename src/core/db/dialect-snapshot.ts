@@ -1,7 +1,7 @@
 // Reads a whole database as it is at one moment, while people go on writing.
 import {DatabaseSync} from 'node:sqlite'
 import {type Kysely, sql} from 'kysely'
-import {letOthersIn} from './batches.ts'
+import {yieldToEventLoop} from './batches.ts'
 import type {Database} from './database.ts'
 import {isServer} from './dialect.ts'
 
@@ -46,7 +46,7 @@ async function embedded<T>(db: Kysely<Database>, act: (rowsOf: (table: string) =
       let count = 0
       for (const row of reader.prepare(`select * from ${table}`).iterate()) {
         yield row as Row
-        if (++count % turnRows === 0) await letOthersIn()
+        if (++count % turnRows === 0) await yieldToEventLoop()
       }
     })
   } finally {

@@ -15,9 +15,9 @@ import {
 import type {Database, Reader, Writer} from './database.ts'
 import {embeddedDialect, type ReadAtOnce} from './dialect-embedded.ts'
 import {serverDialect} from './dialect-server.ts'
-import {hostIsAway, patiently} from './dialect-server-hosts.ts'
+import {hostIsAway, withoutQueryTimeout} from './dialect-server-hosts.ts'
 
-export {patiently}
+export {withoutQueryTimeout}
 
 import {writingsOf} from '#thai'
 import {wholeTransactions} from './dialect-whole-transactions.ts'
@@ -82,7 +82,7 @@ export const isFull = (error: unknown): boolean => {
 }
 
 /** The database cannot be reached now, but may be back soon. */
-export const isAway = (error: unknown): boolean => {
+export const isDatabaseUnavailable = (error: unknown): boolean => {
   const {errcode, message} = fault(error)
   return hostIsAway(error) || errcode === 14 || errcode === 10 || message === 'Pool is closed.'
 }
@@ -97,7 +97,7 @@ export const triggerAdvice = (error: unknown): string | null =>
 
 /** A condition that `column` contains `text`. The characters `%`, `_` and `!` have no special meaning in `text`. */
 export const contains = (column: Expression<unknown>, text: string) =>
-  sql<SqlBool>`${column} like ${partOf(text)} escape '!'`
+  sql<SqlBool>`${column} like ${likePattern(text)} escape '!'`
 
 /** `contains` for a user's search text in a column of plain text: any of its spellings matches. */
 export const matches = (column: Expression<unknown>, text: string) =>
@@ -107,7 +107,7 @@ export const matches = (column: Expression<unknown>, text: string) =>
   )})`
 
 /** The value for `contains` in a handwritten statement: `column like ? escape '!'`. */
-export const partOf = (text: string): string => `%${text.replace(/[!%_]/g, '!$&')}%`
+export const likePattern = (text: string): string => `%${text.replace(/[!%_]/g, '!$&')}%`
 
 /** Inserts a row. If its `keys` already exist, sets `changes` on the existing row instead. */
 export function upsert<T extends keyof Database & string>(

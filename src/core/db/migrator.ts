@@ -7,7 +7,7 @@ import {type Kysely, sql} from 'kysely'
 import type {Migration} from 'kysely/migration'
 import {newId} from '#lib'
 import type {Database} from './database.ts'
-import {isDuplicate, isNoTable, patiently, triggerAdvice} from './dialect.ts'
+import {isDuplicate, isNoTable, triggerAdvice, withoutQueryTimeout} from './dialect.ts'
 import {databaseVersion, unsuitable} from './dialect-measure.ts'
 
 const leaseSeconds = 120
@@ -26,7 +26,7 @@ export async function migrate(db: Kysely<Database>, wanted?: readonly string[]):
   const owner = await takeLease(db)
   try {
     const migrator = await migratorOf(db)
-    const {error, results} = await patiently(() => migrator.migrateTo(pending.at(-1) ?? ''))
+    const {error, results} = await withoutQueryTimeout(() => migrator.migrateTo(pending.at(-1) ?? ''))
     if (error) throw explained(error)
     return (results ?? []).map((result) => result.migrationName)
   } finally {

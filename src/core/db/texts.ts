@@ -1,7 +1,7 @@
 // Reads many rows of text as a single value. The embedded database creates each value of each row separately, which for
 // the most requested page takes longer than finding the rows. One large value is read much faster.
 
-import {askPlainly} from './cached-query.ts'
+import {rawQuery} from './cached-query.ts'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
 
@@ -71,12 +71,12 @@ type Piece = {texts: Uint8Array | null; amount: number}
 
 /** The rows, in the order of the statement. */
 export async function askTexts<R>(db: Reader, {plain, piece}: TextsQuery<R>, values: readonly unknown[]): Promise<R[]> {
-  if (!piece) return askPlainly<R>(db, plain, values)
-  const [found] = await askPlainly<Piece>(db, piece.text, values)
+  if (!piece) return rawQuery<R>(db, plain, values)
+  const [found] = await rawQuery<Piece>(db, piece.text, values)
   if (!found?.texts) return []
   const {buffer, byteOffset, byteLength} = found.texts
   const texts = Buffer.from(buffer, byteOffset, byteLength).toString('utf8').split(separator)
-  if (texts.length !== found.amount * piece.width) return askPlainly<R>(db, plain, values)
+  if (texts.length !== found.amount * piece.width) return rawQuery<R>(db, plain, values)
   const rows: R[] = []
   for (let at = 0; at < texts.length; at += piece.width) rows.push(piece.rowOf(texts, at))
   return rows

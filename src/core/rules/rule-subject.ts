@@ -1,6 +1,6 @@
 // How a module gives its records to the rules.
 import type {Expression} from 'kysely'
-import type {Deps, Hearing, Permissions, Reader, Recorded, Role} from '#core'
+import type {Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
 import type {Day} from '#thai'
 import type {Facts, Subject} from './subject.ts'
 
@@ -36,7 +36,7 @@ export type RuleSubject = {
   /** Nobody may learn that such a record changed: its checks are in no count, no event and no list of jobs. */
   secret?: true
   /** Records whose facts change through events of other records. Left out: only the records the events are about. */
-  touchedBy?: Required<Hearing> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
+  touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
 }
 
 export type RuleRecord = {id: string; label: string; unitId: string | null; facts: Facts}

@@ -1,7 +1,7 @@
 // An event, as it is kept in the trail for ever.
 
 /** The part of an event that an action supplies. The transaction adds who did it, when and from where. */
-export type Happening = {
+export type NewEvent = {
   /** `module.entity.verb`, past tense: `personnel.official.corrected`. */
   type: string
   /** The subject's name in abilities: `Official`. */

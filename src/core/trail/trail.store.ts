@@ -3,13 +3,13 @@ import {hash} from 'node:crypto'
 import {newId, someBytes} from '#lib'
 import {insertCached, insertMany} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
-import type {Happening} from './event.ts'
+import type {NewEvent} from './event.ts'
 import type {EventTable} from './tables.ts'
 
 export type Origin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'>
 
 /** Appends events with their payloads; returns the event rows. */
-export async function appendEvents(db: Writer, origin: Origin, happenings: Happening[]): Promise<EventTable[]> {
+export async function appendEvents(db: Writer, origin: Origin, happenings: NewEvent[]): Promise<EventTable[]> {
   const made = happenings.map((happening) => eventOf(origin, happening))
   const payloads = made.flatMap((each) => (each.payload ? [each.payload] : []))
   const [only] = made
@@ -27,7 +27,7 @@ export async function appendEvents(db: Writer, origin: Origin, happenings: Happe
   return made.map((each) => each.event)
 }
 
-function eventOf(origin: Origin, happening: Happening) {
+function eventOf(origin: Origin, happening: NewEvent) {
   const {type, subject, subjectId, unitId = null, actingFor = null, before, after, reason} = happening
   const {at, accountId, actor, address, requestId} = origin
   const id = newId()
@@ -70,7 +70,7 @@ export async function historyOf(db: Reader, subject: string, subjectId: string, 
   return rows.map(({body, ...event}) => ({...event, payload: body === null ? null : (JSON.parse(body) as Payload)}))
 }
 
-export type Payload = Pick<Happening, 'before' | 'after' | 'reason'>
+export type Payload = Pick<NewEvent, 'before' | 'after' | 'reason'>
 
 /** The id of the newest event, null in an empty trail. */
 export async function newestEvent(db: Reader): Promise<string | null> {

@@ -53,7 +53,7 @@ export const shownInline = new Set(['image/png', 'image/jpeg', 'image/webp'])
 export type KnownFile = {ok: true; name: string; mediaType: string} | {ok: false; problem: Message}
 
 /** The kind of a file, and its name with the extension of that kind; or why it is not accepted. */
-export async function knowFile(
+export async function detectFileKind(
   input: string,
   bytes: Uint8Array,
   wanted: readonly FileKind[] = fileKinds,
@@ -86,7 +86,7 @@ const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): rea
 export async function wrongKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
   const problems: Problem[] = []
   for (const {name, bytes} of files) {
-    const known = await knowFile(name, bytes)
+    const known = await detectFileKind(name, bytes)
     if (!known.ok) problems.push({field: 'files', message: known.problem})
   }
   return problems

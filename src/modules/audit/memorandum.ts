@@ -4,12 +4,12 @@ import {
   type ApprovalRequest,
   contentOf,
   decisionsOf,
+  isIssuedState,
   letterheadOf,
   memo,
   officeNames,
   postOf,
   unarchivedDecided,
-  wentOut,
 } from '#services/approvals'
 import type {DocumentTemplate, Drawn} from '#services/documents'
 import type {Day} from '#thai'
@@ -29,7 +29,7 @@ export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentT
   async draw(deps, db, id, on) {
     const today = deps.clock.today()
     const papers = (await decisionsOf(db, subject, id)).filter((paper) => paper.matter === matter)
-    const proposed = papers.find(({state}) => (on ? wentOut(state) : state === 'open'))
+    const proposed = papers.find(({state}) => (on ? isIssuedState(state) : state === 'open'))
     const content = proposed ? {...proposed, document: contentOf(proposed)} : await draw(db, id, today)
     return content && memoToGovernor(deps, db, content, {day: proposed?.proposedOn ?? today, back: back(id)})
   },

@@ -3,9 +3,9 @@ import {type Caller, type Deps, hasRole} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
 import {comingDays} from './result-list.store.ts'
 import {pathOf} from './result-list.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {

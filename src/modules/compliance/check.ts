@@ -5,9 +5,9 @@ import {catalogueOf} from './catalogue.ts'
 import {checkState, openCheckState} from './check.store.ts'
 import type {Check, CheckOptions, CheckReport} from './check-steps.ts'
 import {checkDay} from './day-check.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
 import {lawOf, periodsByRule} from './law.ts'
 import {officeParameters} from './office-parameter.store.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 import {checkStanding, checkSubject} from './standing-check.ts'
 
 /**

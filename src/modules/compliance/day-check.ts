@@ -13,8 +13,8 @@ import {
   walk,
 } from './check-steps.ts'
 import {countsOfDay, forgetOthers, keepCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
-import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 import {differenceOf} from './result.ts'
+import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 
 /**
  * Judges everything as of one day by what is recorded now, and keeps the results beside the current ones. These, their

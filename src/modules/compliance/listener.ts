@@ -1,4 +1,4 @@
-import {heardBy, type Listener, type Module, type Recorded, type Tx} from '#core'
+import {eventsFor, type Listener, type Module, type Recorded, type Tx} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {idPattern} from '#lib'
 import {planJob} from '#services/jobs'
@@ -45,7 +45,7 @@ export function checkWhatChanges(modules: readonly Module[]): Listener {
 async function marksOf({db}: Tx, {subject: {name}, record, touchedBy}: RuleSubject, events: readonly Recorded[]) {
   const all = [{subject: name, subjectId: null}]
   const own = events.filter(({subject}) => subject === record).map(({subjectId}) => subjectId)
-  const heard = touchedBy ? heardBy(touchedBy, events) : []
+  const heard = touchedBy ? eventsFor(touchedBy, events) : []
   if (heard.length > maxIds) return all
   const ids = [...new Set([...own, ...(touchedBy && heard.length > 0 ? await touchedBy.ids(db, heard) : [])])]
   if (ids.length > mostNamed || ids.some((id) => !idPattern.test(id))) return all

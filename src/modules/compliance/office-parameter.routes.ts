@@ -5,12 +5,12 @@ import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, s
 import {readForm} from '#web/fields'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
 import {setParameter} from './office-parameter.actions.ts'
 import {parameterPage} from './office-parameter.page.ts'
 import {parameterRows, provinceUnit} from './office-parameter.store.ts'
 import {parameterForm, type Setting, settingOf} from './office-parameter.ts'
 import {readingOf} from './reading.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 import {parameterLabel} from './text.ts'
 
 export function parameterRoutes(router: Routes, deps: Deps): void {

@@ -2,11 +2,11 @@ import type {Ability} from '#core'
 import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
 import {awaitsCheck} from './check.store.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
 import {lineOf, type Reading, readingOf} from './reading.ts'
 import {citationOf, mendOf} from './result.page.ts'
 import {pressing} from './result.ts'
 import {type Knowable, mostOfRecords, type OfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 const knowable = cacheFor<Ability, Knowable>(50)

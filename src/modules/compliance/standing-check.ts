@@ -17,7 +17,6 @@ import {
   walk,
   walkAmong,
 } from './check-steps.ts'
-import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 import {
   judgedPairs,
   recordsToLookAt,
@@ -27,6 +26,7 @@ import {
   writeDifference,
 } from './result.store.ts'
 import {differenceOf} from './result.ts'
+import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
 export async function checkStanding(check: Check): Promise<CheckReport> {

@@ -1,8 +1,8 @@
 import type {Module} from '#core'
 import type {Tile} from '#services/tasks'
-import {mayKnowResults} from './rule-subject.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf, pathOf} from './result-list.ts'
+import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
 const told = ['breached', 'undecided'] as const

@@ -3,8 +3,8 @@ import {sql} from 'kysely'
 import type {Ability, Module, Reader, RecordKind, Subject} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {catalogueOf, rulesOf} from './catalogue.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
 import {demandedFacts} from './rule-facts.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
 
 const nothing = sql<SqlBool>`(1 = 0)`
 

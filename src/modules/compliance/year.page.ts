@@ -1,4 +1,4 @@
-import {called} from '#core'
+import {cliCommand} from '#core'
 import type {Rule} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
@@ -45,7 +45,7 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     checkedAt: of.checkedAt,
     sentence: t(`compliance.year.sentence.${source}`, {from, to, asOf, count: total}),
     notice: noticeOf(reading, of, reach),
-    command: source === 'none' && to < reach.today ? `${called} check --as-of ${to}` : null,
+    command: source === 'none' && to < reach.today ? `${cliCommand} check --as-of ${to}` : null,
     totals: stood,
     tiles: tilesOf(stood),
     outcomes: outcomeHeads(byUrgency, reading),

@@ -1,7 +1,7 @@
 // The one view of these pages (`control/page`): what comes next, sections, and the history beside them.
 
 import type {Deps, Translate} from '#core'
-import {decisionPath, decisionsOf, lastWords, stateBadge} from '#services/approvals'
+import {decisionPath, decisionsOf, lastRemarks, stateBadge} from '#services/approvals'
 import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, show, translatorFor} from '#web'
 import {firstCrumb} from './forms.ts'
@@ -76,7 +76,7 @@ async function papersOf({db}: Deps, subject: string, id: string, t: Translate) {
   const [last] = all
   const back = last && (last.state === 'returned' || last.state === 'rejected')
   return {
-    cameBack: back && {tone: 'attention', title: t('control.cameBack'), text: await lastWords(db, last.id)},
+    cameBack: back && {tone: 'attention', title: t('control.cameBack'), text: await lastRemarks(db, last.id)},
     papers: all.map(({id, title, state, proposedOn, closedOn}) => ({
       ...{title, proposedOn, closedOn},
       href: decisionPath(id),

@@ -17,8 +17,8 @@ import {layouts} from './outside/outside.store.ts'
 import {centreRecords} from './records-begin.store.ts'
 import {sentReports} from './report/sent-report.store.ts'
 import {tellPortal} from './tell/tell.portal.ts'
-import {mattersRuleSubject} from './telling/rule-subject.ts'
 import {resultListener} from './telling/listener.ts'
+import {mattersRuleSubject} from './telling/rule-subject.ts'
 
 const tellingTasks = lazy(async () => (await import('./telling/tasks.ts')).tellingTasks)
 

@@ -2,12 +2,12 @@ import {sql} from 'kysely'
 import {type Deps, inBatches, type Reader} from '#core'
 import type {RuleRecord, RuleSubject} from '#core/rules'
 import {type Day, fullName} from '#thai'
-import {pastCircumstances} from './official/rule-subject/rule-subject.past.store.ts'
-import {type CircumstancesThen, circumstancesOn, official} from './official/rule-subject/rule-subject.ts'
 import {standingOn} from './official/moment/moment.store.ts'
 import {officialPath} from './official/official.ts'
 import {readableNationalId} from './official/official-row.ts'
 import {leftService} from './official/official-status.ts'
+import {pastCircumstances} from './official/rule-subject/rule-subject.past.store.ts'
+import {type CircumstancesThen, circumstancesOn, official} from './official/rule-subject/rule-subject.ts'
 
 const columns = [
   'id',

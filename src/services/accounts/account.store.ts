@@ -140,7 +140,7 @@ export const changeOwn = (
 ) => db.updateTable('account').set(changes).where('id', '=', id).execute()
 
 /** Makes every running program build the account's ability anew. */
-export const bumpAccess = (db: Writer, id: string) =>
+export const invalidateAbility = (db: Writer, id: string) =>
   db
     .updateTable('account')
     .set((row) => ({accessVersion: row('accessVersion', '+', 1)}))

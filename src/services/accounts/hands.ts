@@ -9,5 +9,5 @@ const ending = [
 ]
 
 /** The accounts that were closed, got their password by a link, or lost their second factor or link to a provider. */
-export const changedHands = (events: readonly Recorded[]): string[] =>
+export const accountsWithResetAccess = (events: readonly Recorded[]): string[] =>
   events.filter(({type}) => ending.includes(type)).map(({subjectId}) => subjectId)

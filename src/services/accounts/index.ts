@@ -15,7 +15,14 @@ import {signInRoutes} from './sign-in.routes.ts'
 import {undonePanels, undoneTiles} from './undone.ts'
 
 export {makeAccount} from './account.actions.ts'
-export {accountById, accountIdOf, accountNames, anyAccount, bumpAccess, officialsWithAccount} from './account.store.ts'
+export {
+  accountById,
+  accountIdOf,
+  accountNames,
+  anyAccount,
+  invalidateAbility,
+  officialsWithAccount,
+} from './account.store.ts'
 export {newAccount} from './account.ts'
 export {actorNamed, actorOfAccount, actorOn} from './account-actor.ts'
 export {linkFor} from './account-link.actions.ts'
@@ -23,22 +30,22 @@ export {publicUrl} from './account-link.page.ts'
 export {firstRunCode} from './first-run-code.ts'
 export {forgetOld} from './forget.ts'
 export {inLanguage, refusedNotice} from './form-page.ts'
-export {changedHands} from './hands.ts'
+export {accountsWithResetAccess} from './hands.ts'
 export {agencyList, mandatesBegun, matterList, standIns} from './mandate.store.ts'
 export type {MandateTable} from './mandate.tables.ts'
 export {mfa, resetFactor} from './mfa/index.ts'
 export {lacksDemandedFactor} from './mfa/mfa.store.ts'
-export {freshVisitOf, proofFor, visitOf} from './mfa/visit.ts'
+export {proofFor, requireRecentProof, visitOf} from './mfa/visit.ts'
 export {ownerOf} from './own-account.routes.ts'
 export {openUnits} from './person.store.ts'
 export {renewAbilities} from './renew-abilities.ts'
 export {confirmGrant, endGrantsOverRecord, endWithDuty, grantOverRecord, grantRole} from './role-grant.actions.ts'
-export {allGrantsInForce, holders, holdersOf, holdingsBegun, rolesOfAccounts} from './role-grant.store.ts'
+export {allGrantsInForce, holders, holdersOf, roleStartDays, rolesOfAccounts} from './role-grant.store.ts'
 export {isOfOneRecord, scopeKindOf} from './role-grant.ts'
-export {endSessions as endSessionsOf, isTouched} from './session.store.ts'
+export {endSessions as endSessionsOf, wasSeenRecently} from './session.store.ts'
 export {confirmSetupCode} from './setup.actions.ts'
 export {signOn} from './sign-on/index.ts'
-export {abilitiesOver, sessionCookie, signedIn, whoAsks} from './who.ts'
+export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
 
 const confirmationsTile = async (...[deps, caller]: Parameters<NonNullable<Module['tiles']>>): Promise<Tile[]> => {
   const {ability} = caller

@@ -26,7 +26,7 @@ import {personById} from './person.store.ts'
 import {grantRows} from './role-grant.page.ts'
 import {visibleGrantsOf} from './role-grant.store.ts'
 import {browserOf, giveMarks} from './session-cookie.ts'
-import {sayingHowLong} from './sign-in.routes.ts'
+import {withRetryAfter} from './sign-in.routes.ts'
 
 /** The page of one's own account: name, language, password. */
 export function ownAccountRoutes(router: Routes, deps: Deps): void {
@@ -38,7 +38,7 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
     path: '/account/password',
     show: async (ctx, formState) =>
       show(ctx, deps, 'accounts/own-account/password', await passwordPage(ctx, deps, formState), formState.status),
-    submit: (ctx) => sayingHowLong(ctx, () => submitPassword(ctx, deps)),
+    submit: (ctx) => withRetryAfter(ctx, () => submitPassword(ctx, deps)),
   })
 }
 

@@ -2,7 +2,7 @@
 // password.
 import {type Argon2Parameters, argon2, randomBytes, timingSafeEqual} from 'node:crypto'
 import {promisify} from 'node:util'
-import {taking} from './taking-turns.ts'
+import {limitConcurrency} from './taking-turns.ts'
 
 const derive = promisify(argon2)
 
@@ -11,7 +11,7 @@ const cost = {memory: 19_456, passes: 2, parallelism: 1}
 const keyLength = 32
 
 /** Two at a time: each takes a thread with its memory, and file access and name lookups need threads too. */
-const inTurn = taking(2)
+const inTurn = limitConcurrency(2)
 
 /** Passwords that look the same are the same, however the keyboard composed them. */
 const composed = (password: string) => password.normalize('NFKC')

@@ -1,7 +1,7 @@
-import type {Happening, Tx} from '#core'
+import type {NewEvent, Tx} from '#core'
 import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
-import {accountById, bumpAccess, otherHolder, visibleAccount} from './account.store.ts'
+import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
 import {endLinks} from './account-link.store.ts'
 import {unitNames} from './person.store.ts'
 import {changeGrant, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
@@ -47,7 +47,7 @@ export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, sec
     version: 1,
   }
   await insertGrant(tx.db, row)
-  await bumpAccess(tx.db, accountId)
+  await invalidateAbility(tx.db, accountId)
   const {scopeKind, scopeId, fromDay, toDay, reason} = grant
   const {after, ...happening} = await happened(tx, 'made', row)
   tx.record({
@@ -103,7 +103,7 @@ async function secondPerson(tx: Tx, role: NewGrant['role'], accountId: string): 
 
 async function happened(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
   const unit = scopeKind === 'unit' ? (await unitNames(tx.db, [scopeId])).get(scopeId ?? '') : undefined
-  const happening: Happening = {
+  const happening: NewEvent = {
     type: `identity.role-grant.${verb}`,
     subject: 'RoleGrant',
     subjectId: id,
@@ -191,6 +191,6 @@ async function change(
   reason?: string,
 ): Promise<void> {
   if (!(await changeGrant(tx.db, grant, changes))) throw conflict('refusal.changed')
-  await bumpAccess(tx.db, grant.accountId)
+  await invalidateAbility(tx.db, grant.accountId)
   tx.record({...(await happened(tx, verb, grant)), ...(reason ? {reason} : {})})
 }

@@ -39,7 +39,7 @@ export async function holdersOf(db: Reader, role: Role, day: string): Promise<st
 }
 
 /** The days after `from`, up to `to`, on which somebody began to hold a role. */
-export async function holdingsBegun(db: Reader, role: Role, from: string, to: string): Promise<string[]> {
+export async function roleStartDays(db: Reader, role: Role, from: string, to: string): Promise<string[]> {
   const rows = await db
     .selectFrom('roleGrant')
     .select('fromDay')

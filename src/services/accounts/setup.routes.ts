@@ -20,7 +20,7 @@ import {passwordProblems} from './new-password.ts'
 import {browserOf, giveSession} from './session-cookie.ts'
 import {setUp} from './setup.actions.ts'
 import {setupForm} from './setup.ts'
-import {sayingHowLong} from './sign-in.routes.ts'
+import {withRetryAfter} from './sign-in.routes.ts'
 
 /** Redirects every request to the setup page until there is an account. */
 export function firstRun(deps: Deps): Middleware<State> {
@@ -49,7 +49,7 @@ export function setupRoutes(router: Routes, deps: Deps): void {
     },
     submit: async (ctx) => {
       if (await isSetUp()) throw notFound()
-      return sayingHowLong(ctx, () => submitSetup(ctx, deps))
+      return withRetryAfter(ctx, () => submitSetup(ctx, deps))
     },
   })
 }

@@ -33,7 +33,7 @@ export function signInRoutes(router: Routes, deps: Deps): void {
         return ctx.redirect(leadingTo(paths.proof, localPath(ctx.query.to)))
       show(ctx, deps, 'accounts/sign-in/form', await signInPage(ctx, deps, formState), formState.status)
     },
-    submit: (ctx) => sayingHowLong(ctx, () => submitSignIn(ctx, deps)),
+    submit: (ctx) => withRetryAfter(ctx, () => submitSignIn(ctx, deps)),
   })
   actionRoute(router, '/sign-out', async (ctx) => {
     const {sessionToken} = browserOf(ctx)
@@ -53,7 +53,7 @@ async function submitSignIn(ctx: Ctx, deps: Deps): Promise<Done> {
 }
 
 /** Adds a `Retry-After` header when a refusal says how long to wait. */
-export async function sayingHowLong<T>(ctx: Ctx, act: () => Promise<T>): Promise<T> {
+export async function withRetryAfter<T>(ctx: Ctx, act: () => Promise<T>): Promise<T> {
   try {
     return await act()
   } catch (error) {

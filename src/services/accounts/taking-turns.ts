@@ -1,7 +1,7 @@
 // Limits how many costly calls run at once; the others wait in order.
 
 /** Returns a function that runs at most `most` calls at once. */
-export function taking(most: number) {
+export function limitConcurrency(most: number) {
   let running = 0
   const waiting: (() => void)[] = []
   return async function inTurn<T>(work: () => Promise<T>): Promise<T> {

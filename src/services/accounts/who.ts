@@ -1,12 +1,12 @@
 // Finds the caller from the session cookie: session, account, grants, ability. The session is looked up on every
 // request.
 
-import {type Ability, type Actor, buildAbility, type Deps, gathered, type Module, placeOf, soon} from '#core'
+import {type Ability, type Actor, awaitBriefly, batched, buildAbility, type Deps, type Module, placeOf} from '#core'
 import {Refusal} from '#lib'
 import {chosenLang, cookieOf, type Middleware} from '#web'
 import {actorOn} from './account-actor.ts'
 import {gateMinutes, isWithin} from './mfa/mfa.ts'
-import {isTouched, sessionFinder, touchSession} from './session.store.ts'
+import {sessionFinder, touchSession, wasSeenRecently} from './session.store.ts'
 
 export const sessionCookie = 'mukda_session'
 
@@ -15,7 +15,7 @@ type Known = {actor: Actor; ability: Ability}
 const maxCachedCallers = 2000
 
 /** Sets `state.account` and `state.caller` from the session cookie; without one, nobody is signed in. */
-export function whoAsks(deps: Deps): Middleware {
+export function authenticate(deps: Deps): Middleware {
   const known = new Map<string, Known>()
   const sessionOf = sessionFinder(deps)
   return async function findCaller(ctx, next) {
@@ -31,8 +31,8 @@ export function whoAsks(deps: Deps): Middleware {
       return next()
     }
     // A failed write is ignored, so pages still load while the database cannot be written.
-    if (!isTouched(session.lastSeenAt, now))
-      await soon(
+    if (!wasSeenRecently(session.lastSeenAt, now))
+      await awaitBriefly(
         deps,
         touchSession(deps.db, session.sessionId, now).catch(() => {}),
       )
@@ -54,7 +54,7 @@ async function meet(
   account: {id: string; name: string; officialId: string | null},
   today: string,
 ): Promise<Known> {
-  const db = gathered(deps.db)
+  const db = batched(deps.db)
   const actor = await actorOn(db, account, today)
   return {actor, ability: await deps.abilityOf(actor, db)}
 }

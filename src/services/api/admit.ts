@@ -1,7 +1,7 @@
 // Authenticates a request as the owner of its token, within the token's scope.
-import {type Deps, gathered, nameInTrail, soon} from '#core'
+import {awaitBriefly, batched, type Deps, nameInTrail} from '#core'
 import {forbidden, Refusal} from '#lib'
-import {actorOn, isTouched} from '#services/accounts'
+import {actorOn, wasSeenRecently} from '#services/accounts'
 import {type Ctx, chosenLang} from '#web'
 import {areaOf, descriptionPath} from './reach.ts'
 import {touchToken, usableToken} from './token.store.ts'
@@ -18,8 +18,8 @@ export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void>
   }
   const {id, name, accountId, ownerName, lang, officialId, lastUsedAt} = token
   ctx.state.lang = chosenLang(ctx) ?? lang
-  if (lastUsedAt === null || !isTouched(lastUsedAt, now))
-    await soon(
+  if (lastUsedAt === null || !wasSeenRecently(lastUsedAt, now))
+    await awaitBriefly(
       deps,
       touchToken(deps.db, id, now).catch(() => {}),
     )
@@ -28,7 +28,7 @@ export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void>
   const why = hindrance(deps, token, ctx.method, ctx.path)
   if (why) throw forbidden(`token.refused.${why}`)
   // This ability is never cached, because what tokens may not access can change while nobody's roles do.
-  const db = gathered(deps.db)
+  const db = batched(deps.db)
   const actor = {...(await actorOn(db, {id: accountId, name: ownerName, officialId}, today)), token: {id, name}}
   ctx.state.caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor, db)}
   ctx.state.reaches = (path) => hindrance(deps, token, 'GET', path) === null

@@ -1,6 +1,6 @@
 import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, notFound} from '#lib'
-import {accountById, changedHands, lacksDemandedFactor} from '#services/accounts'
+import {accountById, accountsWithResetAccess, lacksDemandedFactor} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
 import {liveTokensOf} from './token.store.ts'
 import {mostTokens, type TokenInput, tokenPrefix, tokens, tokensPath} from './token.ts'
@@ -56,7 +56,7 @@ export async function knowToken(tx: Tx, id: string): Promise<void> {
 
 /** Tokens end for good when their account is closed or may have changed hands. */
 export async function endWithAccount(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  for (const accountId of changedHands(events))
+  for (const accountId of accountsWithResetAccess(events))
     for (const token of await liveTokensOf(tx.db, accountId, tx.today))
       await tokens.change(tx, token, {endedAt: tx.now}, 'ended')
   await tx.flush()

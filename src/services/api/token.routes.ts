@@ -1,6 +1,6 @@
 import {actorText, can, type Deps, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {accountNames, freshVisitOf, ownerOf, proofFor, visitOf} from '#services/accounts'
+import {accountNames, ownerOf, proofFor, requireRecentProof, visitOf} from '#services/accounts'
 import {type Day, formatDay} from '#thai'
 import {
   actionRoute,
@@ -130,7 +130,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
 
 /** Only this response shows the secret: a form that is sent again leads to the list. */
 async function submit(ctx: Ctx, deps: Deps): Promise<null> {
-  await freshVisitOf(ctx, deps, formPath)
+  await requireRecentProof(ctx, deps, formPath)
   const input = readForm(tokenInput(areasOf(deps.modules), deps.clock.today()), ctx.state.body)
   const made: Partial<MadeToken> = {}
   await transact(deps, callerOf(ctx), async (tx) => {

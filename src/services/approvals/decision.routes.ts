@@ -24,11 +24,11 @@ import {
   currentStep,
   decisionPath,
   decisionsPath,
+  isIssuedState,
   namesOf,
   newPaperSignature,
   newSignature,
   recall,
-  wentOut,
 } from './decision.ts'
 import {entitled, entitledSince, entitlement} from './entitled.ts'
 import {inboxRoutes} from './inbox.routes.ts'
@@ -117,7 +117,7 @@ async function showPaper(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
 }
 
 async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
-  if (!readable || !wentOut(state)) return []
+  if (!readable || !isIssuedState(state)) return []
   return (await approvalKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
 }
 

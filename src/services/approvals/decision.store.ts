@@ -65,7 +65,7 @@ export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTab
     .execute()
 
 /** The remarks given with the latest signature. */
-export const lastWords = async (db: Reader, decisionId: string): Promise<string | null> =>
+export const lastRemarks = async (db: Reader, decisionId: string): Promise<string | null> =>
   (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')?.words ?? null
 
 /** The request of this record that is still open, if any. */

@@ -93,7 +93,7 @@ export const contentOf = ({content}: Pick<DecisionTable, 'content'>): DocumentBo
   JSON.parse(content) as DocumentBody
 
 /** Whether a request took effect or was noted, rather than sent back, rejected or given up. */
-export const wentOut = (state: DecisionTable['state']): boolean => outStates.some((each) => each === state)
+export const isIssuedState = (state: DecisionTable['state']): boolean => outStates.some((each) => each === state)
 export const outStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the request was proposed. */

@@ -1,7 +1,7 @@
 // Who may sign at a step, and in what capacity: the holder, a delegate within his limits, or somebody acting for the
 // office.
 import {type Actor, can, type Deps, type Mandate, type Reader} from '#core'
-import {actorOfAccount, holdersOf, holdingsBegun, mandatesBegun, standIns} from '#services/accounts'
+import {actorOfAccount, holdersOf, mandatesBegun, roleStartDays, standIns} from '#services/accounts'
 import type {Capacity, DecisionStepTable} from './tables.ts'
 
 export type Entitled = {accountId: string; name: string; capacity: Capacity; mandate: Mandate | null}
@@ -50,7 +50,7 @@ export async function entitledSince(
   today: string,
 ): Promise<Entitled[]> {
   const from = step.sinceOn ?? today
-  const begun = [await holdingsBegun(db, step.office, from, today), await mandatesBegun(db, step.office, from, today)]
+  const begun = [await roleStartDays(db, step.office, from, today), await mandatesBegun(db, step.office, from, today)]
   const found = new Map<string, Entitled>()
   for (const day of new Set([from, ...begun.flat()]))
     for (const who of await entitled(params, db, step, day)) found.set(who.accountId, who)

@@ -1,6 +1,6 @@
 // Lists of requests that wait for the reader, or that he proposed or signed; and their counts for the home page.
 import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, amongFew, type Database, type Reader, visible} from '#core'
+import {type Ability, type Database, type Reader, visible, withoutIndex} from '#core'
 import type {DecisionStepTable} from './tables.ts'
 
 export const perPage = 50
@@ -59,7 +59,7 @@ export const countWaiting = (db: Reader, ability: Ability, action: 'decide' | 'r
 type Asker = {accountId: string; ability: Ability}
 
 /** A module may hide a request even from whoever proposed it. */
-const stillOpenTo = (ability: Ability) => amongFew(visible(ability, 'read', 'Decision', 'decision'))
+const stillOpenTo = (ability: Ability) => withoutIndex(visible(ability, 'read', 'Decision', 'decision'))
 
 /** Requests proposed by the account, latest first, with their current step. */
 export const proposedBy = (db: Reader, {accountId, ability}: Asker, after: string | null) =>
@@ -91,7 +91,7 @@ export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string 
     .select(listed)
     .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper'])
     .where('step.signedBy', '=', accountId)
-    .where(amongFew(visible(ability, 'read', 'DecisionStep', 'step')))
+    .where(withoutIndex(visible(ability, 'read', 'DecisionStep', 'step')))
     .$if(after !== null, (query) => query.where((where) => signedBefore(where, after ?? '')))
     .orderBy('step.recordedAt', 'desc')
     .orderBy('step.id', 'desc')

@@ -10,8 +10,8 @@ import {records} from './records.ts'
 
 export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
-export {decisionsOf, knownDecision, lastWords, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
-export {approvalKinds, contentOf, decisionPath, hashOf, proposal, wentOut} from './decision.ts'
+export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
+export {approvalKinds, contentOf, decisionPath, hashOf, isIssuedState, proposal} from './decision.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
   type ApprovalKind,

@@ -10,10 +10,10 @@ import {
   contentOf,
   currentRound,
   hashOf,
+  isIssuedState,
   namesOf,
   readsTheSame,
   type Signature,
-  wentOut,
 } from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
@@ -80,7 +80,8 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   const office = ended === 'returned' ? null : step.office
   const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature}
   await kind.ended(tx, decision.subjectId, how, deps)
-  if (kind.printed && wentOut(ended)) await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
+  if (kind.printed && isIssuedState(ended))
+    await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
   await close(tx, decision, ended, signedOn)
 }
 

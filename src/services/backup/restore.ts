@@ -1,6 +1,6 @@
 // Fills an empty database of either kind from a backup.
 import type {Kysely} from 'kysely'
-import {type Database, inEmpty, LaterVersion, migrate, pendingMigrations, tablesOf} from '#core'
+import {type Database, fillEmptyDatabase, LaterVersion, migrate, pendingMigrations, tablesOf} from '#core'
 import type {Keys} from '#lib'
 import {asRestored} from '#services/mail'
 import {fromJson, type Head, type Piece} from './backup.ts'
@@ -27,7 +27,7 @@ export async function restoreBackup(db: Kysely<Database>, keys: Keys, file: stri
   // A running server may already have queued its nightly jobs in the new tables.
   await db.deleteFrom('job').execute()
   const counted = {records: 0, attachments: 0}
-  await inEmpty(db, async (insert) => {
+  await fillEmptyDatabase(db, async (insert) => {
     for await (const text of readSealed(file, keys)) {
       const {table, columns, rows} = JSON.parse(text) as Partial<Piece>
       if (!table || !columns || !rows) continue

@@ -1,7 +1,7 @@
 // What modules contribute to the governor's briefing, and how much of it fits on one sheet.
 import type {Caller, Deps, Translate} from '#core'
 import type {Message} from '#lib'
-import {lengthOf} from '#services/documents'
+import {textWidth} from '#services/documents'
 import type {Day} from '#thai'
 
 export const briefingSections = ['sign', 'late', 'risks', 'meetings'] as const
@@ -52,7 +52,7 @@ const inTurns = <T>(lists: readonly T[][]): T[] =>
   Array.from({length: mostLines}, (_, at) => lists.flatMap((list) => list.slice(at, at + 1))).flat()
 
 /** The width in Thai letters; the widest Latin letters count nearly double. */
-const widthOf = (text: string): number => lengthOf(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
+const widthOf = (text: string): number => textWidth(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
 
 /** Cuts a text to two lines, with room for a word that wraps. */
 function clipped(text: string): string {

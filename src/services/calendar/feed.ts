@@ -1,8 +1,8 @@
 // A feed is worked out anew for every request, by what its owner may read today.
 import {hash} from 'node:crypto'
-import {type Deps, gathered, soon} from '#core'
+import {awaitBriefly, batched, type Deps} from '#core'
 import {hashToken, notFound} from '#lib'
-import {accountById, actorOn, isTouched} from '#services/accounts'
+import {accountById, actorOn, wasSeenRecently} from '#services/accounts'
 import {addDays} from '#thai'
 import {entriesBetween} from './entries.ts'
 import {feedByToken, noteUse} from './feed.store.ts'
@@ -13,7 +13,7 @@ export const daysAhead = 400
 
 /** @throws Refusal not-found, alike for a token that is unknown, revoked, or of a closed account */
 export async function feedFor(deps: Deps, token: string, site: string): Promise<string> {
-  const db = gathered(deps.db)
+  const db = batched(deps.db)
   const now = deps.clock.now()
   const today = deps.clock.today()
   const feed = await feedByToken(db, hashToken(token))
@@ -26,8 +26,8 @@ export async function feedFor(deps: Deps, token: string, site: string): Promise<
   const digest = hash('sha256', JSON.stringify(entries.filter(({sequence}) => sequence === undefined)))
   const revision = feed.revision + (digest === feed.digest ? 0 : 1)
   // A failed write is ignored, so the feed is still sent while the database cannot be written.
-  if (revision > feed.revision || !feed.usedAt || !isTouched(feed.usedAt, now))
-    await soon(
+  if (revision > feed.revision || !feed.usedAt || !wasSeenRecently(feed.usedAt, now))
+    await awaitBriefly(
       deps,
       noteUse(deps.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
     )

@@ -2,7 +2,7 @@
 
 import type {Module} from '#core'
 import {lazy} from '#lib'
-import {changedHands} from '#services/accounts'
+import {accountsWithResetAccess} from '#services/accounts'
 import type {Ctx} from '#web'
 
 export {type CalendarEntry, type Days, plainDeadline} from './entry.ts'
@@ -21,7 +21,7 @@ export const calendar: Module = {
       hears: ['Account'],
       // The feed is revoked for good, so reopening the account does not bring it back.
       async listen(tx, events) {
-        for (const accountId of changedHands(events)) {
+        for (const accountId of accountsWithResetAccess(events)) {
           await revokeFeed(tx, accountId)
           await tx.flush()
         }

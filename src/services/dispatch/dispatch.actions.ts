@@ -7,7 +7,7 @@ import {entryForMail} from '#services/calendar'
 import {type Enclosure, fileName, isSecret, wordFile, wordType, write} from '#services/documents'
 import {planJob} from '#services/jobs'
 import {addressesOf, hasMail, mailLink, mostMailBytes, queueMail} from '#services/mail'
-import {insertDispatch, linksOf, type Way} from './dispatch.store.ts'
+import {type Delivery, deliveriesOf, insertDispatch} from './dispatch.store.ts'
 import {type Content, followJob, type Of, type Outgoing} from './dispatch.ts'
 import {dispatchingOf, outgoingOf} from './outgoing.ts'
 
@@ -25,7 +25,7 @@ export async function paperToSend(deps: Deps, caller: Caller, of: Of, name: stri
 }
 
 /** A version stamp of what the sender saw: the edition, and how often the document had been sent. */
-export const standOf = ({name, label, edition}: Outgoing, links: readonly Way[]): string =>
+export const standOf = ({name, label, edition}: Outgoing, links: readonly Delivery[]): string =>
   `${label} ${edition} ${links.filter(({paper}) => paper === name).length}`
 
 type DispatchInput = {accounts: string[]; addresses: string | null; stand: string | null}
@@ -36,7 +36,7 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input:
   const deps = {...all, db: tx.db}
   await (await dispatchingOf(deps, of.subject))?.lock?.(tx, of.id)
   const paper = await paperToSend(deps, tx.caller, of, name)
-  const stand = standOf(paper, await linksOf(tx.db, of))
+  const stand = standOf(paper, await deliveriesOf(tx.db, of))
   const addressees = await addresseesOf(deps, paper, input)
   if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper

@@ -2,23 +2,23 @@
 import {type Module, type Translate, translator} from '#core'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
-import {linksOf, stateOf, untaken, type Way} from './dispatch.store.ts'
+import {type Delivery, deliveriesOf, stateOf, untaken} from './dispatch.store.ts'
 import {dispatchPath, type Outgoing} from './dispatch.ts'
 import {outgoingOf} from './outgoing.ts'
 
 const tones = {waiting: 'info', sent: 'good', failed: 'attention'}
 
-export const isOfEdition = (link: Way, {label, edition}: Outgoing): boolean =>
+export const isOfEdition = (link: Delivery, {label, edition}: Outgoing): boolean =>
   link.label === label && link.edition === edition
 
 /** The last mail to each recipient of a document. */
-export const lastWays = (links: readonly Way[], {name}: Outgoing): Way[] => [
+export const lastWays = (links: readonly Delivery[], {name}: Outgoing): Delivery[] => [
   ...new Map(
     links.filter(({paper}) => paper === name).map((link) => [link.accountId ?? link.recipient, link]),
   ).values(),
 ]
 
-export function wayLine(link: Way, t: Translate) {
+export function wayLine(link: Delivery, t: Translate) {
   const {recipient, label, edition, recordedByName: sender, recordedAt: at, why, endedAt} = link
   const state = stateOf(link)
   const trouble = state === 'failed' ? (why === 'refused' ? 'refused' : 'other') : state === 'waiting' && why && 'again'
@@ -32,7 +32,7 @@ export function wayLine(link: Way, t: Translate) {
 }
 
 export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
-  const [all, links] = await Promise.all([outgoingOf(deps, caller, of), linksOf(deps.db, of)])
+  const [all, links] = await Promise.all([outgoingOf(deps, caller, of), deliveriesOf(deps.db, of)])
   const papers = all.filter(({over, name}) => !over || links.some(({paper}) => paper === name))
   if (papers.length === 0) return []
   const t = translator(lang)

@@ -15,7 +15,7 @@ import {
 import {optionalText, readForm} from '#web/fields'
 import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
 import {isOfEdition, lastWays, wayLine} from './dispatch.page.ts'
-import {linksOf, stateOf} from './dispatch.store.ts'
+import {deliveriesOf, stateOf} from './dispatch.store.ts'
 import {dispatchPath} from './dispatch.ts'
 
 const longest = 4000
@@ -50,7 +50,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const [of, name] = readRequest(ctx)
   const t = translatorFor(ctx)
   const paper = await paperToSend(deps, ctx.state.caller, of, name)
-  const [recipients, links] = await Promise.all([paper.recipients(), linksOf(deps.db, of)])
+  const [recipients, links] = await Promise.all([paper.recipients(), deliveriesOf(deps.db, of)])
   const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])
   const known = await addressesOf(deps.db, accountIds)
   const options = recipients.flatMap(({accountId, name: label}) =>

@@ -10,13 +10,13 @@ const withMail = (db: Reader) =>
     .select(['mail.state as mailState', 'mail.why', 'mail.endedAt'])
     .orderBy('dispatch.id')
 
-export type Way = Awaited<ReturnType<typeof linksOf>>[number]
+export type Delivery = Awaited<ReturnType<typeof deliveriesOf>>[number]
 
-export const stateOf = ({state, mailState}: Way): DispatchTable['state'] =>
+export const stateOf = ({state, mailState}: Delivery): DispatchTable['state'] =>
   state === 'sent' || mailState === 'sent' ? 'sent' : mailState === 'waiting' ? 'waiting' : 'failed'
 
 /** The oldest first. */
-export const linksOf = (db: Reader, {subject, id}: Of) =>
+export const deliveriesOf = (db: Reader, {subject, id}: Of) =>
   withMail(db).where('subjectId', '=', id).where('subject', '=', subject).execute()
 
 export const insertDispatch = (db: Writer, row: DispatchTable) => db.insertInto('dispatch').values(row).execute()
@@ -29,7 +29,7 @@ export const unsettled = (db: Reader) =>
     .execute()
 
 /** False when the dispatch was deleted, or another process settled it first. */
-export async function settle(db: Writer, {id, state: was}: Way, state: DispatchTable['state']): Promise<boolean> {
+export async function settle(db: Writer, {id, state: was}: Delivery, state: DispatchTable['state']): Promise<boolean> {
   const row = await lockRow(db, db.selectFrom('dispatch').select('state').where('id', '=', id)).executeTakeFirst()
   if (row?.state !== was) return false
   await db.updateTable('dispatch').set({state}).where('id', '=', id).execute()

@@ -14,7 +14,7 @@ const unlikeLetters: [signs: RegExp, width: number][] = [
 ]
 
 /** The width of a text in letters. */
-export const lengthOf = (text: string): number =>
+export const textWidth = (text: string): number =>
   unlikeLetters.reduce(
     (sum, [signs, width]) => sum + (text.match(signs)?.length ?? 0) * (width - 1),
     text.replace(marks, '').length,
@@ -28,7 +28,7 @@ const numbers = /[(-]?[\d๐-๙](?:[\d๐-๙,./:-]{0,18}[\d๐-๙])?[%).,:]{0
 
 const widest = (texts: Iterable<string>): number => {
   let most = 0
-  for (const text of texts) most = Math.max(most, lengthOf(text))
+  for (const text of texts) most = Math.max(most, textWidth(text))
   return most
 }
 

@@ -3,7 +3,7 @@ import type {Deps, Reader} from '#core'
 import {type DocumentElement, type DocumentNode, hasClass} from './elements.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {readSheet, written} from './sheet-html.ts'
-import {type DocumentPage, noFrame} from './show-document.ts'
+import {type DocumentPage, emptyLayout} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
 
 export type Enclosure = {title: string; main: DocumentElement}
@@ -35,5 +35,5 @@ export async function issuedEnclosure(
 /** For a document that its record stores itself, outside the archive. */
 export const drawnEnclosure = ({render}: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
   title: model.title,
-  main: readSheet(render(view, {...model, ...noFrame}, 'th')),
+  main: readSheet(render(view, {...model, ...emptyLayout}, 'th')),
 })

@@ -3,13 +3,13 @@
 import type {Module} from '#core'
 import {lazy} from '#lib'
 
-export {lengthOf} from './column-widths.ts'
+export {textWidth} from './column-widths.ts'
 export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition} from './enclosure.ts'
 export {unarchivedIn} from './issued.store.ts'
 export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
 export {qrPicture} from './qr.ts'
 export {readSheet, write} from './sheet-html.ts'
-export {fileName, type Note, noFrame, showDocument, wordType} from './show-document.ts'
+export {emptyLayout, fileName, type Note, showDocument, wordType} from './show-document.ts'
 export {filledIn, withheld} from './withheld.ts'
 
 export const wordFile = lazy(async () => (await import('./word/word.ts')).wordFile)

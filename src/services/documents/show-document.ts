@@ -59,7 +59,7 @@ export async function sendPaper(
 }
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
-export const noFrame = {
+export const emptyLayout = {
   layout: {lang: 'th', product: '', saved: false, formPage: null},
   sheet: {word: '', digits: {label: '', href: ''}, notes: []},
 }

@@ -2,7 +2,7 @@
 
 import type {Tx} from '#core'
 import {type Keys, Refusal, release} from '#lib'
-import {DamagedFile, fileName, storeFile, told, wholeFile} from './file.actions.ts'
+import {DamagedFile, fileEventPayload, fileName, storeFile, wholeFile} from './file.actions.ts'
 import type {FileOwner} from './seal-files.ts'
 import type {FileTable} from './tables.ts'
 
@@ -21,7 +21,7 @@ export async function copyFiles(
     const isSealed = secret || file.sealed === 1
     const bytes = await wholeFile({db: tx.db, keys}, id).catch(unlessUnreadable)
     if (!bytes) {
-      tx.record({type: 'files.file.not-copied', ...owner, after: told({...file, sealed: Number(isSealed)})})
+      tx.record({type: 'files.file.not-copied', ...owner, after: fileEventPayload({...file, sealed: Number(isSealed)})})
       continue
     }
     const copy = {name: fileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}

@@ -1,7 +1,7 @@
 import {createHash} from 'node:crypto'
-import {type Deps, letOthersIn, type Tx} from '#core'
+import {type Deps, type Tx, yieldToEventLoop} from '#core'
 import {conflict, invalid, invalidField, type Keys, newId, notFound, openBytes, release, sealBytes} from '#lib'
-import {type FileKind, knowFile, tidyName} from '#lib/file-kinds'
+import {detectFileKind, type FileKind, tidyName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
 import {addChunk, addFile, chunkOf, deleteFiles, fileById, finishFile} from './file.store.ts'
 import type {FileTable} from './tables.ts'
@@ -69,10 +69,10 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
     sha256.update(bytes)
     await addChunk(tx.db, {fileId: id, position, bytes})
     if (sealWith) release(bytes)
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   await finishFile(tx.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
-  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(row)})
+  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: fileEventPayload(row)})
   return id
 }
 
@@ -81,7 +81,7 @@ async function accepted(tx: Tx, {name, bytes, kinds, mediaType, field = 'file'}:
   const megabytes = await readSetting(tx.db, 'files.megabytes', tx.today)
   if (bytes.length > megabytes * 1024 * 1024)
     throw invalidField(field, 'file.tooLarge', {name, megabytes, size: Math.ceil(bytes.length / 1024 / 1024)})
-  const known = await knowFile(name, bytes, kinds)
+  const known = await detectFileKind(name, bytes, kinds)
   if (!known.ok) throw invalid([{field, message: known.problem}])
   return known
 }
@@ -95,7 +95,11 @@ export const sealedName = ({file}: Pick<Keys, 'file'>, id: string, name: string)
 export const placeOf = (id: string, position: number) => `file ${id} ${position}`
 
 /** A file's entry in the trail. The name of an encrypted file is left out. */
-export const told = ({name, sealed, mediaType, size}: FileTable) => ({...(sealed ? {} : {file: name}), mediaType, size})
+export const fileEventPayload = ({name, sealed, mediaType, size}: FileTable) => ({
+  ...(sealed ? {} : {file: name}),
+  mediaType,
+  size,
+})
 
 /** The name of a file, decrypted if necessary. */
 export const fileName = ({keys}: Pick<Deps, 'keys'>, file: Pick<FileTable, 'id' | 'name' | 'sealed'>): string =>
@@ -145,7 +149,7 @@ export async function wholeFile(deps: FileReader, id: string): Promise<Uint8Arra
     whole.set(piece, at)
     at += piece.length
     release(piece)
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   return whole
 }
@@ -160,7 +164,7 @@ export async function removeFile(tx: Tx, id: string, reason?: string): Promise<v
   await deleteFiles(tx.db, [id])
   const {subject, subjectId, unitId} = file
   const because = reason === undefined ? {} : {reason}
-  tx.record({type: 'files.file.removed', subject, subjectId, unitId, before: told(file), ...because})
+  tx.record({type: 'files.file.removed', subject, subjectId, unitId, before: fileEventPayload(file), ...because})
 }
 
 /** Deletes files whose time is up, each with its trail record. */
@@ -171,6 +175,6 @@ export async function forgetFiles(tx: Tx, files: FileTable[]): Promise<void> {
   )
   for (const file of files) {
     const {subject, subjectId, unitId} = file
-    tx.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: told(file)})
+    tx.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: fileEventPayload(file)})
   }
 }

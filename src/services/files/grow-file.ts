@@ -3,7 +3,7 @@ import {createHash} from 'node:crypto'
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {newId, sealBytes} from '#lib'
 import {tidyName} from '#lib/file-kinds'
-import {chunkSize, placeOf, sealedName, told} from './file.actions.ts'
+import {chunkSize, fileEventPayload, placeOf, sealedName} from './file.actions.ts'
 import {addChunk, addFile, deleteFiles, filesOfRecord, finishFile} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -82,5 +82,5 @@ async function* ofSize(pieces: AsyncIterable<Uint8Array>, size: number): AsyncGe
 export async function keepFile(tx: Tx, file: FileTable, expiresAt: string): Promise<void> {
   const {id, size, sha256, chunks, subject, subjectId, unitId} = file
   await finishFile(tx.db, id, {size, sha256, chunks, expiresAt})
-  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(file)})
+  tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: fileEventPayload(file)})
 }

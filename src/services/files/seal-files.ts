@@ -1,7 +1,7 @@
 // Encrypts the files that a record had before it became secret.
 
 import {createHash} from 'node:crypto'
-import {letOthersIn, type Module, type Reader, type Tx, transact} from '#core'
+import {type Module, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
 import {type Keys, release, sealBytes} from '#lib'
 import {recordKinds} from '#services/history'
 import type {JobRunner} from '#services/jobs'
@@ -44,7 +44,7 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, {id, name, chunks, s
     sealedHash.update(sealed)
     await replaceChunk(db, id, position, sealed)
     release(sealed)
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   // a damaged file keeps its old hash, so that encrypting does not make it pass for whole
   const isWhole = plainHash.digest('hex') === sha256

@@ -2,7 +2,7 @@
 
 import {stat, statfs} from 'node:fs/promises'
 import {decodeTime} from 'ulid'
-import {called, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
+import {cliCommand, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
 import type {Message} from '#lib'
 import {firstInstant, lastBackup} from '#services/backup'
 import {jobsInTrouble} from '#services/jobs'
@@ -21,7 +21,7 @@ const say = (ok: boolean, key: string, values?: Message['values']): Answer => ({
 
 const database: Ask = async ({db}) => say(true, 'database.ok', {version: await databaseVersion(db)})
 
-const migrateCommand = `${called} migrate`
+const migrateCommand = `${cliCommand} migrate`
 
 const migrations: Ask = async ({db}) => {
   const pending = await pendingMigrations(db)
@@ -73,7 +73,7 @@ const backup: Ask = async ({db, clock, config}) => {
   const last = await lastBackup(db)
   const since = last ?? (await firstInstant(db)) ?? clock.now()
   const isOld = Date.parse(clock.now()) - Date.parse(since) > oldAfterDays * 86_400_000
-  const how = {setting: 'BACKUP_DIR', command: `${called} backup FILE`}
+  const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
   if (last === null && config.backupDir && !isOld) return say(true, 'backup.soon', {folder: config.backupDir})
   if (last === null) return say(!isOld, 'backup.none', how)
   return isOld

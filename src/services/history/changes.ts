@@ -2,8 +2,8 @@
 import {type Ability, type EventTable, type Payload, type Reader, type RecordKind, translator} from '#core'
 import type {Lang} from '#thai'
 import {readableOf} from './reach.store.ts'
-import {readableAmong} from './trail-list.store.ts'
 import {fieldLabel, idsIn, type RecordNames, sayValue} from './text.ts'
+import {readableAmong} from './trail-list.store.ts'
 
 export type Change = {field: string; label: string; before: string | null; after: string | null}
 

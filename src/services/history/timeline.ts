@@ -4,8 +4,8 @@ import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
 import {readableOf, recordKinds} from './reach.store.ts'
-import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
 import {eventText} from './text.ts'
+import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
 
 export type TimelineEvent = {
   what: string

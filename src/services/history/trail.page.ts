@@ -4,8 +4,8 @@ import {formatDay, type Lang} from '#thai'
 import {formModel} from '#web'
 import type {Change} from './changes.ts'
 import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
-import {toneOf} from './timeline.ts'
 import {eventText, eventTypes, type RecordNames} from './text.ts'
+import {toneOf} from './timeline.ts'
 
 type Kinds = Map<string, RecordKind>
 

@@ -4,9 +4,9 @@ import {type Ctx, type Routes, show} from '#web'
 import {changesOf, namesIn, reasonFor} from './changes.ts'
 import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts'
 import {type Reached, reachOf, readableOf, recordKinds} from './reach.store.ts'
+import type {RecordNames} from './text.ts'
 import {eventPage, trailPage} from './trail.page.ts'
 import {eventReached, eventsReached, readableAmong, subjectOfEvent} from './trail-list.store.ts'
-import type {RecordNames} from './text.ts'
 
 const pageSize = 50
 

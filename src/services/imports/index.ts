@@ -5,6 +5,7 @@ import {sentTables} from './sent/sent.ts'
 
 export {answersOf, markOf, type Office, remember} from './answer/answer.ts'
 export {type AtColumn, atColumns, problemText, versionSeen} from './previewed.ts'
+export {answeredBy, type QuestionView, questionViews} from './question-views.ts'
 export {refusedWorkbook} from './refused-workbook.ts'
 export {
   dropTable,
@@ -18,7 +19,6 @@ export {
 export type {Intake, Taken} from './sent/sent.intake.ts'
 export {readingPanel, tableField} from './sent/sent.page.ts'
 export {type About, sentOf} from './sent/sent.ts'
-export {answeredBy, type QuestionView, questionViews} from './question-views.ts'
 
 declare module '#core' {
   interface Permissions {

@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {ownId} from './address.routes.ts'
 import {contentOf} from './content.store.ts'
-import {unsealAddress, sentTo} from './mail.store.ts'
+import {sentTo, unsealAddress} from './mail.store.ts'
 import {type Content, mailLink} from './mail.ts'
 
 const path = '/account/mail/inbox'

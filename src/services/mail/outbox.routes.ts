@@ -17,7 +17,7 @@ import {readForm} from '#web/fields'
 import {addressField, addressInput, ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
 import {mailCheck} from './check.ts'
-import {forgetMailAbout, mailAbout, unsealAddress, queueMail} from './mail.store.ts'
+import {forgetMailAbout, mailAbout, queueMail, unsealAddress} from './mail.store.ts'
 import {after, mailLink, minute} from './mail.ts'
 import {tryAgainFor, unreached} from './trouble.store.ts'
 

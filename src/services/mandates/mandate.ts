@@ -4,7 +4,6 @@ import {mandateKinds, offices} from '#core'
 import type {MandateTable} from '#services/accounts'
 import {addDays, type Day} from '#thai'
 import {
-  alsoBetween,
   choice,
   choices,
   optionalBaht,
@@ -13,6 +12,7 @@ import {
   problemAt,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 
 export const mandatesPath = '/mandates'
@@ -20,7 +20,7 @@ export const mandatePath = (id: string): string => `${mandatesPath}/${id}`
 
 /** `matters` are the kinds of approval request to choose from; none ticked means all. */
 export const newMandate = (matters: readonly string[]) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       kind: choice(mandateKinds),
       office: choice(offices),

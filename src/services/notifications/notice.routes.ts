@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Deps, differs, transact, unlessThere} from '#core'
+import {type Deps, differs, insertOrRefuse, transact} from '#core'
 import {conflict, notFound} from '#lib'
 import {ownerOf} from '#services/accounts'
 import {qrPicture} from '#services/documents'
@@ -75,7 +75,7 @@ async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
     const [there] = await choicesOf(tx.db, [accountId])
     const row = there && (await choices.lockForUpdate(tx, there.id, 'edit', version))
     const add = {execute: () => choices.add(tx, 'edit', {...input, accountId})}
-    if (!row) await unlessThere(add, () => conflict('refusal.changed'))
+    if (!row) await insertOrRefuse(add, () => conflict('refusal.changed'))
     else if (differs(row, input)) await choices.change(tx, row, input)
     return noticesPath
   })

@@ -1,5 +1,6 @@
 // Public pages where somebody without an account sends a complaint or report and follows it with a receipt code.
 
+export {receivedNow} from './office-hours.ts'
 export {portalRoutes} from './portal.routes.ts'
 export {
   addingForm,
@@ -12,5 +13,4 @@ export {
   showsWriterField,
   strangersForm,
 } from './portal.ts'
-export {receivedNow} from './office-hours.ts'
-export {drawSigns, isReceiptCode, newReceiptCode, receiptHash} from './receipt-code.ts'
+export {isReceiptCode, newReceiptCode, randomCode, receiptHash} from './receipt-code.ts'

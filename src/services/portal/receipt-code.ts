@@ -6,11 +6,11 @@ import {arabicDigits} from '#thai'
 /** Without characters that are mistaken for each other. */
 const signs = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
-export const drawSigns = (count: number): string =>
+export const randomCode = (count: number): string =>
   Array.from({length: count}, () => signs[randomInt(signs.length)]).join('')
 
 /** Twenty characters: 98 bits. */
-export const newReceiptCode = (): string => Array.from({length: 5}, () => drawSigns(4)).join('-')
+export const newReceiptCode = (): string => Array.from({length: 5}, () => randomCode(4)).join('-')
 
 /** Whether a code that was made elsewhere has the length and the characters of one made here. */
 export const isReceiptCode = (code: string): boolean => new RegExp(`^[${signs}]{4}(-[${signs}]{4}){4}$`).test(code)

@@ -4,7 +4,6 @@
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  amongFew,
   bucketsIn,
   cachedQuery,
   changeMany,
@@ -14,11 +13,12 @@ import {
   type Reader,
   type TrigramTable,
   type Writer,
+  withoutIndex,
 } from '#core'
 import {cacheFor} from '#lib'
 import {type Day, type Lang, searchText} from '#thai'
-import {leadingOf, startOf} from './search.ts'
 import {bucketOf, firstDay, loose, lotsOf} from './bucket.ts'
+import {leadingOf, startOf} from './search.ts'
 import type {Hit, Index, Kind, Source} from './source.ts'
 
 declare module '#core' {
@@ -123,7 +123,7 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
     .clearSelect()
     .select(`${table}.id`)
     .whereRef(`${table}.id`, '=', 'searchEntry.id')
-    .where(amongFew(readable(ability)))
+    .where(withoutIndex(readable(ability)))
     .$if(key !== undefined, (query) => query.where(hasAll))
   const {day, id, from, limit} = values as {day: Day; id: string; from: Day; limit: number}
   return db
@@ -132,9 +132,9 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
     .where('part', '=', sql.lit(part))
     .where('shelf', 'in', all('shelf') as number[])
     .where('onDay', '>=', from)
-    .where(amongFew(sql`on_day < ${day} or on_day = ${day} and id < ${id}`))
+    .where(withoutIndex(sql`on_day < ${day} or on_day = ${day} and id < ${id}`))
     .$if(key === undefined, (query) => query.where(hasAll))
-    .where(amongFew(sql`exists ${record}`))
+    .where(withoutIndex(sql`exists ${record}`))
     .orderBy('onDay', 'desc')
     .orderBy('id', 'desc')
     .limit(limit)
@@ -193,7 +193,7 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<
     async enterMissing(db, after) {
       const missing = rows(db)
         .where(id, '>', after)
-        .where(amongFew(sql`not exists (select 1 from search_entry where search_entry.id = ${sql.ref(id)})`))
+        .where(withoutIndex(sql`not exists (select 1 from search_entry where search_entry.id = ${sql.ref(id)})`))
         .orderBy(id)
         .limit(atOnce)
       const found = (await lockRow(db, missing).execute()) as R[]

@@ -1,7 +1,7 @@
 // Parses a search query, and makes excerpts of the hits.
 import {z} from 'zod'
 import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#thai'
-import {alsoBetween, optionalChoice, optionalText, optionalThaiDate, problemAt} from '#web/fields'
+import {optionalChoice, optionalText, optionalThaiDate, problemAt, withCrossChecks} from '#web/fields'
 import {type Hit, kinds, type Question} from './source.ts'
 
 export const searchPath = '/search'
@@ -28,7 +28,7 @@ export const isEnough = (words: readonly string[]): boolean => (words[0]?.length
 export const leadingOf = (words: readonly string[]): string[] =>
   words.filter((word, at) => at === 0 || word.length > 2).slice(0, 3)
 
-export const searchForm = alsoBetween(
+export const searchForm = withCrossChecks(
   z.object({
     q: optionalText(longestQuestion),
     kind: optionalChoice(kinds),

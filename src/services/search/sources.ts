@@ -1,5 +1,5 @@
 // Queries the search sources of all modules, and maintains their index.
-import {type Ability, type Deps, letOthersIn, type Module, transact} from '#core'
+import {type Ability, type Deps, type Module, transact, yieldToEventLoop} from '#core'
 import {cacheFor} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {Hit, Kind, Question, Source} from './source.ts'
@@ -25,11 +25,11 @@ export const indexAll: JobRunner = async (deps, {caller, signal}) => {
   for (const {index} of await sourcesOf(deps)) {
     if (!index) continue
     await transact(deps, caller, ({db}) => index.forget(db))
-    for (let after: string | null = ''; after !== null && !signal.aborted; await letOthersIn()) {
+    for (let after: string | null = ''; after !== null && !signal.aborted; await yieldToEventLoop()) {
       const from: string = after
       after = await transact(deps, caller, ({db}) => index.enterMissing(db, from))
     }
-    while (!signal.aborted && (await transact(deps, caller, ({db}) => index.shelve(db))) > 0) await letOthersIn()
+    while (!signal.aborted && (await transact(deps, caller, ({db}) => index.shelve(db))) > 0) await yieldToEventLoop()
     if (signal.aborted) return null
   }
   return {}

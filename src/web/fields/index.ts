@@ -1,4 +1,5 @@
-export {alsoBetween, problemAt} from './between-fields.ts'
+// The schemas that read what people type into a field. They load nothing of the web server, so workers use them too.
+export {problemAt, withCrossChecks} from './cross-checks.ts'
 export {
   answer,
   baht,

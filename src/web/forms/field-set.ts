@@ -3,7 +3,7 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {formatBaht, formatDay} from '#thai'
-import {alsoBetween, readForm} from '#web/fields'
+import {readForm, withCrossChecks} from '#web/fields'
 import type {State} from '../http/context.ts'
 import type {Field} from './field.ts'
 import type {FieldDefinition, FormValues} from './form.ts'
@@ -66,7 +66,7 @@ export function readInput<T extends object>(
     else if (field.widget.kind === 'file') shape[name] = fixed(uploads.filter((upload) => upload.field === name))
     else shape[name] = field.schema
   }
-  return readForm(alsoBetween(z.object(shape) as unknown as z.ZodType<T>, check), body)
+  return readForm(withCrossChecks(z.object(shape) as unknown as z.ZodType<T>, check), body)
 }
 
 const jsonTypes: Partial<Record<FieldDefinition['kind'], object>> = {

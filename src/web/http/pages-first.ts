@@ -4,7 +4,7 @@ import type {Middleware} from 'koa'
 
 let underWay = 0
 
-export const counted = (): Middleware =>
+export const countRequests = (): Middleware =>
   async function countRequest(_ctx, next) {
     underWay += 1
     try {

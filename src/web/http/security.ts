@@ -57,7 +57,7 @@ export const sameOrigin = (config: Config): Middleware<State> =>
   }
 
 /** The demo serves this computer alone: no other host name, nothing forwarded. */
-export const onlyHere = (): Middleware<State> =>
+export const localhostOnly = (): Middleware<State> =>
   async function onlyThisComputer(ctx, next) {
     const here = /^(localhost|127\.0\.0\.1)$/.test(ctx.hostname)
     if (here && !ctx.get('X-Forwarded-For') && !ctx.get('Forwarded')) return next()

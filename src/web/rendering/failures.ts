@@ -1,7 +1,7 @@
 // Turns errors into answers that help: a refusal by its kind, a fault of the program with a request id and nothing
 // else.
 import type {Middleware} from 'koa'
-import {type Deps, isAway, isFull, isNoTable, translator} from '#core'
+import {type Deps, isDatabaseUnavailable, isFull, isNoTable, translator} from '#core'
 import {Refusal, statusOf} from '#lib'
 import type {Ctx, State} from '../http/context.ts'
 import {loggedPath} from '../http/request.ts'
@@ -43,7 +43,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
     return {status, kind: 'bad-request', message: t('refusal.badRequest'), fields: {}, problems: []}
   deps.log.error({err: error, id: ctx.state.requestId, path: loggedPath(ctx.path)})
   // tables are missing while a backup is being restored over a new installation
-  if (isAway(error) || isNoTable(error))
+  if (isDatabaseUnavailable(error) || isNoTable(error))
     return {status: 503, kind: 'unavailable', message: t('refusal.databaseAway'), fields: {}, problems: []}
   if (isFull(error)) return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}
   return {status: 500, kind: 'fault', message: t('refusal.fault', {id: ctx.state.requestId}), fields: {}, problems: []}

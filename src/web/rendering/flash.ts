@@ -9,7 +9,7 @@ const flashCookie = 'mukda_said'
 /** Marks a change without a message. It is a separate cookie, so that a second click keeps the first one's message. */
 const saved = 'mukda_saved'
 
-export const sayOnce = (ctx: Ctx, message?: Message): unknown =>
+export const setFlash = (ctx: Ctx, message?: Message): unknown =>
   message
     ? ctx.cookies.set(flashCookie, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
     : ctx.cookies.set(saved, 'yes', {sameSite: 'lax'})

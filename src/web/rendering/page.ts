@@ -2,7 +2,7 @@
 import {type Deps, translator} from '#core'
 import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
-import {sayOnce} from './flash.ts'
+import {setFlash} from './flash.ts'
 import {layoutModel} from './layout.ts'
 
 export type Crumb = {label: string; href: string | null}
@@ -47,7 +47,7 @@ export async function done(ctx: Ctx, location: string, message?: Message, create
     if (ctx.status === 200 && created) ctx.status = 201
     return
   }
-  sayOnce(ctx, message)
+  setFlash(ctx, message)
   ctx.status = 303
   ctx.redirect(location)
 }

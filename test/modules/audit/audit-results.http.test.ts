@@ -3,8 +3,8 @@ import type {Role} from '#core'
 import {checkAll} from '#modules/compliance'
 import {auditOffice, type Staff} from '../../support/audit-office.ts'
 import {read, send} from '../../support/audit-plans.ts'
-import {engagementIn, findingIn, type Place} from '../../support/judged-work.ts'
 import {letter} from '../../support/others.ts'
+import {engagementIn, findingIn, type Place} from '../../support/rule-subjects.ts'
 
 type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
 

@@ -5,10 +5,10 @@ import {newId} from '#lib'
 import {engagementRuleSubject} from '#modules/audit/engagement/engagement.rule-subject.ts'
 import type {WorkingPaperTable} from '#modules/audit/engagement/tables.ts'
 import {testDeps} from '../../support/app.ts'
-import {engagementIn, findingIn, type Place, recorded} from '../../support/judged-work.ts'
 import {officialIn} from '../../support/officials.ts'
 import {province} from '../../support/province.ts'
 import {countQueries} from '../../support/queries.ts'
+import {engagementIn, findingIn, type Place, recorded} from '../../support/rule-subjects.ts'
 
 async function auditUnit(t: ExecutionContext) {
   const deps = await testDeps(t)

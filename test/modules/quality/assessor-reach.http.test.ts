@@ -9,8 +9,8 @@ import {depsOn, serve} from '../../support/app.ts'
 import {invited} from '../../support/assessors.ts'
 import {idIn, read, send} from '../../support/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
-import {findingIn} from '../../support/judged-work.ts'
 import {ledgerOf} from '../../support/ledgers.ts'
+import {findingIn} from '../../support/rule-subjects.ts'
 
 /** What the assessor may open: the assessment he was chosen for, and the pages of the sampled engagement. */
 const ofAssessment =

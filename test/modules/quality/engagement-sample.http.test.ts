@@ -2,7 +2,7 @@ import test from 'ava'
 import {assessedUnit, draw, invited} from '../../support/assessors.ts'
 import {problemsOf, read, send} from '../../support/audit-plans.ts'
 import {past} from '../../support/findings.ts'
-import {engagementIn} from '../../support/judged-work.ts'
+import {engagementIn} from '../../support/rule-subjects.ts'
 
 const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
 

@@ -4,7 +4,7 @@ import {deviceOf} from '#services/accounts/device.ts'
 import {knownDevice, withMark} from '#services/accounts/known-device.ts'
 import {shortest} from '#services/accounts/new-password.ts'
 import {hashPassword, verifyPassword} from '#services/accounts/password.ts'
-import {taking} from '#services/accounts/taking-turns.ts'
+import {limitConcurrency} from '#services/accounts/taking-turns.ts'
 
 test('a password is right however the keyboard composed it, and only then', async (t) => {
   const stored = await hashPassword('น้ำใจ งดงาม café')
@@ -15,7 +15,7 @@ test('a password is right however the keyboard composed it, and only then', asyn
 })
 
 test('at most so many at once, in order, and a failure gives its place on', async (t) => {
-  const inTurn = taking(2)
+  const inTurn = limitConcurrency(2)
   let running = 0
   let most = 0
   const order: number[] = []

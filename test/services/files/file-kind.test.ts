@@ -1,11 +1,11 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import fc from 'fast-check'
-import {knowFile, tidyName} from '#lib/file-kinds'
+import {detectFileKind, tidyName} from '#lib/file-kinds'
 import {samples} from '../../support/files.ts'
 
 const reason = async (name: string, bytes: Uint8Array) => {
-  const known = await knowFile(name, bytes)
+  const known = await detectFileKind(name, bytes)
   return known.ok ? null : known.problem.key
 }
 
@@ -23,7 +23,7 @@ test('a file is what it holds, not what it is called', async (t) => {
 
 test('the kinds an office works with are kept under the name they came with', async (t) => {
   const kept = async (name: string, bytes: Uint8Array) => {
-    const known = await knowFile(name, bytes)
+    const known = await detectFileKind(name, bytes)
     return known.ok && {name: known.name, mediaType: known.mediaType}
   }
   t.deepEqual(await kept('รายงาน.PDF', samples.pdf), {name: 'รายงาน.PDF', mediaType: 'application/pdf'})
@@ -48,11 +48,11 @@ test('accepted content under another ending gets its own', async (t) => {
     ['หน้า.html', samples.png, 'หน้า.html.png'],
     ['ก'.repeat(300), samples.png, `${'ก'.repeat(116)}.png`],
   ]
-  for (const [name, bytes, stored] of names) t.like(await knowFile(name, bytes), {ok: true, name: stored})
+  for (const [name, bytes, stored] of names) t.like(await detectFileKind(name, bytes), {ok: true, name: stored})
 })
 
 test('where only some kinds fit, another that is kept elsewhere is refused', async (t) => {
-  const known = await knowFile('ภาพ.png', samples.png, ['pdf'])
+  const known = await detectFileKind('ภาพ.png', samples.png, ['pdf'])
   t.deepEqual(known, {
     ok: false,
     problem: {key: 'file.otherKind', values: {name: 'ภาพ.png', kinds: 'PDF', found: 'png'}},
@@ -81,7 +81,7 @@ test('random bytes are a kind that is kept or refused with a reason', async (t) 
       fc.uint8Array({maxLength: 400}),
       fc.constantFrom('PK\x03\x04', '%PDF', '', '\x89PNG\r\n\x1a\n'),
       async (tail, head) => {
-        const known = await knowFile('a.pdf', Buffer.concat([Buffer.from(head, 'latin1'), tail]))
+        const known = await detectFileKind('a.pdf', Buffer.concat([Buffer.from(head, 'latin1'), tail]))
         if (known.ok) t.is(known.mediaType, 'application/pdf')
         else t.regex(known.problem.key, /^file\./)
       },

@@ -1,8 +1,8 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
-import {counted, pagesFirst} from '#web'
+import {countRequests, pagesFirst} from '#web'
 
-const request = (answer: Promise<unknown>) => counted()({} as never, () => answer)
+const request = (answer: Promise<unknown>) => countRequests()({} as never, () => answer)
 
 test.serial('work in the background goes on once the request under way has ended, also by an error', async (t) => {
   const answer = Promise.withResolvers()

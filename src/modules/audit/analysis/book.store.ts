@@ -1,5 +1,5 @@
 // Reads a ledger into numbers, in one pass and a range of lines at a time. No row is kept.
-import {askPlainly, letOthersIn, type Reader} from '#core'
+import {type Reader, rawQuery, yieldToEventLoop} from '#core'
 import {dayNumber} from '#thai'
 import {fieldsIn} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
@@ -53,9 +53,9 @@ export async function readBook(
   const text = `select ${selected} from ledger_row where ledger_id = ? and line >= ? and line < ? order by line`
   const keep = keeper(book, reads)
   for (let first = 1; first <= book.count; first += linesATime) {
-    keep(await askPlainly<Row>(db, text, [ledger.id, first, first + linesATime]), first)
+    keep(await rawQuery<Row>(db, text, [ledger.id, first, first + linesATime]), first)
     step(first / book.count)
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   for (const column of ['number', 'reference'] as const)
     if (reads.includes(column)) await confirm(db, ledger.id, book, column)
@@ -106,7 +106,7 @@ async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number
       hashes[line] = firsts.get(text) ?? line
     }
     waiting = []
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   const lines = await book.sorted([hashes])
   const shared = new Uint8Array(book.count + 1)
@@ -122,6 +122,6 @@ async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number
 async function textsAt(db: Reader, ledgerId: string, column: 'number' | 'reference', lines: readonly number[]) {
   const text = `select line, ${column} as said from ledger_row where ledger_id = ? and line in (?${', ?'.repeat(textsATime - 1)})`
   const filled = Array.from({length: textsATime}, (_, place) => lines[place] ?? 0)
-  const rows = await askPlainly<{line: number; said: string}>(db, text, [ledgerId, ...filled])
+  const rows = await rawQuery<{line: number; said: string}>(db, text, [ledgerId, ...filled])
   return new Map(rows.map(({line, said}) => [line, said]))
 }

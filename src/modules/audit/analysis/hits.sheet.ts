@@ -1,5 +1,5 @@
 // All hits of a result as a workbook.
-import {letOthersIn, type Reader, translator} from '#core'
+import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet, SheetOf} from '#services/exports'
@@ -40,7 +40,7 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
         yield [number, ...cells, noteOf(result.kind, hit, t), ...blank.map(() => null), text]
         text = null
       }
-      await letOthersIn()
+      await yieldToEventLoop()
     }
     // an empty sheet would read as if every row had been found clean
     if (text !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), text]

@@ -1,5 +1,5 @@
 // Runs tests and samples, and counts what they find. Of a test that hits very many rows only the largest are kept.
-import {letOthersIn, type Reader} from '#core'
+import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type AnalysisQuery,
@@ -62,7 +62,7 @@ export async function outcomesOf(
     const found = await counted(book, each.kind, await findIn(book, each))
     outcomes.push({...found, coverage: coverageIn(book, shapeOf(ledger), each)})
     step(reading + ((1 - reading) * outcomes.length) / asked.length)
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   return outcomes
 }
@@ -92,7 +92,7 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
     const fewer = largest(kept)
     if (fewer.length < kept.length) least = kept[fewer.length]?.amount ?? 0
     kept = kept.slice(0, fewer.length + 1)
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   const amount = isSummed && Number.isSafeInteger(all.amount) ? all.amount : null
   return {...all, amount, summary, hits: isSample(kind) ? kept : largest(kept)}

@@ -1,5 +1,5 @@
 // Sorts the lines of a ledger by radix, in little memory, and lets pages be answered between its passes.
-import {letOthersIn} from '#core'
+import {yieldToEventLoop} from '#core'
 
 /** A whole number for each line, or NaN where the row has none. Lines count from 1. */
 export type Numbers = Float32Array | Float64Array
@@ -23,13 +23,13 @@ export function sorter(count: number): Sorted {
     for (const key of keys.toReversed()) {
       const [least, most] = spanOf(key)
       for (let unit = 1; unit <= most - least; unit *= radix) {
-        await letOthersIn()
+        await yieldToEventLoop()
         takeDigits(digits, key, least, unit)
         spread(from, to, digits, starts.fill(0))
         ;[from, to] = [to, from]
       }
     }
-    await letOthersIn()
+    await yieldToEventLoop()
     return from
   }
 }

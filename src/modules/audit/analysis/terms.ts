@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {formatBaht, formatDay, readBaht} from '#thai'
 import type {FieldKind} from '#web'
-import {alsoBetween, baht, choice, optionalText, problemAt, thaiDate, wholeNumber} from '#web/fields'
+import {baht, choice, optionalText, problemAt, thaiDate, wholeNumber, withCrossChecks} from '#web/fields'
 import {madeSeed, mostInSample} from '../paper/sample.ts'
 import {type AnalysisQuery, type SampleKind, sampleKinds, type Terms} from './analysis.ts'
 
@@ -37,7 +37,7 @@ export const typedTerms = (terms: Partial<Terms>) =>
 
 /** The form of a test that has these parameters. */
 export const termsInput = (defaults: Partial<Terms>) =>
-  alsoBetween(
+  withCrossChecks(
     z.object(Object.fromEntries(typedTerms(defaults).map(({name}) => [name, termFields[name].read]))) as z.ZodType<
       Partial<Terms>
     >,
@@ -58,7 +58,7 @@ function boundsIn(text: string | null): number[] | null {
 
 /** Makes a seed if none was given. */
 export const sampleInput = (count: number) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       kind: choice(sampleKinds),
       size: wholeNumber(1, mostInSample),

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type Tx, unlessThere} from '#core'
+import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
@@ -13,7 +13,7 @@ export async function beginAnnualReport(tx: Tx, unitId: string, year: number): P
   tx.require('draft', 'AnnualAuditReport', {unitId})
   if (year > fiscalYearOf(tx.today)) throw invalidField('year', 'annualReport.problem.notBegun')
   const add = () => annualReports.add(tx, 'draft', {unitId, fiscalYear: year, state: 'draft'}, 'drafted')
-  return unlessThere({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
+  return insertOrRefuse({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
 }
 
 /** @throws Refusal not-found, forbidden; conflict: it has gone up, or is decided */

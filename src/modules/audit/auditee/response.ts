@@ -1,7 +1,6 @@
 // An agency's response to a finding: whether it agrees, why not, and what it will do, by whom and by when.
 import {z} from 'zod'
 import {
-  alsoBetween,
   choice,
   flag,
   optionalText,
@@ -10,6 +9,7 @@ import {
   requiredText,
   thaiDate,
   wholeNumber,
+  withCrossChecks,
 } from '#web/fields'
 import type {FindingResponseTable} from '../finding/tables.ts'
 
@@ -18,7 +18,7 @@ export const stances = ['agree', 'in-part', 'disagree'] as const
 const version = z.coerce.number().int().catch(0)
 
 /** `confirm`: the head of the agency answers and confirms in one step. `edition`: of the finding, as it was read. */
-export const responseInput = alsoBetween(
+export const responseInput = withCrossChecks(
   z.object({
     stance: choice(stances),
     reasons: optionalText(8000),

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, atOnce, inBatches, type Reader, visible, withEvents} from '#core'
+import {type Ability, awaitAll, inBatches, type Reader, visible, withEvents} from '#core'
 import {leftService, postedOn} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
@@ -132,7 +132,7 @@ export async function auditUnits(db: Reader, day: Day | null = null): Promise<Au
 /** The records of these auditors, with a constant number of queries. */
 export async function recordsOf(db: Reader, ids: string[]): Promise<AuditorRecords> {
   if (ids.length === 0) return {duties: [], trainings: [], acknowledgements: []}
-  return atOnce({
+  return awaitAll({
     duties: db.selectFrom('auditorDuty').selectAll().where('officialId', 'in', ids).orderBy('fromDay').execute(),
     trainings: db
       .selectFrom('auditorTraining')

@@ -2,7 +2,7 @@
 // proficiency.
 import {z} from 'zod'
 import {plainNumber} from '#thai'
-import {alsoBetween, choice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import type {AuditorDutyTable} from '../tables.ts'
 
 /** Duties that an auditor may not have (internal audit rule of the Ministry of Finance). */
@@ -19,7 +19,7 @@ export const auditorPath = (id: string): string => `${auditorsPath}/${id}`
 export const isHeldOn = ({fromDay, toDay}: Pick<AuditorDutyTable, 'fromDay' | 'toDay'>, day: string): boolean =>
   fromDay <= day && (toDay === null || day <= toDay)
 
-export const newDuty = alsoBetween(
+export const newDuty = withCrossChecks(
   z.object({
     kind: choice(dutyKinds),
     what: requiredText(255),

@@ -1,4 +1,4 @@
-import {can, type Deps, type Tx, unlessThere} from '#core'
+import {can, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -23,7 +23,7 @@ export async function draftCharter(tx: Tx, unitId: string, {text}: {text: string
     text,
     state: 'draft',
   } as const
-  return unlessThere({execute: () => charters.add(tx, 'draft', row, 'drafted')}, () =>
+  return insertOrRefuse({execute: () => charters.add(tx, 'draft', row, 'drafted')}, () =>
     conflict('audit.problem.draftThere'),
   )
 }

@@ -1,6 +1,6 @@
 // Reads everything that shows how an audit unit works, with the same few queries however many years it covers.
 import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
-import {atOnce, type Database, type Reader} from '#core'
+import {awaitAll, type Database, type Reader} from '#core'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {auditorsToJudgeOn, auditUnits, recordsOf} from '../auditor/auditor.store.ts'
 import type {AtReport} from '../engagement/at-report.ts'
@@ -15,7 +15,7 @@ const mostAuditors = 200
 
 /** The records of one unit since a day. Its auditors are those of `day`. */
 export async function conductRows(db: Reader, unitId: string, since: Day, day: Day) {
-  const {charters, plans, looks, units, ...rows} = await atOnce({
+  const {charters, plans, looks, units, ...rows} = await awaitAll({
     ...auditorsConducting(db, unitId, day),
     units: auditUnits(db),
     confirmations: db

@@ -1,10 +1,10 @@
 import {sql} from 'kysely'
-import {atOnce, type Reader} from '#core'
+import {awaitAll, type Reader} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 
 /** All charters that were ever in force, each with the days it was reviewed. */
 export function chartersConducted(db: Reader, unitId: string) {
-  return atOnce({
+  return awaitAll({
     charters: db
       .selectFrom('auditCharter')
       .select(['id', 'edition', 'approvedOn', 'publishedOn'])
@@ -24,7 +24,7 @@ export function chartersConducted(db: Reader, unitId: string) {
 /** What was planned since the fiscal year of a day, and on which basis. */
 export function plansConducted(db: Reader, unitId: string, since: Day) {
   const year = fiscalYearOf(since) - 1
-  return atOnce({
+  return awaitAll({
     plans: db
       .selectFrom('annualAuditPlan')
       .select(['id', 'fiscalYear', 'approvedOn', 'publishedOn'])

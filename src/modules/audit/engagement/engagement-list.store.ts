@@ -1,13 +1,13 @@
 // The list of engagements, with its years and the items of the plan for which none has been opened.
 import {
   type Ability,
-  askPlainly,
   askTexts,
   branches,
   byIndex,
   cachedTextsQuery,
   isServer,
   type Reader,
+  rawQuery,
   textsQuery,
 } from '#core'
 import {cacheFor} from '#lib'
@@ -157,7 +157,7 @@ const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
 /** The fiscal years that have engagements the reader may read, the latest first. */
 export async function engagementYears(db: Reader, ability: Ability, units: readonly string[]): Promise<number[]> {
   const [text, ...values] = yearsOf(db, reachedBy(db, ability, units))
-  return latestFirst((await askPlainly<{year: number}>(db, text, values)).map(({year}) => year))
+  return latestFirst((await rawQuery<{year: number}>(db, text, values)).map(({year}) => year))
 }
 
 /** The same years, taken from the rows of the list if it has any. */
@@ -175,6 +175,6 @@ const unopened = `select plan_item.lineage_id as lineageId, plan_item.what, plan
 
 /** Items of a year's plan in force for which no engagement has been opened, in the order of the plan. */
 export const unopenedItems = async (db: Reader, unitId: string, fiscalYear: number) =>
-  (await askPlainly<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgency)
+  (await rawQuery<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgency)
 
 export type UnopenedItem = Awaited<ReturnType<typeof unopenedItems>>[number]

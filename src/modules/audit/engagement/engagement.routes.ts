@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, gathered, type Tx, transact} from '#core'
+import {type Action, batched, can, canSome, type Deps, type Tx, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {
@@ -133,7 +133,7 @@ export async function engagementOf(ctx: Ctx, deps: Deps) {
 }
 
 async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
-  const deps = {...all, db: gathered(all.db)}
+  const deps = {...all, db: batched(all.db)}
   const {caller, lang} = ctx.state
   const {id = ''} = ctx.params
   const engagement = idPattern.test(id) ? await visibleOrDestroyed(deps.db, caller.ability, id) : undefined

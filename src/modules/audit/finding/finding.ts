@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {alsoBetween, optionalBaht, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
+import {optionalBaht, optionalText, optionalThaiDate, problemAt, requiredText, withCrossChecks} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable, FindingState, FindingTable} from '../tables.ts'
 
@@ -59,7 +59,7 @@ export const many = z
   .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])
 
 /** Only title, severity and agency are required. The page shows what is still missing. */
-export const findingInput = alsoBetween(
+export const findingInput = withCrossChecks(
   z.object({
     title: requiredText(240),
     severity: requiredText(60),

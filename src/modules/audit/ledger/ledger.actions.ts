@@ -1,4 +1,4 @@
-import {type Caller, can, type Deps, letOthersIn, type Tx} from '#core'
+import {type Caller, can, type Deps, type Tx, yieldToEventLoop} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type About, dropTable, type Intake} from '#services/imports'
 import {jobProgress, planJob} from '#services/jobs'
@@ -68,7 +68,7 @@ export async function confirmLedger(tx: Tx, {engagementId, id}: LedgerTable, {ve
 /** Deletes a ledger that was not confirmed, with its file and rows. */
 export async function removeLedger(tx: Tx, {engagementId, id}: LedgerTable): Promise<void> {
   const ledger = await unconfirmed(tx, engagementId, id, null)
-  while (await deleteSomeRows(tx.db, id)) await letOthersIn()
+  while (await deleteSomeRows(tx.db, id)) await yieldToEventLoop()
   await dropTable(tx, id)
   // its own history can no longer be reached
   await ledgers.remove(tx, ledger, 'removed', {subject: 'Engagement', subjectId: engagementId})

@@ -2,13 +2,13 @@
 import {z} from 'zod'
 import type {JobProgress} from '#services/jobs'
 import {
-  alsoBetween,
   choice,
   optionalBaht,
   optionalText,
   optionalWholeNumber,
   problemAt,
   requiredText,
+  withCrossChecks,
 } from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 
@@ -68,7 +68,7 @@ export type Tie = z.output<typeof tie>
 
 /** A ledger that does not agree with its control total, or has none, is confirmed only with a reason. */
 export const tieOf = (ledger: Figures) =>
-  alsoBetween(tie, ({controlTotal, controlCount, controlSource, differenceReason}) => {
+  withCrossChecks(tie, ({controlTotal, controlCount, controlSource, differenceReason}) => {
     if (controlTotal === undefined || controlCount === undefined || ledger.total === null) return []
     const by = Math.abs(ledger.total - (controlTotal ?? 0))
     const why = controlTotal === null ? 'noControl' : by > 0 ? 'totalDiffers' : 'countDiffers'

@@ -1,6 +1,6 @@
 // The risk and control matrix of an engagement: its rows, how grave a risk is, its gaps, and what a signature covers.
 import {z} from 'zod'
-import {alsoBetween, choice, optionalChoice, optionalText, problemAt, requiredText, ticked} from '#web/fields'
+import {choice, optionalChoice, optionalText, problemAt, requiredText, ticked, withCrossChecks} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
@@ -45,8 +45,8 @@ const controlProblems = ({control, controlOwner, frequency, controlKind}: Partia
     ? [problemAt('control', 'matrix.problem.noControl')]
     : []
 
-export const templateForm = alsoBetween(z.object({...labels, version}), controlProblems)
-export const rowForm = alsoBetween(z.object({...labels, procedures: someIds, version}), controlProblems)
+export const templateForm = withCrossChecks(z.object({...labels, version}), controlProblems)
+export const rowForm = withCrossChecks(z.object({...labels, procedures: someIds, version}), controlProblems)
 export const resultForm = z.object({result: choice(results), resultNote: requiredText(2000), version})
 export const testsForm = z.object({ids: ticked(), officialId: optionalText(26)})
 export const linkForm = z.object({rowId: requiredText(26), findingId: requiredText(26)})

@@ -1,5 +1,5 @@
 // Lists of an engagement's working papers, ordered by reference and without their long texts.
-import {type Ability, askPlainly, askTexts, cachedTextsQuery, isServer, type Reader, reaches, textsQuery} from '#core'
+import {type Ability, askTexts, cachedTextsQuery, isServer, type Reader, rawQuery, reaches, textsQuery} from '#core'
 import type {AuditProcedureTable, WorkingPaperTable} from '../engagement/tables.ts'
 
 const notes = '(select count(*) from review_note where paper_id = working_paper.id and cleared_at is null)'
@@ -103,7 +103,7 @@ export type WorkingPaperCounts = Record<WorkingPaperTable['state'], number>
 export async function papersByState(db: Reader, engagementId: string): Promise<WorkingPaperCounts> {
   const text = 'select state, count(*) as count from working_paper where engagement_id = ? group by state'
   const counts: WorkingPaperCounts = {draft: 0, prepared: 0, reviewed: 0}
-  for (const {state, count} of await askPlainly<{state: keyof WorkingPaperCounts; count: number}>(db, text, [
+  for (const {state, count} of await rawQuery<{state: keyof WorkingPaperCounts; count: number}>(db, text, [
     engagementId,
   ]))
     counts[state] = Number(count)

@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, can, type More, type Tx} from '#core'
+import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
@@ -52,7 +52,7 @@ export async function writeInPaper(
   tx: Tx,
   paper: WorkingPaperTable,
   changes: Partial<WorkingPaperTable> = {},
-): Promise<More> {
+): Promise<EventExtras> {
   const me = tx.actor.accountId
   const hands = [...new Set([...handsOf(paper), ...(me === null ? [] : [me])])]
   const drafted = {state: 'draft', reviewerId: null, preparedOn: null, editedById: me} as const

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, entity, namesFrom, type Reader, unlessThere, visible} from '#core'
+import {type Ability, entity, insertOrRefuse, namesFrom, type Reader, visible} from '#core'
 import {invalidField} from '#lib'
 import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 
@@ -47,7 +47,7 @@ export const visiblePaper = (
 
 /** @throws Refusal invalid at `reference`: another paper of the engagement has it */
 export const unlessTaken = <R>(execute: () => Promise<R>): Promise<R> =>
-  unlessThere({execute}, () => invalidField('reference', 'paper.problem.referenceTaken'))
+  insertOrRefuse({execute}, () => invalidField('reference', 'paper.problem.referenceTaken'))
 
 /** The last reference in the file. */
 export async function lastReference(db: Reader, engagementId: string): Promise<string | null> {

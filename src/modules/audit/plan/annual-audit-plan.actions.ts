@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Deps, type Tx, unlessThere} from '#core'
+import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -25,7 +25,7 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'AnnualAuditPlan', {unitId})
   const plan = {unitId, provinceId: unit.provinceId, fiscalYear: year}
-  const planId = await unlessThere({execute: () => plans.add(tx, 'draft', plan, 'drafted')}, () =>
+  const planId = await insertOrRefuse({execute: () => plans.add(tx, 'draft', plan, 'drafted')}, () =>
     invalidField('year', 'audit.problem.planThere', {year}),
   )
   const people = await auditorsToJudge(tx.db, {after: null, limit: 50})
@@ -122,7 +122,7 @@ export async function beginEdition(tx: Tx, planId: string, {reason}: {reason: st
   const {id: _, ...same} = from
   const number = (all[0]?.number ?? 0) + 1
   const next = {...same, number, ...undecided, changeReason: reason, ...notEarlier}
-  const {id: editionId} = await unlessThere({execute: () => editions.insert(tx, next)}, () =>
+  const {id: editionId} = await insertOrRefuse({execute: () => editions.insert(tx, next)}, () =>
     conflict('audit.problem.draftThere'),
   )
   const copies = (await itemsOf(tx.db, from.id)).map(

@@ -2,7 +2,6 @@
 // decides on each edition.
 import {z} from 'zod'
 import {
-  alsoBetween,
   baht,
   choice,
   optionalChoice,
@@ -12,6 +11,7 @@ import {
   requiredText,
   thaiDate,
   wholeNumber,
+  withCrossChecks,
 } from '#web/fields'
 import {approvers} from '../approver.ts'
 import {auditKinds} from '../audit-kind.ts'
@@ -30,7 +30,7 @@ const version = z.coerce.number().int().catch(0)
 export const newPlan = z.object({year: fiscalYear()})
 
 /** The basis and the capacity of the plan. Days are working days of one auditor. */
-export const planFoundation = alsoBetween(
+export const planFoundation = withCrossChecks(
   z.object({
     longTermPlanId: optionalText(26),
     foundation: optionalText(8000),
@@ -72,7 +72,7 @@ const months = many('audit.problem.month').transform((given, context) => {
   return z.NEVER
 })
 
-export const planItem = alsoBetween(
+export const planItem = withCrossChecks(
   z.object({
     what: requiredText(240),
     agencyId: requiredText(26),

@@ -2,7 +2,7 @@
 // audit.
 import {z} from 'zod'
 import {arabicDigits} from '#thai'
-import {alsoBetween, choice, choices, problemAt, requiredText, wholeNumber} from '#web/fields'
+import {choice, choices, problemAt, requiredText, wholeNumber, withCrossChecks} from '#web/fields'
 import type {PlanningBasisTable} from '../tables.ts'
 
 /** The default factors, with weights in hundredths. Each office can change them from a fiscal year on. */
@@ -83,7 +83,7 @@ const basisFields = z.object({
 })
 
 /** The weights must add up to 100, and the limit for high risk must be on the scale. */
-export const newBasis = alsoBetween(basisFields, (input) => {
+export const newBasis = withCrossChecks(basisFields, (input) => {
   const problems = []
   const weights = factorKeys.map((key) => input[key])
   const sum = weights.reduce<number>((total, weight) => total + (weight ?? 0), 0)

@@ -1,5 +1,5 @@
 // What every list of the universe needs first, read with one query: the unit's years, and its planning basis.
-import {askPlainly, type Reader} from '#core'
+import {type Reader, rawQuery} from '#core'
 import type {PlanningBasisTable, RiskAssessmentTable} from '../tables.ts'
 import {basisFor, type PlanningBasis} from './planning-basis.ts'
 
@@ -23,7 +23,7 @@ export async function planningYears(
 ): Promise<{years: PlanningYear[]; basis: PlanningBasis}> {
   const years: PlanningYear[] = []
   const bases: (Basis & {unitId: string; fromYear: number})[] = []
-  for (const row of await askPlainly<Row>(db, text, [unitId, unitId]))
+  for (const row of await rawQuery<Row>(db, text, [unitId, unitId]))
     if (row.id === null)
       years.push({fiscalYear: row.year, things: row.things, stamp: row.stamp, frozenAt: row.frozenAt})
     else bases.push({...row, unitId, fromYear: row.year})

@@ -1,4 +1,4 @@
-import {type More, type Reader, type Tx, type Writer, withEvents} from '#core'
+import {type EventExtras, type Reader, type Tx, type Writer, withEvents} from '#core'
 import {type Earlier, earlierWith, ofSameThing} from '../engagement/earlier.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 
@@ -14,7 +14,7 @@ export const procedures = withEvents('auditProcedure', {
 })
 
 /** An event about the programme as a whole. */
-export const tellOfProgramme = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: More) =>
+export const tellOfProgramme = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: EventExtras) =>
   procedures.tell(tx, {engagementId: id, unitId}, verb, more)
 
 /** Leaves the version alone, so that somebody who is editing the text meanwhile can still save it. */

@@ -1,7 +1,7 @@
 // A document request: when it is due, how late it is, and its forms.
 import {z} from 'zod'
 import {type Day, daysBetween} from '#thai'
-import {alsoBetween, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
+import {optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
@@ -22,7 +22,7 @@ export const linesOf = (text: string): string[] =>
 
 const version = z.coerce.number().int().catch(0)
 
-export const requestsInput = alsoBetween(
+export const requestsInput = withCrossChecks(
   z.object({
     what: requiredText(mostLines * longestLine),
     letter: optionalText(120),

@@ -1,4 +1,4 @@
-import {entity, inBatches, lockRow, namesFrom, type Reader, unlessThere, upsert, type Writer} from '#core'
+import {entity, inBatches, insertOrRefuse, lockRow, namesFrom, type Reader, upsert, type Writer} from '#core'
 import {cacheWhile, conflict} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 
@@ -28,7 +28,7 @@ export const lockedAssessment = (db: Writer, unitId: string, year: number): Prom
 
 /** @throws Refusal conflict: somebody else was faster */
 export const insertAssessment = (db: Writer, row: RiskAssessmentTable) =>
-  unlessThere(db.insertInto('riskAssessment').values(row), () => conflict('refusal.changed'))
+  insertOrRefuse(db.insertInto('riskAssessment').values(row), () => conflict('refusal.changed'))
 
 export const opinionsOf = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
   db.selectFrom('riskOpinion').selectAll().where('auditableId', '=', auditableId).orderBy('id').execute()

@@ -1,7 +1,7 @@
 // Days on which an auditor is not available for audits: leave, training, other work.
 import {z} from 'zod'
 import type {Day} from '#thai'
-import {alsoBetween, choice, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {schedulePath} from './slot.ts'
 
 export const leavesPath = `${schedulePath}/leaves`
@@ -21,5 +21,5 @@ const days = {
 const inOrder = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day}) =>
   fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : []
 
-export const newLeave = alsoBetween(z.object({officialId: requiredText(26), ...days}), inOrder)
-export const leaveChange = alsoBetween(z.object({...days, version: z.coerce.number().int().catch(0)}), inOrder)
+export const newLeave = withCrossChecks(z.object({officialId: requiredText(26), ...days}), inOrder)
+export const leaveChange = withCrossChecks(z.object({...days, version: z.coerce.number().int().catch(0)}), inOrder)

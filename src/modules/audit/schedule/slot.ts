@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Message, Problem} from '#lib'
 import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthOf} from '#thai'
-import {alsoBetween, choices, optionalText, problemAt, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import {choices, optionalText, problemAt, requiredText, thaiDate, wholeNumber, withCrossChecks} from '#web/fields'
 import type {EngagementSlotTable} from '../engagement/tables.ts'
 import {
   lengthOf,
@@ -44,8 +44,11 @@ const betweenDays = ({fromDay, toDay, personDays}: Days): Problem[] => {
 }
 
 /** `what`: `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement. */
-export const newSlot = alsoBetween(z.object({what: requiredText(60), ...placing}), betweenDays)
-export const slotChange = alsoBetween(z.object({...placing, version: z.coerce.number().int().catch(0)}), betweenDays)
+export const newSlot = withCrossChecks(z.object({what: requiredText(60), ...placing}), betweenDays)
+export const slotChange = withCrossChecks(
+  z.object({...placing, version: z.coerce.number().int().catch(0)}),
+  betweenDays,
+)
 export const slotSplit = z.object({onDay: thaiDate(), version: z.coerce.number().int().catch(0)})
 
 export type Placing = Pick<EngagementSlotTable, 'officialId' | 'fromDay' | 'toDay' | 'personDays'>

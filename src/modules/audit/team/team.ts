@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {can, type Tx} from '#core'
 import {forbidden} from '#lib'
 import type {Day} from '#thai'
-import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {isMember} from './team.store.ts'
@@ -45,7 +45,7 @@ export const newDisclosure = z.object({
   version,
 })
 
-export const newPeer = alsoBetween(
+export const newPeer = withCrossChecks(
   z.object({
     accountName: requiredText(120),
     office: requiredText(240),

@@ -3,7 +3,6 @@ import {z} from 'zod'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {
-  alsoBetween,
   baht,
   choice,
   optionalBaht,
@@ -12,6 +11,7 @@ import {
   problemAt,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 import type {StepKind, TortStepTable} from './tables.ts'
 import {moneyOf, type Step} from './tort.ts'
@@ -63,7 +63,10 @@ export function stepInput(kind: StepKind, around: Around): z.ZodType<StepInput> 
     nextDueOn: of('nextDueOn', thaiDate(), optionalThaiDate()),
     words: text('words'),
   })
-  return alsoBetween(schema, (input) => [...dayProblems(kind, input, around), ...amountProblems(kind, input, around)])
+  return withCrossChecks(schema, (input) => [
+    ...dayProblems(kind, input, around),
+    ...amountProblems(kind, input, around),
+  ])
 }
 
 type TortStepValues = Partial<StepInput>

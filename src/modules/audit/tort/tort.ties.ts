@@ -1,6 +1,6 @@
 // Keeps the cases of an agency from auditors who are impaired with regard to it, through their abilities.
 import {hasRole, type Listener, type Reader, type Recorded, type TiesOf} from '#core'
-import {bumpAccess, holders} from '#services/accounts'
+import {holders, invalidateAbility} from '#services/accounts'
 import {barsInEach} from '../finding/bars.ts'
 import {barredTorts, findingsInTort, tortsToHandOver} from './tort.store.ts'
 
@@ -30,7 +30,7 @@ export const renewTortTies: Listener = {
       .where('id', 'in', holders(db, ['auditor', 'chief-auditor'], today))
       .orderBy('id')
       .execute()
-    if (await concerns(db, changes, auditors)) for (const {id} of auditors) await bumpAccess(db, id)
+    if (await concerns(db, changes, auditors)) for (const {id} of auditors) await invalidateAbility(db, id)
   },
 }
 

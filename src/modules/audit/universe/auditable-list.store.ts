@@ -2,13 +2,13 @@
 // filters; each follows a single index in the order of the list and reads only the columns shown.
 import {
   type Ability,
-  askPlainly,
   askTexts,
   byIndex,
   cachedTextsQuery,
   isServer,
-  partOf,
+  likePattern,
   type Reader,
+  rawQuery,
   reaches,
   type Shown,
   textsQuery,
@@ -47,7 +47,7 @@ export function filtered(
 
 const namedWith = (parts: string[]): Condition => [
   `(${parts.map(() => "name like ? escape '!'").join(' or ')})`,
-  ...parts.map(partOf),
+  ...parts.map(likePattern),
 ]
 
 function levelled(
@@ -190,7 +190,7 @@ export async function countAuditables(
   if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return 0
   const text = `select count(*) as count from (select id from auditable where ${whereOf(asks.conditions)} limit ${most}) as found`
   const read = async () => {
-    const [found] = await askPlainly<{count: number}>(db, text, valuesOf(asks.conditions))
+    const [found] = await rawQuery<{count: number}>(db, text, valuesOf(asks.conditions))
     return Number(found?.count ?? 0)
   }
   return stamp === null ? read() : cachedCount(db, keyOf(asks, most), stamp, read)

@@ -41,8 +41,8 @@ import {
 import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
 import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
 import {universeFiltersPage, universePage} from './universe.page.ts'
-import {requestedUniverse} from './universe-params.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
+import {requestedUniverse} from './universe-params.ts'
 import {universeSheet} from './universe-workbook.ts'
 
 const one = `${universePath}/:id`

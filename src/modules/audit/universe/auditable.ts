@@ -2,7 +2,6 @@
 import {z} from 'zod'
 import {idPattern} from '#lib'
 import {
-  alsoBetween,
   choice,
   optionalBaht,
   optionalChoice,
@@ -12,6 +11,7 @@ import {
   problemAt,
   requiredText,
   wholeNumber,
+  withCrossChecks,
 } from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
 
@@ -62,8 +62,8 @@ function moneyProblems({kind, budgetSource, budget, disbursed}: AuditableValues)
   return problems
 }
 
-export const newAuditable = alsoBetween(z.object({...fields, year: fiscalYear()}), moneyProblems)
-export const auditableChange = alsoBetween(
+export const newAuditable = withCrossChecks(z.object({...fields, year: fiscalYear()}), moneyProblems)
+export const auditableChange = withCrossChecks(
   z.object({...fields, version: z.coerce.number().int().catch(0)}),
   moneyProblems,
 )

@@ -1,5 +1,5 @@
 // Reads what a unit knows of the things it has audited. Whoever may read its universe may read all of this.
-import {atOnce, inBatches, type Reader, withEvents} from '#core'
+import {awaitAll, inBatches, type Reader, withEvents} from '#core'
 import {cacheWhile} from '#lib'
 import {openStates} from '../finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../tables.ts'
@@ -74,7 +74,7 @@ async function kinOf(db: Reader, lines: string[]): Promise<Known[]> {
 }
 
 export async function readTrackRecords(db: Reader, unitId: string): Promise<TrackOf> {
-  const {others, ...read} = await atOnce({
+  const {others, ...read} = await awaitAll({
     planned: planned(db, unitId),
     tied: tied(db, unitId),
     open: openByEngagement(db, unitId),

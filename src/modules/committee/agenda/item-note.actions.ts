@@ -1,4 +1,4 @@
-import {type Tx, unlessThere} from '#core'
+import {insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, type Keys, notFound} from '#lib'
 import {visibleItem} from './agenda-item.store.ts'
 import {lockedNote, notes} from './item-note.store.ts'
@@ -23,7 +23,7 @@ export async function writeNote(
   const row = await lockedNote(tx.db, itemId, accountId)
   if ((row?.version ?? 0) !== version) throw there()
   if (!row && text !== null)
-    await unlessThere(
+    await insertOrRefuse(
       {execute: () => notes.add(tx, {itemId, accountId, textSealed: sealNote(keys, text)}, 'written')},
       there,
     )

@@ -1,7 +1,7 @@
 // A committee kept by an office. Its kind says what the law requires of it.
 import {z} from 'zod'
 import type {Day} from '#thai'
-import {alsoBetween, choice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
 import {committeeKinds} from './committee-kind.ts'
 
@@ -36,7 +36,7 @@ export const standsOn = ({closedOn}: Pick<CommitteeTable, 'closedOn'>, day: Day)
 const lastDayAfterFirst = (from: string | undefined, to: string | null | undefined) =>
   from && to && to < from ? [problemAt('toDay', 'committee.problem.endsBeforeItBegins')] : []
 
-export const termRenewal = alsoBetween(
+export const termRenewal = withCrossChecks(
   z.object({fromDay: thaiDate(), toDay: optionalThaiDate(), letter: optionalText(255), version: seen}),
   ({fromDay, toDay}) => lastDayAfterFirst(fromDay, toDay),
 )

@@ -2,7 +2,6 @@
 import {z} from 'zod'
 import type {Day} from '#thai'
 import {
-  alsoBetween,
   choice,
   choices,
   flag,
@@ -12,6 +11,7 @@ import {
   requiredText,
   thaiDate,
   wholeNumber,
+  withCrossChecks,
 } from '#web/fields'
 import type {KindVersion} from './committee-kind.ts'
 
@@ -74,7 +74,7 @@ const inOrder = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
   fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'committee.problem.endsBeforeItBegins')] : []
 
 export const newMember = (params: MemberFormQuery, kind: KindVersion) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       ...whoFields[params.way],
       ...(params.way === 'person' && params.capacity === 'chair' ? {inspector: flag()} : {}),
@@ -89,7 +89,7 @@ export type MemberChange = Omit<NewMember, 'replacesId' | 'officialId' | 'positi
 
 /** A change cannot replace the person. Only the name of somebody from outside can be corrected. */
 export const memberChange = (params: MemberFormQuery, kind: KindVersion) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       ...(params.way === 'person' ? whoFields.person : {}),
       ...(params.way === 'person' && params.capacity === 'chair' ? {inspector: flag()} : {}),

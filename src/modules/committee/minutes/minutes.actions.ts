@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, system, type Tx, translator, unlessThere} from '#core'
+import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
@@ -35,7 +35,9 @@ export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   const {committeeId, unitId} = meeting
   const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name} as const
-  await unlessThere({execute: () => allMinutes.add(tx, null, begun, 'begun')}, () => conflict('minutes.problem.there'))
+  await insertOrRefuse({execute: () => allMinutes.add(tx, null, begun, 'begun')}, () =>
+    conflict('minutes.problem.there'),
+  )
 }
 
 type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}

@@ -1,7 +1,7 @@
 // Letters of a committee of good governance: advice to an agency, and notice of neglect or corruption (GT-03).
 import {z} from 'zod'
 import type {Day} from '#thai'
-import {alsoBetween, choice, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import type {OversightLetterTable, OversightVisitTable} from './tables.ts'
 
 /** Neglect or corruption must be reported to one of these two. */
@@ -11,7 +11,7 @@ const version = z.coerce.number().int().catch(0)
 
 /** `notBefore`: the day of the visit that the letter is about. */
 export const letterForm = ({today, notBefore}: {today: Day; notBefore: Day | null}) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       addressee: choice(addressees),
       letter: requiredText(255),
@@ -24,7 +24,7 @@ export const letterForm = ({today, notBefore}: {today: Day; notBefore: Day | nul
 export type LetterInput = z.output<ReturnType<typeof letterForm>>
 
 export const answerForm = ({today, notBefore}: {today: Day; notBefore: Day}) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({answeredOn: thaiDate(), answerLetter: optionalText(255), answer: requiredText(20_000), version}),
     ({answeredOn}) => dayProblems('answeredOn', answeredOn, {today, notBefore}, 'oversight.problem.beforeTheLetter'),
   )

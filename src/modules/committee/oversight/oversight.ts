@@ -2,7 +2,6 @@
 import {z} from 'zod'
 import type {Day} from '#thai'
 import {
-  alsoBetween,
   choice,
   choices,
   optionalBaht,
@@ -11,6 +10,7 @@ import {
   requiredText,
   thaiDate,
   wholeNumber,
+  withCrossChecks,
 } from '#web/fields'
 import {committeePath} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
@@ -44,7 +44,7 @@ export const findings = ['nothing', 'neglect', 'corruption'] as const
 
 /** `members`: the names that can be ticked. */
 export const visitForm = (members: readonly string[], today: Day) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       visitedOn: thaiDate(),
       members: choices(members),

@@ -1,7 +1,7 @@
 // หนังสือแจ้งมติ: the letter that tells somebody what a committee resolved.
 import {z} from 'zod'
 import type {Day} from '#thai'
-import {alsoBetween, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
+import {optionalText, optionalThaiDate, problemAt, requiredText, withCrossChecks} from '#web/fields'
 import {resolutionPath} from './resolution.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
@@ -11,7 +11,7 @@ export const letterPath = ({id, resolutionId}: Pick<ResolutionLetterTable, 'id' 
 
 /** Number and date are entered together, when the letter is sent. */
 export const letterForm = ({today, resolvedOn}: {today: Day; resolvedOn: Day}) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       concerned: optionalText(255),
       addressee: requiredText(255),

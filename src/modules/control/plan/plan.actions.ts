@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type Tx, unlessThere} from '#core'
+import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {propose} from '#services/approvals'
 import {addMonths} from '#thai'
@@ -14,7 +14,7 @@ type Proposal = {route: string | null; note: string | null}
 /** `copy`: it begins with last year's risks, as grave as they were found at last, and their days a year later. */
 export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
   const execute = () => plans.add(tx, 'edit', {unitId, fiscalYear, state: 'draft'}, 'begun')
-  const planId = await unlessThere({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
+  const planId = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
   const earlier = copy && (await ofYear(tx.db, 'riskPlan', unitId, fiscalYear - 1))
   const copies = (earlier ? await risksOf(tx.db, earlier.id) : []).map(
     ({kind, process, risk, response, measure, owner, dueOn, ...was}) => ({

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, differs, type Reader, type Tx, unlessThere} from '#core'
+import {assertUnchanged, type Deps, differs, insertOrRefuse, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
 import {propose} from '#services/approvals'
@@ -29,7 +29,7 @@ async function call(tx: Tx, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalY
 export async function callAgencies(tx: Tx, unitId: string, input: Call & {fiscalYear: number}): Promise<string> {
   const {fiscalYear, dueOn} = input
   const execute = () => reports.add(tx, 'edit', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
-  const id = await unlessThere({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
+  const id = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
   await call(tx, {id, unitId, fiscalYear}, input.agencies)
   return id
 }

@@ -1,5 +1,5 @@
 // Keeps bars in force while matters are joined, parted and put before committees, and finds them for stored matters.
-import {letOthersIn, type Recorded, type Tx, transact} from '#core'
+import {type Recorded, type Tx, transact, yieldToEventLoop} from '#core'
 import {renewAbilities} from '#services/accounts'
 import {hashOf, withdrawRequest} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
@@ -62,7 +62,7 @@ export const barStored: JobRunner = async (deps, {caller, signal}) => {
       if (mentionedIn(text, holders).length > 0)
         await transact(deps, caller, async (tx) => barMentioned(tx, await matters.locked(tx, id, null), text))
     }
-    await letOthersIn()
+    await yieldToEventLoop()
     rows = await unaskedAfter(deps.db, ids.at(-1) ?? '')
   }
   return {}

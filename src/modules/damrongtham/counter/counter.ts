@@ -2,8 +2,8 @@
 
 import type {Module} from '#core'
 import {lazy} from '#lib'
-import {disputeRuleSubject} from '../consumer/consumer.rule-subject.ts'
 import {offeredDisputes} from '../consumer/consumer.offer.ts'
+import {disputeRuleSubject} from '../consumer/consumer.rule-subject.ts'
 import {disputeRecords} from '../consumer/consumer.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {requestRuleSubject} from '../permission/permission.rule-subject.ts'

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, amongFew, cachedQuery, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, visible, withoutIndex} from '#core'
 import {cacheFor} from '#lib'
 import {mattersFor} from '../list/list.store.ts'
 import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
@@ -15,7 +15,7 @@ export const countsQuery = (db: Reader, ability: Ability) =>
     .select(['state', sql<number>`count(*)`.as('count'), sql<number>`count(*) - count(district)`.as('unplaced')])
     .select(sql<number>`count(*) - count(concern_asked_on)`.as('unasked'))
     .where('state', 'in', openStates)
-    .where(amongFew(visible(ability, 'read', matterSubject, 'matter')))
+    .where(withoutIndex(visible(ability, 'read', matterSubject, 'matter')))
     .groupBy('state')
 
 /** The urgent ones, then those that have waited longest. */

@@ -6,7 +6,7 @@ import {isReceiptCode, newReceiptCode, receiptHash} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {addYears, fiscalYearOf} from '#thai'
 import type {State, Upload} from '#web'
-import {alsoBetween, optionalWholeNumber, problemAt, readForm} from '#web/fields'
+import {optionalWholeNumber, problemAt, readForm, withCrossChecks} from '#web/fields'
 import {addBars, barMentioned} from '../concern/concern.actions.ts'
 import {readConcern} from '../concern/concern.form.ts'
 import {barsOf} from '../concern/concern.store.ts'
@@ -77,7 +77,7 @@ export async function enterMatter(
   const wrongCode = isReceiptCode(code) && !opened ? [] : [problemAt('', 'desk.problem.code')]
   const input = matterInput(choicesOf(await listsOn(db, today))).extend({...petitionerInput.shape, waited})
   const values = readForm(
-    alsoBetween(input, (read) => [...petitionerProblems(read), ...dayProblems(read.receivedOn, today)]),
+    withCrossChecks(input, (read) => [...petitionerProblems(read), ...dayProblems(read.receivedOn, today)]),
     body,
     [...problems, ...concern.problems, ...wrongFiles, ...wrongCode],
   )
@@ -107,7 +107,7 @@ export async function correctMatter(tx: Tx, keys: Keys, id: string, body: Body):
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (Number(body.version) !== matter.version) throw conflict('refusal.changed')
   const {aboutId, problems} = await aboutIn(tx.db, tx.ability, body, id)
-  const input = alsoBetween(matterInput(choicesOf(await listsOn(tx.db, tx.today), matter)), ({receivedOn}) =>
+  const input = withCrossChecks(matterInput(choicesOf(await listsOn(tx.db, tx.today), matter)), ({receivedOn}) =>
     receivedOn === matter.receivedOn
       ? []
       : [...dayProblems(receivedOn, tx.today), ...movedProblems(matter, receivedOn)],

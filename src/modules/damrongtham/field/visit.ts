@@ -1,7 +1,7 @@
 // A site visit (การลงพื้นที่): officers go to the place of a matter and write down what they found.
 import {z} from 'zod'
 import {arabicDigits, type Day, formatDay} from '#thai'
-import {alsoBetween, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
+import {optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {matterPath} from '../matter/matter.ts'
 
 declare module '#core' {
@@ -47,7 +47,7 @@ export const longest = {place: 240, coordinates: 60, visitors: 2000, found: 16_0
 
 /** A visit lies between the day on which its matter came and today. */
 export const visitInput = (receivedOn: Day, today: Day) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       visitedOn: thaiDate(),
       place: requiredText(longest.place),

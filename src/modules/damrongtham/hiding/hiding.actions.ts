@@ -3,7 +3,7 @@ import {differs, type Reader, type Tx} from '#core'
 import {filesOfRecords, removeFile} from '#services/files'
 import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
 import type {State} from '#web'
-import {alsoBetween, choices, optionalText, problemAt, readForm, requiredText} from '#web/fields'
+import {choices, optionalText, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
 import {joinedTo} from '../joining/joining.store.ts'
 import {hideInLinks} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
@@ -55,7 +55,7 @@ export async function hideInMatter(tx: Tx, id: string, body: State['body']): Pro
     phrases === null && fileIds?.length === 0
       ? [problemAt('phrases', 'desk.problem.nothingToHide')]
       : phraseProblems(linesOf(phrases), texts)
-  const values = readForm(alsoBetween(input, between), body)
+  const values = readForm(withCrossChecks(input, between), body)
   const hide = hiderOf(linesOf(values.phrases))
   const reason = hide(values.reason)
   // first, while it can still be seen that a letter which awaits its signature changes

@@ -9,10 +9,10 @@ import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {type LinkClock, linkClock} from './clock.ts'
 import {acts, type Entered, entryProblems, isOnPaper, mayEnter} from './entry.ts'
 import {followAgencies} from './follow.ts'
-import {enter, lockLink, restand} from './lock.ts'
 import {agenciesOf, bodyOf} from './letter.ts'
 import {originOf} from './link.store.ts'
 import {entrySubject, isSameBody} from './link.ts'
+import {enter, lockLink, restand} from './lock.ts'
 import type {ActName, LinkTable} from './tables.ts'
 
 type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}

@@ -5,9 +5,9 @@ import {directoryOn, type Successor, successorOf} from '#modules/personnel'
 import {forgetDispatches} from '#services/dispatch'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
-import {enter, lockLink, restand} from './lock.ts'
 import {leftBehind, links, linksOf, originOf, withClosedAgencies} from './link.store.ts'
 import {isLive, isSameBody, linkSubject} from './link.ts'
+import {enter, lockLink, restand} from './lock.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
 const atOnce = 500

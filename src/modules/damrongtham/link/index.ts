@@ -6,9 +6,9 @@ import type {PanelsFor} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {linkPaper, linkSubject} from './link.ts'
 
-export {linkRuleSubject} from './rule-subject.ts'
 export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
+export {linkRuleSubject} from './rule-subject.ts'
 export {linkNav, linkTasks, linkTiles} from './tasks.ts'
 
 export const linkJobs = {'damrongtham.remind': lazy(async () => (await import('./remind.ts')).remindNightly)}

@@ -1,6 +1,6 @@
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
-import {decisionPath, decisionsOf, lastWords} from '#services/approvals'
+import {decisionPath, decisionsOf, lastRemarks} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -64,7 +64,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const isTold = await tellsAgency(ctx, deps, link, origin)
   const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
   const links = waysOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
-  const returned = paper && link.state === 'returned' ? await lastWords(db, paper.id) : null
+  const returned = paper && link.state === 'returned' ? await lastRemarks(db, paper.id) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const knowsPaper = paper && can(caller.ability, 'read', 'Decision', paper)
   show(ctx, deps, 'damrongtham/link/show', {

@@ -7,10 +7,10 @@ import type {Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
 import {type LinkClock, linkClock} from './clock.ts'
 import {followAgencies} from './follow.ts'
-import {enter, lockLink} from './lock.ts'
 import {reminderForm} from './letter.paper.ts'
 import {awaitedLinks, entriesOf} from './link.store.ts'
 import {linkSubject} from './link.ts'
+import {enter, lockLink} from './lock.ts'
 import type {LinkTable} from './tables.ts'
 
 function isOwed(clock: LinkClock, {lastNewsOn, reminders}: Pick<LinkTable, 'lastNewsOn' | 'reminders'>, today: Day) {

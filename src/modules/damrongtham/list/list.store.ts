@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, type Action, amongFew, cachedQuery, partOf, type Reader, visible} from '#core'
+import {type Ability, type Action, cachedQuery, likePattern, type Reader, visible, withoutIndex} from '#core'
 import {cacheFor} from '#lib'
 import {comparedLength, searchText} from '#thai'
 import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
@@ -31,7 +31,7 @@ export const mattersFor = (db: Reader, ability: Ability, action: Action<'Matter'
   db
     .selectFrom('matter')
     .select(shown)
-    .where(amongFew(visible(ability, forRows(action), matterSubject, 'matter')))
+    .where(withoutIndex(visible(ability, forRows(action), matterSubject, 'matter')))
 
 type Values = Record<string, string | number | undefined>
 
@@ -47,7 +47,7 @@ export function valuesOf({q = '', year, state, district, ...same}: ListQuery): V
     ...(state && (state === 'open' ? {open: 1} : {state})),
     ...(district && (district === nowhere ? {unplaced: 1} : {district})),
     ...number,
-    ...Object.fromEntries(words.map((word, at) => [`word ${at}`, partOf(searchText(word))])),
+    ...Object.fromEntries(words.map((word, at) => [`word ${at}`, likePattern(searchText(word))])),
   }
 }
 
@@ -60,7 +60,7 @@ export function listQuery(db: Reader, ability: Ability, values: Values) {
     query = query.where('unitId', 'in', provinces(db)).where(is('fiscalYear', fiscalYear)).where(is('number', number))
   if (year) query = query.where(is('fiscalYear', year))
   // nearly all matters are closed, so a year finds them sooner
-  if (state) query = query.where(year ? amongFew(is('state', state)) : is('state', state))
+  if (state) query = query.where(year ? withoutIndex(is('state', state)) : is('state', state))
   if (open) query = query.where('state', 'in', openStates)
   if (before) query = query.where('id', '<', String(before))
   for (const [name, value] of Object.entries(content))
@@ -112,7 +112,7 @@ const mostCompared = 300
 export const latestIn = (db: Reader, ability: Ability, district: string | null) =>
   mattersFor(db, ability)
     .select(sql<string>`substr(what, 1, ${sql.lit(comparedLength)})`.as('what'))
-    .where(amongFew(sql`state <> ${'joined' satisfies MatterState}`))
+    .where(withoutIndex(sql`state <> ${'joined' satisfies MatterState}`))
     .$if(district !== null, (query) =>
       query.where((where) => where.or([where('district', '=', district), where('district', 'is', null)])),
     )

@@ -5,7 +5,6 @@ import {readSetting} from '#services/settings'
 import {addYears, type Day} from '#thai'
 import type {State, Upload} from '#web'
 import {
-  alsoBetween,
   choice,
   optionalText,
   optionalWholeNumber,
@@ -14,6 +13,7 @@ import {
   requiredText,
   thaiDate,
   wholeNumber,
+  withCrossChecks,
 } from '#web/fields'
 import {keepPictures, pictureProblems} from '../field/pictures.ts'
 import {type Lists, listsOn} from '../lists.ts'
@@ -48,7 +48,7 @@ async function planFrom({db, today}: Tx, body: Body, own?: OutingTable) {
     villages: requiredText(longest.villages),
     officers: requiredText(longest.officers),
   })
-  const checked = alsoBetween(input, ({onDay}) => dayProblems(onDay, today, own))
+  const checked = withCrossChecks(input, ({onDay}) => dayProblems(onDay, today, own))
   const {place, ...values} = readForm(checked, body)
   const [district = '', subdistrict = ''] = place.split(' ')
   return {...values, district, subdistrict}
@@ -69,7 +69,7 @@ export async function correctOuting(tx: Tx, id: string, body: Body): Promise<voi
 export async function postponeOuting(tx: Tx, id: string, body: Body): Promise<void> {
   const outing = await lockForUpdate(tx, id, body)
   if (outing.state === 'held') throw conflict('outing.problem.held')
-  const input = alsoBetween(z.object({onDay: thaiDate(), why: requiredText(longest.why)}), ({onDay}) =>
+  const input = withCrossChecks(z.object({onDay: thaiDate(), why: requiredText(longest.why)}), ({onDay}) =>
     onDay === outing.onDay && outing.state === 'planned'
       ? [problemAt('onDay', 'outing.problem.sameDay')]
       : dayProblems(onDay, tx.today),
@@ -102,7 +102,7 @@ export async function reportOuting(tx: Tx, id: string, sent: {body: Body; upload
   const counts = Object.fromEntries(fields.map((name) => [name, optionalWholeNumber(0, mostPeople)]))
   const input = z.object({...counts, people: wholeNumber(0, mostPeople), remarks: optionalText(longest.remarks)})
   const countOf = (input: Record<string, unknown>, field: string) => Number(input[field] ?? 0)
-  const checked = alsoBetween(input, ({people = mostPeople, ...input}) =>
+  const checked = withCrossChecks(input, ({people = mostPeople, ...input}) =>
     fields
       .filter((field) => countOf(input, field) > people)
       .map((field) => problemAt(field, 'outing.problem.moreThanAll', {people})),

@@ -1,4 +1,4 @@
-import {type Ability, amongFew, entity, type Reader, visible, withEvents} from '#core'
+import {type Ability, entity, type Reader, visible, withEvents, withoutIndex} from '#core'
 import {matterSubject} from '../matter/matter.ts'
 import type {Headings, Outside} from './outside.ts'
 
@@ -67,7 +67,7 @@ const waiting = (db: Reader, ability: Ability, {unitId, systemName}: Outside) =>
       join.onRef('there.matterId', '=', 'matter.id').on('there.systemName', '=', systemName),
     )
     .where((where) =>
-      amongFew(where.and([visible(ability, 'read', matterSubject, 'matter'), where('matter.unitId', '=', unitId)])),
+      withoutIndex(where.and([visible(ability, 'read', matterSubject, 'matter'), where('matter.unitId', '=', unitId)])),
     )
     .where('matter.destroyedOn', 'is', null)
     .where((where) =>

@@ -4,7 +4,7 @@ import {conflict, newId, seal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {addDays, fiscalYearOf} from '#thai'
-import {alsoBetween, choices, problemAt, readForm, requiredText} from '#web/fields'
+import {choices, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
 import {lawOf} from '../counter/law.ts'
 import {type Body, dayWithin, named, optionalDayWithin, takeStep} from '../counter/step.ts'
 import {requestPapers} from './permission.papers.ts'
@@ -25,7 +25,7 @@ export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, body:
     papers: choices(papers).transform((brought) => papers.filter((paper) => !brought.includes(paper))),
     supplyBy: optionalDayWithin(null, null),
   })
-  const checked = alsoBetween(form, ({papers: gaps, supplyBy, receivedOn}) => {
+  const checked = withCrossChecks(form, ({papers: gaps, supplyBy, receivedOn}) => {
     if (!gaps?.length) return []
     if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
     return supplyBy && receivedOn && supplyBy < receivedOn

@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {archiveIssued} from '#services/documents'
 import {addDays} from '#thai'
 import {fieldsIn, optionsOf} from '#web'
-import {alsoBetween, choice, choices, optionalText, problemAt, readForm, requiredText} from '#web/fields'
+import {choice, choices, optionalText, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
 import {dayWithin, letterField, optionalDayWithin, type Step, type Steps, typedDay} from '../counter/step.ts'
 import {requestPapers} from './permission.papers.ts'
 import {delays, requests} from './permission.store.ts'
@@ -77,7 +77,7 @@ const decision: Step<Case> = {
     decidedOn: typedDay(decidedOn ?? today),
   }),
   async take(tx, _parts, it, body) {
-    const form = alsoBetween(
+    const form = withCrossChecks(
       z.object({
         decision: choice(decisions),
         grounds: optionalText(long.max),

@@ -4,7 +4,7 @@ import {conflict, type Keys} from '#lib'
 import {filesOfRecord} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import type {State} from '#web'
-import {alsoBetween, choices, problemAt, readForm, requiredText} from '#web/fields'
+import {choices, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
 import {petitionerFrom, petitionerInput, petitionerProblems} from '../entry/entry.ts'
 import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -60,7 +60,7 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, body: Bo
       identityParts.map((part) => [part, read[part] ?? (read.erase?.includes(part) ? null : (was?.[part] ?? null))]),
     ) as Identity
   const staysSecret = matter.petitionerKind === 'secret' && !can(tx.ability, 'settle', matterSubject, matter)
-  const input = alsoBetween(contactInput, (read) => [
+  const input = withCrossChecks(contactInput, (read) => [
     ...(staysSecret && read.petitionerKind !== 'secret' ? [problemAt('petitionerKind', 'desk.problem.headOnly')] : []),
     ...petitionerProblems({...read, ...merged(read)}),
   ])

@@ -1,7 +1,7 @@
 // Each count is one statement, however many matters there are.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, type Action, amongFew, type Reader, translator, visible} from '#core'
+import {type Ability, type Action, type Reader, translator, visible, withoutIndex} from '#core'
 import {unrecordedOf} from '#services/settings'
 import type {Day} from '#thai'
 import {matterSubject} from '../matter/matter.ts'
@@ -21,7 +21,7 @@ const standingAt = (db: Reader, among: Expression<SqlBool>, {until}: Period) =>
   db
     .selectFrom('matter')
     .innerJoin('matterStanding as standing', 'standing.matterId', 'matter.id')
-    .where(amongFew(among))
+    .where(withoutIndex(among))
     .where('matter.receivedOn', '<=', until)
     .where('standing.fromDay', '<=', until)
     .where('standing.toDay', '>=', until)
@@ -73,7 +73,7 @@ export const countPlaces = async (db: Reader, ability: Ability, period: Period):
 export async function countByAgency(db: Reader, ability: Ability, {from, until}: Pick<Period, 'from' | 'until'>) {
   const rows = await db
     .selectFrom('matter')
-    .where(amongFew(visible(ability, 'count', matterSubject, 'matter')))
+    .where(withoutIndex(visible(ability, 'count', matterSubject, 'matter')))
     .where('receivedOn', '>=', from)
     .where('receivedOn', '<=', until)
     .where('state', 'not in', ['handed-over', 'joined'])

@@ -4,7 +4,7 @@ import {conflict, invalidField} from '#lib'
 import {postsHeldOn, recordTraining} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import * as field from '#web/fields'
-import {alsoBetween, problemAt, readForm} from '#web/fields'
+import {problemAt, readForm, withCrossChecks} from '#web/fields'
 import {type Body, backwards, version} from '../requested-year.ts'
 import {assertOpen, isClosed} from '../year/year.ts'
 import {participantsFor, participantsOf} from './course.store.ts'
@@ -15,7 +15,7 @@ export const mostPlaces = 500
 
 const row = field.optionalText(240)
 const courseForm = (named: number) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       title: field.requiredText(240),
       need: row,

@@ -4,7 +4,7 @@ import {forbidden, invalid, invalidField, notFound} from '#lib'
 import {decorationNames, lockProvince, provinceOfUnit, recordDecorations, serviceMedal} from '#modules/personnel'
 import type {Day} from '#thai'
 import {type Ctx, nothingElse, readTicks, tickedAmong} from '#web'
-import {alsoBetween, choice, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {type Proposal, proposals} from './decoration.ts'
 import {type Listed, listOf, thisYear, type View} from './list.ts'
 import {holds, usualName} from './reach.ts'
@@ -24,10 +24,12 @@ const notYet = (field: string, day: Day | undefined, today: Day) =>
   day && day > today ? [problemAt(field, 'decoration.problem.notYet')] : []
 
 const sending = (today: Day) =>
-  alsoBetween(z.object({letter: requiredText(100), sentOn: thaiDate()}), ({sentOn}) => notYet('sentOn', sentOn, today))
+  withCrossChecks(z.object({letter: requiredText(100), sentOn: thaiDate()}), ({sentOn}) =>
+    notYet('sentOn', sentOn, today),
+  )
 
 const announcing = (year: number, today: Day) =>
-  alsoBetween(z.object({gazette: requiredText(200), grantedOn: thaiDate()}), ({grantedOn}) =>
+  withCrossChecks(z.object({gazette: requiredText(200), grantedOn: thaiDate()}), ({grantedOn}) =>
     grantedOn && thisYear(grantedOn) < year
       ? [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
       : notYet('grantedOn', grantedOn, today),

@@ -1,10 +1,9 @@
 import {z} from 'zod'
-import {type Action, can, differs, type Tx, unlessThere} from '#core'
+import {type Action, can, differs, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService} from '#modules/personnel'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
-  alsoBetween,
   choice,
   optionalChoice,
   optionalWholeNumber,
@@ -12,9 +11,10 @@ import {
   readForm,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
-import {type Body, backwards, version} from '../requested-year.ts'
 import {officialsOf} from '../names.store.ts'
+import {type Body, backwards, version} from '../requested-year.ts'
 import {activitiesOf, appraisalWithGaps, planOfYear} from './plan.store.ts'
 import {
   type Activity,
@@ -49,7 +49,7 @@ async function planFor(tx: Tx, officialId: string, fiscalYear: number, appraisal
   if (!place) throw notFound()
   if (official?.status === leftService) throw conflict('individualPlan.problem.left')
   const execute = () => plans.add(tx, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
-  return plans.locked(tx, await unlessThere({execute}, () => conflict('refusal.changed')), null)
+  return plans.locked(tx, await insertOrRefuse({execute}, () => conflict('refusal.changed')), null)
 }
 
 /** What one agreed to is no longer what stands there: both are asked again. */
@@ -89,7 +89,7 @@ export async function beginPlan(tx: Tx, appraisalId: string | null): Promise<str
 }
 
 const activityForm = ({fiscalYear}: Plan) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       need: requiredText(longest.need),
       method: optionalChoice(methods),

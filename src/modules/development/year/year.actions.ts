@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Tx, unlessThere} from '#core'
+import {insertOrRefuse, type Tx} from '#core'
 import {conflict} from '#lib'
 import {baht, optionalBaht, readForm, requiredText} from '#web/fields'
 import {type Body, version} from '../requested-year.ts'
@@ -16,5 +16,5 @@ export async function planYear(tx: Tx, year: Year, body: Body): Promise<void> {
   const there = await yearPlanOf(tx.db, year)
   const held = there && (await years.locked(tx, there.id, seen))
   const execute = () => years.put(tx, held, {...year, ...input}, 'planned')
-  await unlessThere({execute}, () => conflict('refusal.changed'))
+  await insertOrRefuse({execute}, () => conflict('refusal.changed'))
 }

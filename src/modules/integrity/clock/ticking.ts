@@ -1,5 +1,5 @@
 // The clocks that are not met yet, in all dockets that somebody may read.
-import {type Caller, type Deps, inBatches, letOthersIn} from '#core'
+import {type Caller, type Deps, inBatches, yieldToEventLoop} from '#core'
 import {addDays, type Day} from '#thai'
 import {type Action, maySome} from '../docket/access.store.ts'
 import type {StepName} from '../docket/details.ts'
@@ -65,7 +65,7 @@ export async function watchedBy(deps: Deps, caller: Caller): Promise<Watched[]> 
           clocks: tickingIn(dossier, clocksOf(dossier, law, today), today),
           payerUntold: dossier.accused.filter((who) => orderForPayer({...dossier, who})).map((who) => who.id),
         })
-        if (at % 100 === 99) await letOthersIn()
+        if (at % 100 === 99) await yieldToEventLoop()
       }
     },
     docketsAtOnce,

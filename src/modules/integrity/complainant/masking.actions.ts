@@ -4,7 +4,7 @@ import type {Tx} from '#core'
 import {type Keys, notFound} from '#lib'
 import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
 import type {State} from '#web'
-import {alsoBetween, readForm, requiredText} from '#web/fields'
+import {readForm, requiredText, withCrossChecks} from '#web/fields'
 import {dockets, stepRowsOf, steps} from '../docket/docket.store.ts'
 import type {StepSummary} from '../docket/dossier.ts'
 import {lockDocketFor} from '../docket/lock.ts'
@@ -25,7 +25,7 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, body: State['
     (text) => text ?? [],
   )
   const {phrases, reason} = readForm(
-    alsoBetween(input, (read) => phraseProblems(linesOf(read.phrases), texts)),
+    withCrossChecks(input, (read) => phraseProblems(linesOf(read.phrases), texts)),
     body,
   )
   const hide = hiderOf(linesOf(phrases))

@@ -1,6 +1,6 @@
 // Who may know of a docket: the one condition behind every page, list, file, event and result.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, always, amongFew, canSome, type Reader, visible} from '#core'
+import {type Ability, always, canSome, type Reader, visible, withoutIndex} from '#core'
 import {docketSubject} from './docket.ts'
 
 export type Action = 'read' | 'inquire' | 'edit' | 'assign'
@@ -16,7 +16,7 @@ function has({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', his: Expre
   const id = sql.ref(`${table}.id`)
   const from = sql.table(rows)
   return few
-    ? sql`exists (select 1 from ${from} where docket_id = ${id} and ${amongFew(his)})`
+    ? sql`exists (select 1 from ${from} where docket_id = ${id} and ${withoutIndex(his)})`
     : sql`${id} in (select docket_id from ${from} where ${his})`
 }
 

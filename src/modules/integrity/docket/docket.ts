@@ -1,5 +1,5 @@
 // A docket (แฟ้มเรื่องร้องเรียน) is the secret file of one complaint, from the letter to the last appeal.
-import {drawSigns} from '#services/portal'
+import {randomCode} from '#services/portal'
 import {type Day, fiscalYearOf} from '#thai'
 
 export const docketSubject = 'Docket'
@@ -62,4 +62,4 @@ export type DocketState = (typeof docketStates)[number]
 
 export const isEnd = (state: DocketState): boolean => docketStates.indexOf(state) >= docketStates.indexOf('final')
 
-export const newReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${drawSigns(7)}`
+export const newReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${randomCode(7)}`

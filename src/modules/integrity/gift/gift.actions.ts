@@ -7,7 +7,7 @@ import {officeNames, postOf} from '#services/approvals'
 import {attachAll, uploadsOf} from '#services/files'
 import {isCalled} from '#thai'
 import {fieldsIn, optionsOf} from '#web'
-import {alsoBetween, choice, optionalText, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalText, problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {dayProblems, type RecordForm, type RecordForms, type Sent, versionSent} from '../record-form.ts'
 import {gifts} from './gift.store.ts'
 import {giftName, giftPath, giftSubject, giftsPath, outcomes} from './gift.ts'
@@ -103,7 +103,7 @@ const forms = {
     async act(tx, gift, {body}, deps) {
       const law = await giftLaw(deps, tx.db)
       const input = readForm(
-        alsoBetween(z.object(ruled), ({ruling}) => rulingProblems(gift, law, ruling)),
+        withCrossChecks(z.object(ruled), ({ruling}) => rulingProblems(gift, law, ruling)),
         body,
       )
       await rule(tx, gift, {...input, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
@@ -121,7 +121,9 @@ const forms = {
     ],
     async act(tx, gift, sent) {
       const fields = z.object({sentUpTo: requiredText(240), sentUpLetter: requiredText(120), sentUpOn: thaiDate()})
-      const schema = alsoBetween(fields, ({sentUpOn}) => dayProblems('sentUpOn', sentUpOn, tx.today, gift.reportedOn))
+      const schema = withCrossChecks(fields, ({sentUpOn}) =>
+        dayProblems('sentUpOn', sentUpOn, tx.today, gift.reportedOn),
+      )
       await gifts.change(tx, gift, readForm(schema, sent.body), 'sent-up')
       await attach(tx, gift, sent)
     },
@@ -139,7 +141,7 @@ const forms = {
       const law = await giftLaw(deps, tx.db)
       const fields = z.object({...ruled, decidedByName: requiredText(240), decidedOn: thaiDate()})
       const isHe = (name: string) => isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post
-      const schema = alsoBetween(fields, ({ruling, decidedByName, decidedOn}) => [
+      const schema = withCrossChecks(fields, ({ruling, decidedByName, decidedOn}) => [
         ...rulingProblems(gift, law, ruling),
         ...(decidedByName && isHe(decidedByName) ? [problemAt('decidedByName', 'gift.problem.ownGift')] : []),
         ...dayProblems('decidedOn', decidedOn, tx.today, gift.sentUpOn ?? gift.reportedOn),
@@ -171,7 +173,7 @@ const forms = {
         settledOn: thaiDate(),
         settledWords: optionalText(2000),
       })
-      const schema = alsoBetween(fields, ({outcome, settledOn, settledWords: settledText}) => [
+      const schema = withCrossChecks(fields, ({outcome, settledOn, settledWords: settledText}) => [
         ...(outcome && !settlementsOf(gift).includes(outcome)
           ? [problemAt('outcome', 'gift.ordered.handed-over')]
           : []),

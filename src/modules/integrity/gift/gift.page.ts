@@ -139,19 +139,7 @@ const joinWords = (...words: (string | null | false)[]) => words.filter(Boolean)
 
 /** The report in the order of the regulation's own form, with the decision under it. */
 export function giftSheet(gift: GiftTable, {office, governor}: {office: string; governor: string}, law: GiftLaw) {
-  const {
-    reporter,
-    post,
-    agency,
-    receiver,
-    relation,
-    knownOn,
-    giver,
-    giverAddress,
-    ruling,
-    outcome,
-    settledOn,
-  } = gift
+  const {reporter, post, agency, receiver, relation, knownOn, giver, giverAddress, ruling, outcome, settledOn} = gift
   const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : governor
   const table: DocumentBlock = {
     kind: 'table',

@@ -6,7 +6,6 @@ import {directoryOn} from '#modules/personnel'
 import {type Day, formatBaht} from '#thai'
 import {type FieldDefinition, type FormValues, fieldsIn, type Option, optionsOf} from '#web'
 import {
-  alsoBetween,
   choice,
   optionalBaht,
   optionalChoice,
@@ -16,6 +15,7 @@ import {
   readForm,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 import {dayProblems, type Sent, typedDay} from '../record-form.ts'
 import {givers, type Item, itemKinds, itemsOf} from './gift.ts'
@@ -60,7 +60,7 @@ export async function readReport(db: Reader, body: Sent['body'], today: Day) {
     relation: optionalText(60),
     knownOn: optionalThaiDate(),
   })
-  const schema = alsoBetween(fields, (input) => {
+  const schema = withCrossChecks(fields, (input) => {
     const {receiver, relation, knownOn, receivedOn} = input
     return [
       ...itemProblems(input),

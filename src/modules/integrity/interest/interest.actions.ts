@@ -5,7 +5,16 @@ import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
 import {attachAll, uploadsOf} from '#services/files'
 import type {Day} from '#thai'
 import {fieldsIn} from '#web'
-import {alsoBetween, choice, flag, optionalChoice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
+import {
+  choice,
+  flag,
+  optionalChoice,
+  optionalText,
+  readForm,
+  requiredText,
+  thaiDate,
+  withCrossChecks,
+} from '#web/fields'
 import {agencyOptions, filesField} from '../gift/report.ts'
 import {dayProblems, type RecordForm, type RecordForms, type Sent} from '../record-form.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
@@ -61,7 +70,7 @@ export const interestForms: RecordForms<InterestTable, 'Interest'> = {
       ],
       async act(tx, row, {body}) {
         const fields = z.object({givenUpOn: thaiDate(), reason: requiredText(1000)})
-        const schema = alsoBetween(fields, (input) => dayProblems('givenUpOn', input.givenUpOn, tx.today))
+        const schema = withCrossChecks(fields, (input) => dayProblems('givenUpOn', input.givenUpOn, tx.today))
         const {givenUpOn, reason} = readForm(schema, body)
         await interests.change(tx, row, {givenUpOn}, 'given-up', {reason})
       },
@@ -130,7 +139,7 @@ export const postChangeForms: RecordForms<PostChangeTable, 'PostChange'> = {
       fields: () => [field('naccLetter', 'text', {max: 120}), field('naccToldOn', 'date'), filesField],
       async act(tx, change, sent) {
         const fields = z.object({naccLetter: requiredText(120), naccToldOn: thaiDate()})
-        const schema = alsoBetween(fields, ({naccToldOn}) =>
+        const schema = withCrossChecks(fields, ({naccToldOn}) =>
           dayProblems('naccToldOn', naccToldOn, tx.today, change.orderedOn),
         )
         await postChanges.change(tx, change, readForm(schema, sent.body), 'notified')

@@ -8,8 +8,8 @@ import {readForm, requiredText} from '#web/fields'
 import {complainantByReceipt} from '../complainant/complainant.store.ts'
 import {letterInput, longest, signatureProblems} from '../complaint/letter.ts'
 import {addToComplaint, sendLetter} from './report.actions.ts'
-import {reportPortal} from './report.portal.ts'
 import {progressPage, reportPage} from './report.page.ts'
+import {reportPortal} from './report.portal.ts'
 
 const textInput = z.object({words: requiredText(longest), named: letterInput.shape.named})
 

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, amongFew, type Reader} from '#core'
+import {type Ability, type Reader, withoutIndex} from '#core'
 import {comparedLength, likeThese} from '#thai'
 import {may} from '../docket/access.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
@@ -10,7 +10,7 @@ export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedO
   db
     .selectFrom('docket')
     .where((where) =>
-      amongFew(
+      withoutIndex(
         where.and([
           where('docket.unitId', '=', unitId),
           where('docket.kind', '=', 'complaint'),
@@ -63,7 +63,7 @@ export async function similarTo(db: Reader, ability: Ability, {docket, accused}:
 export const joinedWith = (db: Reader, ability: Ability, {id, joinedToId}: DocketTable) =>
   db
     .selectFrom('docket')
-    .where(amongFew(may(ability, 'read', {few: true})))
+    .where(withoutIndex(may(ability, 'read', {few: true})))
     .select(shown)
     .where(joinedToId ? 'docket.id' : 'docket.joinedToId', '=', joinedToId ?? id)
     .orderBy('docket.receivedOn')

@@ -1,7 +1,7 @@
 // The form of one official: its addresses, and what the people who take part may type into it.
 import {z} from 'zod'
 import {idPattern, type Problem} from '#lib'
-import {alsoBetween, answer, flag, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
+import {answer, flag, optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {formatWeight, weightPlaces, wholeWeight} from '../decimal.ts'
 import {optionalDecimal} from '../decimal-field.ts'
 import {highestLevel} from './score.ts'
@@ -48,7 +48,7 @@ export type Indicator = {name: string; target: string | null; weight: number}
 
 const rows = Array.from({length: mostIndicators}, (_, at) => indicatorFields(at))
 
-const typedIndicators = alsoBetween(
+const typedIndicators = withCrossChecks(
   z.object({
     ...Object.fromEntries(
       rows.flatMap(({name, target, weight}) => [
@@ -102,7 +102,7 @@ type Items = readonly Pick<AppraisalItemTable, 'id' | 'kind' | 'number'>[]
 
 /** A level for every item. Some may still be missing, unless the levels are sent as `finished`. */
 export const levelsForm = (items: Items) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       ...Object.fromEntries(
         items.flatMap((item) => [
@@ -142,11 +142,11 @@ const opinionProblems = ({agrees, reason}: Partial<z.output<typeof opinion>>): P
   ...(agrees === false && reason === null ? [problemAt('reason', 'appraisal.problem.reason')] : []),
 ]
 
-export const reviewForm = alsoBetween(opinion, opinionProblems)
+export const reviewForm = withCrossChecks(opinion, opinionProblems)
 export type Review = z.output<typeof reviewForm>
 
 /** The same from the printed form, with the day on which it was signed. */
-export const reviewOnPaperForm = alsoBetween(opinion.extend({on: thaiDate()}), opinionProblems)
+export const reviewOnPaperForm = withCrossChecks(opinion.extend({on: thaiDate()}), opinionProblems)
 export type ReviewOnPaper = z.output<typeof reviewOnPaperForm>
 
 /** Reads the forms that a list showed, each as `id.version`. */
@@ -162,7 +162,7 @@ export const seenForms = (text: string): {id: string; version: number}[] =>
 export const acknowledgement = z.object({version})
 
 /** What happened to the printed result: the official signed it, or refused to before a witness. */
-export const toldOnPaperForm = alsoBetween(
+export const toldOnPaperForm = withCrossChecks(
   z.object({signed: answer(), on: thaiDate(), witness: optionalText(240), reason: optionalText(4000), version}),
   ({signed, witness}) => [
     ...(signed === null ? [problemAt('signed', 'form.choiceRequired')] : []),

@@ -1,5 +1,5 @@
 // Settles the indicators of a share, and records how the official and the assessor rate them.
-import {type Action, assertUnchanged, can, type More, type Tx} from '#core'
+import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
 import {formatWeight} from '../decimal.ts'
 import {roundById} from '../round/round.store.ts'
@@ -154,7 +154,11 @@ export async function reopenShare(tx: Tx, {appraisalId, shareId}: Place): Promis
  * Takes back scores together with the result and its reviews. The levels stay for the assessor to look at again.
  * @returns what an event says of it
  */
-export async function takeBack(tx: Tx, form: AppraisalTable, scored: readonly AppraisalShareTable[]): Promise<More> {
+export async function takeBack(
+  tx: Tx,
+  form: AppraisalTable,
+  scored: readonly AppraisalShareTable[],
+): Promise<EventExtras> {
   await deleteReviews(tx.db, form.id)
   for (const share of scored)
     await shares.update(tx, share, {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0})

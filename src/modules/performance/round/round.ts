@@ -5,13 +5,13 @@ import type {Translate} from '#core'
 import {codeOf, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {
-  alsoBetween,
   optionalText,
   optionalWholeNumber,
   problemAt,
   requiredText,
   thaiDate,
   wholeNumber,
+  withCrossChecks,
   words,
 } from '#web/fields'
 import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
@@ -104,7 +104,7 @@ export const announcementForm = (round: AppraisalRoundTable) =>
   })
 
 const typedAnnouncement = (round: AppraisalRoundTable) =>
-  alsoBetween(announcement.extend({...bandFields, ...typeFields}), (input) => [
+  withCrossChecks(announcement.extend({...bandFields, ...typeFields}), (input) => [
     ...weightProblems(input, schemeOf(round)),
     ...bandProblems(input as Typed, schemeOf(round)),
     ...dayProblems(input, round),

@@ -3,7 +3,7 @@
 
 import {z} from 'zod'
 import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
-import {alsoBetween, choice, flag, optionalText, problemAt} from '#web/fields'
+import {choice, flag, optionalText, problemAt, withCrossChecks} from '#web/fields'
 import {type PersonnelType, postName} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
@@ -15,7 +15,7 @@ export const certificatePrint = (id: string): string => `${certificatesPath}/${i
 export const newCertificate = z.object({purpose: optionalText(200), withSalary: flag()})
 
 /** The answer: issued, with a signer, or refused, with a reason. */
-export const certificateAnswer = alsoBetween(
+export const certificateAnswer = withCrossChecks(
   z.object({
     outcome: choice(['issue', 'refuse']),
     signer: optionalText(60),

@@ -3,7 +3,6 @@ import {z} from 'zod'
 import type {Problem} from '#lib'
 import {addYears, type Day, readPersonName, readTitle} from '#thai'
 import {
-  alsoBetween,
   baht,
   choice,
   optionalBaht,
@@ -16,6 +15,7 @@ import {
   requiredText,
   thaiDate,
   wholeNumber,
+  withCrossChecks,
 } from '#web/fields'
 import type {Details} from './entry.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
@@ -54,7 +54,7 @@ export function readEntry(kind: EntryKind, body: Body, days: Days, more: Problem
   const fields = Object.fromEntries(kind.fields.map((field) => [field.name, schemaOf(field)]))
   const schema = z.object({...fields, validFrom: dayOf(kind.from), validTo: dayOf(kind.to)})
   const input: Record<string, string | number | null> = readForm(
-    alsoBetween(schema, (values) => problemsBetween(kind, values, days)),
+    withCrossChecks(schema, (values) => problemsBetween(kind, values, days)),
     body,
     more,
   )

@@ -1,5 +1,5 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, askPlainly, inBatches, insertMany, type Reader, visible, type Writer} from '#core'
+import {type Ability, inBatches, insertMany, type Reader, rawQuery, visible, type Writer} from '#core'
 import {type Day, endOfTime} from '#thai'
 import type {EntryTable} from '../tables.ts'
 import type {Details, Entry} from './entry.ts'
@@ -22,7 +22,7 @@ export async function entriesOf(
   until: Day = endOfTime,
 ): Promise<Entry[]> {
   if (kinds.length === 0) return []
-  const rows = await askPlainly<EntryTable>(db, entriesBegun, [officialId, until])
+  const rows = await rawQuery<EntryTable>(db, entriesBegun, [officialId, until])
   const erased = rows.flatMap(({kind, removed, entryId}) => (removed === 1 && entryKind(kind)?.erased ? [entryId] : []))
   return rows
     .filter(({kind, entryId}) => kinds.includes(kind) && !erased.includes(entryId))

@@ -1,5 +1,5 @@
 // Writes what an import does to officials, with its events. Used by the page and by the command line.
-import {allDone, type Happening, indexedAfterwards, type Tx, type Writer} from '#core'
+import {allDone, indexedAfterwards, type NewEvent, type Tx, type Writer} from '#core'
 import {changeOfficials, insertOfficials, type OfficialChange} from '../official/official-batch.store.ts'
 import {type OfficialRow, valuesOf} from '../official/official-row.ts'
 import type {FieldChange} from './import.ts'
@@ -38,7 +38,7 @@ export async function carryOut(tx: Tx, importId: string, {created, changed}: Eff
   await allDone([written(), tx.flush()])
 }
 
-const imported = (subjectId: string, unitId: string): Happening => ({
+const imported = (subjectId: string, unitId: string): NewEvent => ({
   type: 'personnel.official.imported',
   subject: 'Official',
   subjectId,

@@ -1,6 +1,6 @@
 // Finds the official for each row of a workbook, if the importer may know him.
 
-import {type Ability, can, inBatches, letOthersIn, type Reader} from '#core'
+import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
 import type {Keys} from '#lib'
 import type {Day} from '#thai'
 import {officialsByIndex} from '../official/official-batch.store.ts'
@@ -35,7 +35,7 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
   const indexes: string[] = []
   await inBatches([...rows], async (batch) => {
     indexes.push(...batch.map(({official}) => nationalIdIndex(keys, official.nationalId)))
-    await letOthersIn()
+    await yieldToEventLoop()
   })
   const unitIds = new Set(rows.map(({official}) => official.unitId))
   const warnOfPosts = await postWarnings(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})

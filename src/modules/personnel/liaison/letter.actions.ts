@@ -4,7 +4,7 @@ import {forbidden} from '#lib'
 import {attachAll} from '#services/files'
 import {type Day, numberKey} from '#thai'
 import type {Upload} from '#web'
-import {alsoBetween, optionalThaiDate, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
+import {optionalThaiDate, problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import type {Body} from '../official/change/index.ts'
 import {version} from '../order/order.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
@@ -18,7 +18,7 @@ const wrong = (is: boolean, field: string, why: string) =>
 const isAfter = (day?: Day | null, other?: Day | null): boolean => Boolean(day && other && day > other)
 
 const letterInput = (row: Letter | null, others: Letter[], today: Day) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({number: requiredText(100), title: requiredText(240), datedOn: thaiDate(), dueOn: optionalThaiDate()}),
     ({number = '', datedOn, dueOn}) => [
       ...wrong(
@@ -33,7 +33,7 @@ const letterInput = (row: Letter | null, others: Letter[], today: Day) =>
   )
 
 const answerInput = ({datedOn}: Letter, today: Day) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({answeredOn: thaiDate(), answerer: requiredText(200), answer: requiredText(2000)}),
     ({answeredOn}) => [
       ...wrong(isAfter(answeredOn, today), 'answeredOn', 'notYet'),

@@ -1,5 +1,5 @@
 // One official with all his dated rows.
-import {type Ability, askPlainly, can, lockRow, type Reader, type Writer} from '#core'
+import {type Ability, can, lockRow, type Reader, rawQuery, type Writer} from '#core'
 import {type Day, endOfTime} from '#thai'
 import type {Dated, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
@@ -56,7 +56,7 @@ export async function fileRowsOf(db: Reader, officialId: string, until: Day = en
   const rows: DatedRows = {posting: [], salary: [], status: []}
   const papers: FileRows['papers'] = new Set()
   const of = [officialId, until]
-  for (const row of await askPlainly<FileRow>(db, fileRows, [...of, ...of, ...of, officialId, officialId])) {
+  for (const row of await rawQuery<FileRow>(db, fileRows, [...of, ...of, ...of, officialId, officialId])) {
     if (row.kind === 'order' || row.kind === 'certificate') {
       papers.add(row.kind)
       continue

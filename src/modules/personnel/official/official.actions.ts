@@ -19,7 +19,6 @@ import {
   planCorrection,
   readOfficialForm,
 } from './change/index.ts'
-import {keepCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {insertOfficials, officialsByIndex} from './official-batch.store.ts'
 import {fieldsChanged, loggedFields, loggedValue} from './official-correction.ts'
 import {datedRowsOf, insertDated, lockVisibleOfficial, updateOfficial, visibleOfficial} from './official-file.store.ts'
@@ -33,6 +32,7 @@ import {
   sealNationalId,
 } from './official-row.ts'
 import {leftService} from './official-status.ts'
+import {keepCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {askBack, isConfirmed, unusualValues} from './unusual.ts'
 
 /**

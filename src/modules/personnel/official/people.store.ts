@@ -1,6 +1,6 @@
 // Officials for the search of the whole program, from their own shelves.
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, amongFew, canSome, type Reader, visible} from '#core'
+import {type Ability, canSome, type Reader, visible, withoutIndex} from '#core'
 import {leadingOf, type Question, type Source} from '#services/search'
 import {readTitle, splitTitle} from '#thai'
 import {scopeOf} from './list/list.ts'
@@ -31,8 +31,8 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
       sql<string>`${sql.raw(columns.name)}`.as('name'),
     ])
     .select(sql<string>`(select name from unit where unit.id = official.unit_id)`.as('unit'))
-    .where(amongFew(sql`${sql.join(words.map(has), sql` and `)}`))
-    .$if(from !== null, (all) => all.where(amongFew(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
+    .where(withoutIndex(sql`${sql.join(words.map(has), sql` and `)}`))
+    .$if(from !== null, (all) => all.where(withoutIndex(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .limit(limit)
@@ -42,7 +42,7 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
   const found = []
   for (const lot of lotsOf(await bucketsForAll(db, leadingOf(words)), {from, back: false})) {
     const on = sql<SqlBool>`official.shelf in (${sql.raw(lot.join())})`
-    found.push(...(await query.where(on).where(amongFew(readable)).execute()))
+    found.push(...(await query.where(on).where(withoutIndex(readable)).execute()))
     if (found.length >= limit) break
   }
   return found.slice(0, limit)

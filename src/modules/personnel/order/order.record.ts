@@ -1,7 +1,7 @@
 import {canSome, type RecordKind} from '#core'
-import {readableLineIds} from './rule-subject/rule-subject.store.ts'
 import {draftableOrderIds, orders} from './order.store.ts'
 import {linePath, orderPath} from './order.ts'
+import {readableLineIds} from './rule-subject/rule-subject.store.ts'
 
 export const orderRecords: Record<string, RecordKind> = {
   ...orders.record,

@@ -3,7 +3,6 @@ import {z} from 'zod'
 import type {Problem} from '#lib'
 import {arabicDigits, type Day, searchText, sortKey, ungrouped} from '#thai'
 import {
-  alsoBetween,
   choice,
   numberText,
   optionalChoice,
@@ -12,6 +11,7 @@ import {
   problemAt,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {levelBelongsTo, levelRank, positionLevels, positionTypes} from './position-level.ts'
@@ -68,13 +68,13 @@ function levelProblems(input: Partial<z.output<typeof bare>>): Problem[] {
 
 const bare = z.object({kind, ...fields})
 
-export const newPosition = alsoBetween(z.object({kind, ...fields, since: optionalThaiDate()}), levelProblems)
+export const newPosition = withCrossChecks(z.object({kind, ...fields, since: optionalThaiDate()}), levelProblems)
 
 /**
  * `change`: the values are new from a day on. `correction`: the old ones were a mistake. The kind of staff cannot be
  * changed.
  */
-export const positionChange = alsoBetween(
+export const positionChange = withCrossChecks(
   z.object({kind, ...fields, manner: choice(['change', 'correction']), since: optionalThaiDate(), reason, version}),
   (input) => [
     ...levelProblems(input),

@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, amongFew, type Reader, visible} from '#core'
+import {type Ability, type Reader, visible, withoutIndex} from '#core'
 import {civilServant} from '../official/official.ts'
 import {leftService} from '../official/official-status.ts'
 
@@ -18,7 +18,7 @@ const serving = (db: Reader, ability: Ability) =>
     .where('onProbationSince', 'is not', null)
     .where('personnelType', '=', civilServant)
     .where('status', '<>', leftService)
-    .where(amongFew(visible(ability, 'read', 'Official', 'official', 'onProbationSince')))
+    .where(withoutIndex(visible(ability, 'read', 'Official', 'official', 'onProbationSince')))
 
 /** How many began on the same day and have come equally far. */
 export const probationCounts = (db: Reader, ability: Ability) =>

@@ -1,5 +1,5 @@
 import {type RawBuilder, sql} from 'kysely'
-import {type Ability, amongFew, type Reader, visible} from '#core'
+import {type Ability, type Reader, visible, withoutIndex} from '#core'
 import type {Day} from '#thai'
 import type {DayPlace} from '../day-place.ts'
 import {leftService} from '../official/official-status.ts'
@@ -26,7 +26,7 @@ function leaving(db: Reader, ability: Ability, {span, units, only, may}: Retirem
     .where('retiresOn', '>=', span.from)
     .where('retiresOn', '<', span.until)
     .where('status', '<>', leftService)
-    .where(amongFew(visible(ability, 'read', 'Official', 'official', 'retiresOn')))
+    .where(withoutIndex(visible(ability, 'read', 'Official', 'official', 'retiresOn')))
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
   if (units) query = units.length > 0 ? query.where('unitId', 'in', units) : query.where(sql<boolean>`0 = 1`)
   for (const [name, value] of Object.entries(only)) query = query.where(columnOf[name as Choice], '=', value)

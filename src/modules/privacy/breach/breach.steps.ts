@@ -9,7 +9,6 @@ import {attachAll, storeFile} from '#services/files'
 import {bangkokDay, bangkokMinute, type Day, formatDay, formatInstant, readClockTime} from '#thai'
 import {type FieldDefinition, type FormValues, fieldsIn, optionsOf, type State, type Upload} from '#web'
 import {
-  alsoBetween,
   choice,
   choices,
   optionalText,
@@ -18,6 +17,7 @@ import {
   readForm,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 import {lawOf} from '../law.ts'
 import {noticePaper, tellingPaper} from './breach.papers.ts'
@@ -101,7 +101,7 @@ export async function readFacts(tx: Tx, deps: Deps, row: BreachTable | null, bod
     measures: labels,
     lateReason: labels,
   })
-  const schema = alsoBetween(shape, ({knownOn, knownTime, risk, riskReason}) => [
+  const schema = withCrossChecks(shape, ({knownOn, knownTime, risk, riskReason}) => [
     ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), tx)
       ? [problemAt('knownTime', 'privacy.ahead')]
       : []),
@@ -149,7 +149,7 @@ const notice: Step = {
       letter: optionalText(120),
       lateReason: optionalText(4000),
     })
-    const schema = alsoBetween(shape, ({notifiedOn, notifiedTime, lateReason}) => {
+    const schema = withCrossChecks(shape, ({notifiedOn, notifiedTime, lateReason}) => {
       if (!notifiedOn || !notifiedTime) return []
       const at = instantOf(notifiedOn, notifiedTime)
       if (!hasPassed(at, tx)) return [problemAt('notifiedTime', 'privacy.ahead')]
@@ -199,7 +199,7 @@ const extract: Step = {
   fields: () => [field('from', 'date'), field('to', 'date')],
   values: ({knownAt}, today) => ({from: typed(bangkokDay(knownAt)), to: typed(today)}),
   async take(tx, deps, row, {body}) {
-    const schema = alsoBetween(z.object({from: dayFrom('', tx), to: dayFrom('', tx)}), ({from, to}) =>
+    const schema = withCrossChecks(z.object({from: dayFrom('', tx), to: dayFrom('', tx)}), ({from, to}) =>
       from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : [],
     )
     const {from, to} = readForm(schema, body)

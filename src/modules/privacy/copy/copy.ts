@@ -3,7 +3,7 @@
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
 import {type Caller, type Deps, nobody, translator} from '#core'
-import {noFrame, readSheet, wordFile} from '#services/documents'
+import {emptyLayout, readSheet, wordFile} from '#services/documents'
 import {fileContent, fileName, fileSize} from '#services/files'
 import type {Block} from '#services/live-pages'
 import {leftOut} from '../activity/activity.tables.ts'
@@ -58,7 +58,7 @@ export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant,
 export async function zipOf(deps: Deps, {model, files}: Awaited<ReturnType<typeof copyOf>>): Promise<Readable> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
-  const sheet = readSheet(deps.render(paperView, {...model, ...noFrame}, 'th'))
+  const sheet = readSheet(deps.render(paperView, {...model, ...emptyLayout}, 'th'))
   zip.addBuffer(Buffer.from(await wordFile(sheet, model.title)), `${model.title}.docx`)
   for (const {id, name} of files) {
     const content = Readable.from(fileContent(deps, id)).on('error', (error) => pieces.destroy(error))

@@ -7,7 +7,6 @@ import {attachAll} from '#services/files'
 import {addDays, type Day, fullName, numberKey} from '#thai'
 import type {State, Upload} from '#web'
 import {
-  alsoBetween,
   choice,
   optionalNumberText,
   optionalText,
@@ -15,6 +14,7 @@ import {
   readForm,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 import {lawOf, ownProvince} from '../law.ts'
 import {answerPaper} from './request.paper.ts'
@@ -77,7 +77,7 @@ export async function recordRequest(tx: Tx, deps: Deps, body: Body, uploads: rea
   const unitId = await ownProvince(tx.db)
   tx.require('record', requestSubject, {unitId})
   const {officialId, problems} = await officialMeant(tx, unitId, body)
-  const {from: _, postNumber: __, ...input} = readForm(alsoBetween(letter, notAhead(tx)), body, problems)
+  const {from: _, postNumber: __, ...input} = readForm(withCrossChecks(letter, notAhead(tx)), body, problems)
   const id = await receive(tx, deps, {...input, unitId, officialId, channel: 'letter'})
   await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
   return id
@@ -89,7 +89,7 @@ const receipt = z.object({receivedOn: thaiDate(), reason: requiredText(500)})
 export async function correctReceipt(tx: Tx, deps: Deps, id: string, body: Body): Promise<void> {
   const row = await requests.lockForUpdate(tx, id, 'redate', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
-  const {receivedOn, reason} = readForm(alsoBetween(receipt, notAhead(tx)), body)
+  const {receivedOn, reason} = readForm(withCrossChecks(receipt, notAhead(tx)), body)
   const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
   await requests.change(tx, row, days, 'redated', {after: {reason}})
 }
@@ -107,7 +107,7 @@ const answering = z.object({
 export async function answerRequest(tx: Tx, deps: Deps, id: string, body: Body, uploads: readonly Upload[] = []) {
   const row = await requests.lockForUpdate(tx, id, 'answer', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
-  const schema = alsoBetween(answering, ({state, answer, answeredOn = tx.today}) => [
+  const schema = withCrossChecks(answering, ({state, answer, answeredOn = tx.today}) => [
     ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
       ? [problemAt('answer', `dataRequest.problem.${state}`)]
       : []),

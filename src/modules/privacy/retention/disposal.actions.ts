@@ -1,6 +1,6 @@
 // A list is made, approved by somebody else, and then carried out record by record.
 import {z} from 'zod'
-import {type Ability, type Deps, letOthersIn, type Reader, type Tx, transact} from '#core'
+import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
 import {conflict, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
@@ -151,7 +151,7 @@ export const destroyListed: JobRunner = async (deps, {payload, caller, progress,
       if (fate === 'destroyed') await disposable.destroy(tx, row.recordId)
       await lines.change(tx, row, {fate, settledOn: tx.today}, 'settled', {unitId: list.unitId})
     })
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   await onList((tx, list) => disposals.change(tx, list, {state: 'destroyed', destroyedOn: tx.today}, 'destroyed'))
   const destroyed = (await linesOf(deps.db, id)).filter(({fate}) => fate === 'destroyed').length

@@ -2,7 +2,7 @@ import {z} from 'zod'
 import {type Ability, can, canSome, type Deps, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {arabicDigits} from '#thai'
-import {alsoBetween, choice, optionalText, problemAt, readForm, requiredText} from '#web/fields'
+import {choice, optionalText, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
 import {lockRetention} from './disposal.actions.ts'
 import {holds} from './retention.store.ts'
 import {disposableOf, holdSubject, offeredKinds, passing, untitled} from './retention.ts'
@@ -25,7 +25,7 @@ export const mayHoldPeople = (ability: Ability, unitId: string | null): boolean 
 
 const reason = requiredText(2000)
 
-const personInput = alsoBetween(z.object({person: requiredText(240), reason}), ({person}) =>
+const personInput = withCrossChecks(z.object({person: requiredText(240), reason}), ({person}) =>
   person === undefined || untitled(person).includes(' ') ? [] : [problemAt('person', 'hold.problem.wholeName')],
 )
 

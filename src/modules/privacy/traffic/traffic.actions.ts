@@ -1,4 +1,4 @@
-import {type Caller, type Deps, differs, letOthersIn, transact} from '#core'
+import {type Caller, type Deps, differs, transact, yieldToEventLoop} from '#core'
 import {conflict} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {holdsOn, type JobRunner} from '#services/jobs'
@@ -51,7 +51,7 @@ export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
       if (ids.length > 0) await deleteLines(tx.db, ids)
       return ids.length
     })
-    await letOthersIn()
+    await yieldToEventLoop()
   }
   return {forgotten}
 }

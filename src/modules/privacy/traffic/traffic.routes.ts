@@ -15,15 +15,16 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {alsoBetween, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
+import {problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {openLog} from './traffic.actions.ts'
 import {countLines, linesBetween} from './traffic.store.ts'
 import {dayNow, logSubject, startOf, trafficPath} from './traffic.ts'
 
 const mostRows = 200_000
 
-const takingInput = alsoBetween(z.object({fromDay: thaiDate(), toDay: thaiDate(), reason: requiredText(1000)}), (it) =>
-  it.fromDay && it.toDay && it.toDay < it.fromDay ? [problemAt('toDay', 'traffic.problem.order')] : [],
+const takingInput = withCrossChecks(
+  z.object({fromDay: thaiDate(), toDay: thaiDate(), reason: requiredText(1000)}),
+  (it) => (it.fromDay && it.toDay && it.toDay < it.fromDay ? [problemAt('toDay', 'traffic.problem.order')] : []),
 )
 
 const fields: FieldDefinition[] = [

@@ -1,4 +1,4 @@
-import {type Action, type More, type NewRow, type Tx, unlessThere} from '#core'
+import {type Action, type EventExtras, insertOrRefuse, type NewRow, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {forgetAssessors} from '../assessor/selection.actions.ts'
@@ -18,9 +18,9 @@ const begin = (
   action: Action<'QualityAssessment'>,
   row: NewRow<'qualityAssessment'>,
   verb: string,
-  more?: More,
+  more?: EventExtras,
 ) =>
-  unlessThere({execute: () => assessments.add(tx, action, row, verb, more)}, () =>
+  insertOrRefuse({execute: () => assessments.add(tx, action, row, verb, more)}, () =>
     invalidField('year', 'assessment.problem.there', {year: row.fiscalYear}),
   )
 

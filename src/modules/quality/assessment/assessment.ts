@@ -1,7 +1,7 @@
 // An assessment of the audit unit's quality: the unit's own every year, and an external one at least every five years.
 import {z} from 'zod'
 import {type Day, fiscalYearOf} from '#thai'
-import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import {choice, optionalThaiDate, problemAt, requiredText, thaiDate, wholeNumber, withCrossChecks} from '#web/fields'
 import {externalKinds} from './external-kind.ts'
 import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
 
@@ -66,7 +66,7 @@ export const newExternalAssessment = z.object({
  * `completedOn`: the day on the assessors' paper, or else today. `improvementPlanOn` and `reportedOn`: for a plan that
  * was made, and a report that the governor saw, on paper.
  */
-export const conclusionText = alsoBetween(
+export const conclusionText = withCrossChecks(
   z.object({
     summary: requiredText(8000),
     completedOn: thaiDate(),

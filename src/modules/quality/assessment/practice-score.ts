@@ -1,7 +1,7 @@
 // What was found about one practice of the standards: its score, the reason, the evidence, the gap and the remedy.
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
-import {alsoBetween, optionalChoice, optionalText, problemAt} from '#web/fields'
+import {optionalChoice, optionalText, problemAt, withCrossChecks} from '#web/fields'
 import {conclusionOf, type Edition, type Practice, type Scale, type Standard} from '../standard/standard.ts'
 import type {PracticeScoreTable} from './tables.ts'
 
@@ -24,7 +24,7 @@ const version = z.coerce.number().int().catch(0)
 
 /** A gap always comes with a remedy, and a low score with both. */
 export const practiceText = (scale: Scale) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       score: optionalChoice(scoresOf(scale)),
       reason: optionalText(8000),

@@ -1,6 +1,6 @@
 // Reads the records that show how independent assessors are, in a constant number of queries.
 
-import {atOnce, type Reader} from '#core'
+import {awaitAll, type Reader} from '#core'
 import {kinOfUnit} from '#modules/audit'
 import {officialsCalled, postedOn, provinceOfUnit, relativesOf, tenureOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
@@ -34,7 +34,7 @@ export async function tieRecords(
     ...assessors.flatMap(({officialId}) => officialId ?? []),
   ])
   const auditors = postedOn(db, [unitId], day).then((rows) => rows.map(({id}) => id))
-  const {relatives, kin, ...records} = await atOnce({
+  const {relatives, kin, ...records} = await awaitAll({
     called,
     tenure: officials.then((ids) => tenureOf(db, [...new Set(ids)])),
     relatives: auditors.then((ids) => relativesOf(db, ids, day)),

@@ -1,7 +1,7 @@
 // The five years between two external assessments: when the next one is due, and the steps that prepare it.
 import {z} from 'zod'
 import {addMonths, addYears, type Day, type Lang} from '#thai'
-import {alsoBetween, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {optionalText, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {externalKind, warnMonths} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {CycleStepTable} from './tables.ts'
@@ -57,7 +57,7 @@ export function standingOf({doneOn, dueOn}: Pick<CycleStepTable, 'doneOn' | 'due
 const version = z.coerce.number().int().catch(0)
 
 export const stepText = (today: Day) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       name: requiredText(240),
       documents: optionalText(4000),

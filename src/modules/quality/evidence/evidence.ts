@@ -1,7 +1,7 @@
 // Evidence that a person adds to a standard, because no record in the program can show it.
 import {z} from 'zod'
 import type {Day} from '#thai'
-import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {standardPath} from '../standard/standard.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
@@ -9,7 +9,7 @@ export const evidenceSubject = 'StandardEvidence'
 export const newEvidencePath = (code: string): string => `${standardPath(code)}/evidence/new`
 export const withdrawalPath = (id: string): string => `/audit/quality/evidence/${id}/withdrawal`
 
-export const newEvidence = alsoBetween(
+export const newEvidence = withCrossChecks(
   z.object({
     conforms: choice(['yes', 'no']),
     words: requiredText(4000),

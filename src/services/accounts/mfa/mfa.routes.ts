@@ -7,14 +7,14 @@ import {isDemanded} from './mfa.store.ts'
 import {devicesIn, mostPasskeys, paths} from './mfa.ts'
 import {resetNotices} from './reset.page.ts'
 import {resetRoutes} from './reset.routes.ts'
-import {freshVisitOf, proofFor, showCodes, visitOf} from './visit.ts'
+import {proofFor, requireRecentProof, showCodes, visitOf} from './visit.ts'
 
 const {own} = paths
 
 export function factorRoutes(router: Routes, deps: Deps): void {
   router.get(own, (ctx) => showOwn(ctx as Ctx, deps))
   actionRoute(router, `${own}/codes`, async (ctx) => {
-    const visit = await freshVisitOf(ctx, deps)
+    const visit = await requireRecentProof(ctx, deps)
     let codes: string[] = []
     await transact(deps, visit.caller, async (tx) => {
       codes = await renewCodes(tx, visit.session)
@@ -23,7 +23,7 @@ export function factorRoutes(router: Routes, deps: Deps): void {
     return showCodes(ctx, deps, visit, codes)
   })
   actionRoute(router, `${own}/:id/removal`, async (ctx) => {
-    const {caller, session} = await freshVisitOf(ctx, deps)
+    const {caller, session} = await requireRecentProof(ctx, deps)
     const location = await transact(deps, caller, async (tx) => {
       await removeFactor(tx, session, String(ctx.params.id))
       return own

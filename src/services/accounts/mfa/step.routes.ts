@@ -9,7 +9,7 @@ import {deviceOf} from '../device.ts'
 import {refusedNotice, sent} from '../form-page.ts'
 import {typedPassword} from '../new-password.ts'
 import {giveToken} from '../session-cookie.ts'
-import {sayingHowLong} from '../sign-in.routes.ts'
+import {withRetryAfter} from '../sign-in.routes.ts'
 import {appUrl, inFours, offeredKey, plainCode} from './codes.ts'
 import {type Added, addApp, addPasskey} from './mfa.actions.ts'
 import {isDemanded} from './mfa.store.ts'
@@ -17,7 +17,7 @@ import {leadingTo, paths} from './mfa.ts'
 import {optionsToAdd, optionsToProve} from './passkey.ts'
 import {goOnWithout, type Proven, proveByCode, proveByPasskey, proveByPassword} from './proof.actions.ts'
 import {resetNotices} from './reset.page.ts'
-import {freshVisitOf, proofFor, showCodes, type Visit, visitOf} from './visit.ts'
+import {proofFor, requireRecentProof, showCodes, type Visit, visitOf} from './visit.ts'
 
 const codeForm = z.object({code: requiredText(60).transform(plainCode)})
 const code = {name: 'code', autocomplete: 'one-time-code', max: 60} as const
@@ -95,7 +95,7 @@ async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   const visit = await visitOf(ctx, deps)
   // another tab was quicker
   if (!visit.atGate && visit.isFresh) return {location: visit.to}
-  const {token, said} = await sayingHowLong(ctx, () => prove(ctx, deps, visit))
+  const {token, said} = await withRetryAfter(ctx, () => prove(ctx, deps, visit))
   if (token) giveToken(ctx, deps.config, token)
   return {location: visit.to, ...(said && {flash: said})}
 }
@@ -116,7 +116,7 @@ async function showApp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
 }
 
 async function submitApp(ctx: Ctx, deps: Deps): Promise<Done | null> {
-  const visit = await freshVisitOf(ctx, deps)
+  const visit = await requireRecentProof(ctx, deps)
   const input = readForm(codeForm, ctx.state.body)
   return add(ctx, deps, visit, (tx) => addApp(tx, deps.keys, visit.session, input.code))
 }
@@ -135,7 +135,7 @@ async function showPasskey(ctx: Ctx, deps: Deps, formState: FormState): Promise<
 }
 
 async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {
-  const visit = await freshVisitOf(ctx, deps)
+  const visit = await requireRecentProof(ctx, deps)
   const {asking, session} = visit
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const {key, values} = deviceOf(ctx.get('User-Agent'))

@@ -37,7 +37,7 @@ export type Visit = Awaited<ReturnType<typeof visitOf>>
 export const proofFor = ({atGate, to}: Visit, back = paths.own): string => leadingTo(paths.proof, atGate ? to : back)
 
 /** `visitOf` for a change. @throws Refusal conflict, which leads to the proof page, without a recent proof */
-export async function freshVisitOf(ctx: Ctx, deps: Deps, back = paths.own): Promise<Visit> {
+export async function requireRecentProof(ctx: Ctx, deps: Deps, back = paths.own): Promise<Visit> {
   const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) throw conflict('factor.problem.meanwhile', {location: proofFor(visit, back)})
   return visit

@@ -1,5 +1,5 @@
 // Signing in through a provider of OpenID Connect. Its library is loaded when somebody first goes there.
-import {canSome, type Module, offered} from '#core'
+import {canSome, type Module, signOnProvider} from '#core'
 import {lazy} from '#lib'
 import {type Ctx, formRoute} from '#web'
 
@@ -33,7 +33,7 @@ export const signOn: Module = {
       ? [{label: {key: 'signOn.title'}, count: null, href: '/sign-on/provider', tone: 'neutral', icon: 'key'}]
       : [],
   async panels(deps, {actor}, {subject, id}, lang) {
-    const provider = offered(deps.config)
+    const provider = signOnProvider(deps.config)
     if (!provider || subject !== 'Account' || id !== actor.accountId) return []
     return [await (await ownLink()).ownLinkCard(deps, provider, id, lang)]
   },

@@ -1,5 +1,5 @@
 // The provider's link on the sign-in page, and who may still use a password. Neither contacts the provider.
-import {type Deps, offered, type Reader} from '#core'
+import {type Deps, type Reader, signOnProvider} from '#core'
 import {Refusal} from '#lib'
 import {readSetting} from '#services/settings'
 import {holdersOf} from '../role-grant.store.ts'
@@ -12,7 +12,7 @@ export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/s
 
 /** This is a link, not a form, because the content security policy lets no form lead to another host. */
 export async function signOnOffer({config, db, clock}: Deps, to: string) {
-  const provider = offered(config)
+  const provider = signOnProvider(config)
   return provider && {name: provider.name, href: signOnPath(to), only: await passwordsAreOff(db, clock.today())}
 }
 
@@ -21,7 +21,7 @@ export async function signOnOffer({config, db, clock}: Deps, to: string) {
  * were never linked. @throws Refusal conflict
  */
 export async function admitPassword(deps: Deps, db: Reader, account: {id: string; officialId: string | null}) {
-  const provider = offered(deps.config)
+  const provider = signOnProvider(deps.config)
   const today = deps.clock.today()
   if (!provider || !(await passwordsAreOff(db, today))) return
   if ((await holdersOf(db, 'administrator', today)).includes(account.id)) return

@@ -1,12 +1,12 @@
 // Signing on: to the provider, back from it, and the password that some accounts ask for once.
 
-import {type Deps, offered, type Provider, transact} from '#core'
+import {type Deps, type Provider, signOnProvider, transact} from '#core'
 import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
 import {type Ctx, type Done, done, type FormState, formModel, show, translatorFor, wantsJson} from '#web'
 import {readForm} from '#web/fields'
 import {refusedNotice} from '../form-page.ts'
 import {browserOf, giveSession} from '../session-cookie.ts'
-import {sayingHowLong, signInFields} from '../sign-in.routes.ts'
+import {signInFields, withRetryAfter} from '../sign-in.routes.ts'
 import {localPath, signInForm} from '../sign-in.ts'
 import {passwordsAreOff, signOnPath} from './offer.ts'
 import {ProviderFault, whoCame} from './provider.ts'
@@ -15,7 +15,7 @@ import {endTrial} from './trial.routes.ts'
 import {beginVisit, cameAt, keepVisit, type Visit, visitOf} from './visit.ts'
 
 function providerOf({config}: Deps): Provider {
-  const provider = offered(config)
+  const provider = signOnProvider(config)
   if (!provider) throw notFound()
   return provider
 }
@@ -23,7 +23,7 @@ function providerOf({config}: Deps): Provider {
 const stale = () => conflict('signOn.fault.stale')
 
 export async function leave(ctx: Ctx, deps: Deps): Promise<void> {
-  const provider = offered(deps.config)
+  const provider = signOnProvider(deps.config)
   const to = localPath(ctx.query.to)
   if (!provider || ctx.state.account) return ctx.redirect(ctx.state.account ? to : '/sign-in')
   await explaining(ctx, deps, to, () => beginVisit(ctx, deps, provider, {to}))
@@ -35,7 +35,8 @@ export async function comeBack(ctx: Ctx, deps: Deps): Promise<void> {
   const visit = kept && !kept.match && kept.state === ctx.query.state ? kept : null
   if (visit) keepVisit(ctx, deps, null)
   if (visit?.trialOf) return endTrial(ctx, deps, visit)
-  if (!offered(deps.config) || (!visit && ctx.state.account)) return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
+  if (!signOnProvider(deps.config) || (!visit && ctx.state.account))
+    return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
   await explaining(ctx, deps, kept?.to ?? '/', async () => {
     if (!visit) throw stale()
     await letIn(ctx, deps, visit)
@@ -97,7 +98,7 @@ async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<v
 }
 
 export async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const provider = offered(deps.config)
+  const provider = signOnProvider(deps.config)
   if (!provider || !visitOf(ctx, deps)?.match) {
     if (!provider || formState.values === null) return ctx.redirect('/sign-in')
     return explaining(ctx, deps, '/', () => Promise.reject(stale()))
@@ -119,7 +120,7 @@ export async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   const {match, to} = visitOf(ctx, deps) ?? {}
   if (!match || !to) throw stale()
   const typed = readForm(signInForm, ctx.state.body)
-  const signed = await sayingHowLong(ctx, () => prove(deps, ctx.state.caller, provider, match, typed, browserOf(ctx)))
+  const signed = await withRetryAfter(ctx, () => prove(deps, ctx.state.caller, provider, match, typed, browserOf(ctx)))
   keepVisit(ctx, deps, null)
   giveSession(ctx, deps.config, signed)
   return {location: to, flash: linked(provider)}

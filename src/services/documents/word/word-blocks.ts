@@ -1,6 +1,6 @@
 // Turns the elements of a document into Word's paragraphs and tables.
 import {AlignmentType, BorderStyle, HeadingLevel, type IParagraphOptions, LineRuleType, TabStopType} from 'docx'
-import {lengthOf} from '../column-widths.ts'
+import {textWidth} from '../column-widths.ts'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import {cm, firstLine, garuda, size as sizes} from '../page-setup.ts'
 import {type Block, clinging, narrowGap} from './word-flow.ts'
@@ -185,7 +185,7 @@ function factsOf(list: DocumentElement, {width}: Place): Block[] {
       throw new Error('A fact is a label and its value')
     return {label, value}
   })
-  const longest = Math.max(...rows.map(({label}) => lengthOf(textOf(label))))
+  const longest = Math.max(...rows.map(({label}) => textWidth(textOf(label))))
   const left = Math.round(Math.min(width * 0.75, Math.max(cm(4), longest * letterOf(sizes.text) + cm(0.5))))
   return rows.map(({label, value}, at) =>
     rowOf({

@@ -1,6 +1,6 @@
 // Lays out tables for Word: with lines around the cells, or without lines to place things beside each other.
 import {AlignmentType} from 'docx'
-import {columnWidths, lengthOf, narrowestTable} from '../column-widths.ts'
+import {columnWidths, narrowestTable, textWidth} from '../column-widths.ts'
 import {type DocumentElement, type DocumentNode, elementsIn, hasClass} from '../elements.ts'
 import {cm, size as sizes} from '../page-setup.ts'
 import {type Block, cellPadding} from './word-flow.ts'
@@ -38,7 +38,7 @@ export function tableOf(node: DocumentElement, width: number, blocksOf: BlocksOf
   const size = Math.max(sizes.smallest, Math.min(usual, Math.floor(fitting)))
   const widths = columnWidths({columns, figures}, width, letterOf(size), 2 * cellPadding)
   const linesTaken = (text: string, at: number) =>
-    text.split('\n').length + (lengthOf(text) * letterOf(size)) / (widths[at] ?? width)
+    text.split('\n').length + (textWidth(text) * letterOf(size)) / (widths[at] ?? width)
   const laidOut = rows.map(({head, cells, texts}) => ({
     head,
     splits: !head && texts.some((text, at) => linesTaken(text, at) * lineOf(size) > highestWhole),

@@ -2,7 +2,7 @@
 import {extname} from 'node:path'
 import type {Tx} from '#core'
 import {invalid, type Problem} from '#lib'
-import {knowFile} from '#lib/file-kinds'
+import {detectFileKind} from '#lib/file-kinds'
 import type {Upload} from '#web'
 import {attachAll} from '../attachments.ts'
 import type {Cleaned, Cleaner} from './cleaned.ts'
@@ -45,7 +45,7 @@ export async function fileProblems(uploads: readonly Upload[], megabytes: number
   const problems: Problem[] = []
   for (const {field, name, bytes} of uploads) {
     const size = Math.ceil(bytes.length / 1024 / 1024)
-    const known = await knowFile(name, bytes)
+    const known = await detectFileKind(name, bytes)
     if (size > megabytes) problems.push({field, message: {key: 'file.tooLarge', values: {name, megabytes, size}}})
     else if (!known.ok) problems.push({field, message: known.problem})
   }
@@ -56,7 +56,7 @@ export async function fileProblems(uploads: readonly Upload[], megabytes: number
 export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedUpload[]> {
   const cleaned: CleanedUpload[] = []
   for (const [at, {field, name, bytes}] of uploads.entries()) {
-    const known = await knowFile(name, bytes)
+    const known = await detectFileKind(name, bytes)
     if (!known.ok) throw invalid([{field, message: known.problem}])
     const extension = extname(known.name).slice(1).toLowerCase()
     cleaned.push({field, name: `ไฟล์-${at + 1}.${extension}`, ...(await cleanFile(extension, bytes))})

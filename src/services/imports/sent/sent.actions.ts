@@ -17,7 +17,7 @@ import {removeFile, storeFile, wholeFile} from '#services/files'
 import {readSetting} from '#services/settings'
 import {type Ctx, callerOf, type Done, wantsJson} from '#web'
 import {answersOf, isLasting, remember} from '../answer/answer.ts'
-import type {Intake, Led} from './sent.intake.ts'
+import type {Destination, Intake} from './sent.intake.ts'
 import {type About, type Sent, sealContent, sentOf, sentPath, sentTables} from './sent.ts'
 
 /** @throws Refusal as the module does when the caller may not send such a table now */
@@ -88,7 +88,12 @@ export function refuseUnread({reading: {problems}, rows}: Table): void {
 }
 
 /** Saves the answers and reads the file with them. @throws Refusal conflict: answered meanwhile, or too late */
-export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answered: readonly Question[]): Promise<Led> {
+export async function answerTable(
+  deps: Deps,
+  caller: Caller,
+  sent: Sent,
+  answered: readonly Question[],
+): Promise<Destination> {
   const intake = await intakeOf(deps, caller, sent)
   const byId = (some: readonly Question[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
   const {bytes, answers} = await storedTable(deps, sent.id)
@@ -117,8 +122,8 @@ function take(tx: Tx, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'location
 }
 
 /** Returns the location from the transaction, so that a form sent twice leads to the same place. */
-async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Led>): Promise<Led> {
-  let led: Led = {location: ''}
+async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Destination>): Promise<Destination> {
+  let led: Destination = {location: ''}
   await transact(deps, caller, async (tx) => {
     led = await act(tx)
     return led.location

@@ -9,7 +9,7 @@ import type {About} from './sent.ts'
 /** `id` is also the preview's id. `again`: the table was imported before, and its preview is to be replaced. */
 export type Taken = {id: string; name: string; again: boolean}
 
-export type Led = {location: string; flash?: Message}
+export type Destination = {location: string; flash?: Message}
 
 export type Intake<F extends string = string> = {
   office: Office
@@ -25,11 +25,11 @@ export type Intake<F extends string = string> = {
       /** The import has no preview, so it runs only after the sender has seen whatever is unusual about the table. */
       atOnce?: true
       /** @throws Refusal conflict when it is too late to read it again */
-      take(tx: Tx, taken: Taken, table: Table<F>): Promise<Led>
+      take(tx: Tx, taken: Taken, table: Table<F>): Promise<Destination>
     }
   | {
       /** Plans a job that reads it, and that calls `keepReading`. */
-      later(tx: Tx, taken: Taken): Promise<Led>
+      later(tx: Tx, taken: Taken): Promise<Destination>
     }
 )
 

@@ -1,6 +1,6 @@
 // Counts of open findings, by agency and by what they wait for. Read from one index, cached briefly and added up in
 // memory.
-import {askPlainly, type Reader} from '#core'
+import {type Reader, rawQuery} from '#core'
 import {cachedCounts} from '#lib'
 import {addDays, type Day} from '#thai'
 import {openStates} from '../follow-up/follow-up.ts'
@@ -20,7 +20,7 @@ const sum = (condition: string, name: string) => `sum(case when ${condition} the
 
 const cellsOn = kept(async (db: Reader, today: Day): Promise<Cell[]> => {
   const states = openStates.map((state) => `'${state}'`).join(', ')
-  const rows = await askPlainly<Cell>(
+  const rows = await rawQuery<Cell>(
     db,
     `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum('due_on < ?', 'overdue')},
     ${sum('due_on >= ? and due_on <= ?', 'soon')},

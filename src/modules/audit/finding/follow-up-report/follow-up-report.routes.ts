@@ -5,7 +5,7 @@ import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, formModel, queryOf, type Routes, show} from '#web'
-import {alsoBetween, problemAt, thaiDate, zodProblems} from '#web/fields'
+import {problemAt, thaiDate, withCrossChecks, zodProblems} from '#web/fields'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
@@ -16,7 +16,7 @@ import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
 import {findingsReported} from './follow-up-report.store.ts'
 
-const period = alsoBetween(z.object({from: thaiDate(), to: thaiDate()}), ({from, to}) =>
+const period = withCrossChecks(z.object({from: thaiDate(), to: thaiDate()}), ({from, to}) =>
   from && to && to < from ? [problemAt('to', 'audit.problem.endsBeforeItBegins')] : [],
 )
 

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {alsoBetween, choice, optionalBaht, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalBaht, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import type {FindingState, FindingTable} from '../tables.ts'
 
 /** Issued and not yet closed. These are on the board. */
@@ -58,7 +58,7 @@ export const followedUp = z.object({
   version,
 })
 
-export const extensionDecision = alsoBetween(
+export const extensionDecision = withCrossChecks(
   z.object({outcome: choice(['grant', 'refuse']), newDueOn: optionalThaiDate(), words: requiredText(4000), version}),
   ({outcome, newDueOn}) => (outcome === 'grant' && newDueOn === null ? [problemAt('newDueOn', 'form.required')] : []),
 )

@@ -4,7 +4,6 @@ import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type Day, daysBetween} from '#thai'
 import {
-  alsoBetween,
   choice,
   optionalBaht,
   optionalText,
@@ -12,6 +11,7 @@ import {
   problemAt,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 import {findingsPath} from '../finding.ts'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'
@@ -63,10 +63,10 @@ const inOrder = ({issuedOn = '', ...days}: Partial<z.output<typeof parts>>) =>
       problemAt(name, name === 'dueOn' ? 'followUp.problem.dueBeforeIssue' : 'others.problem.beforeLetter'),
     )
 
-export const otherFinding = alsoBetween(parts, inOrder)
+export const otherFinding = withCrossChecks(parts, inOrder)
 
 /** A correction, with its reason. */
-export const otherFindingCorrection = alsoBetween(parts.extend({reason: requiredText(2000), version}), inOrder)
+export const otherFindingCorrection = withCrossChecks(parts.extend({reason: requiredText(2000), version}), inOrder)
 
 export type OtherFinding = z.output<typeof otherFinding>
 export type OtherFindingCorrection = z.output<typeof otherFindingCorrection>

@@ -12,7 +12,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {alsoBetween, readForm} from '#web/fields'
+import {readForm, withCrossChecks} from '#web/fields'
 import {findingOf} from '../finding.routes.ts'
 import {findingPath, findingsPath} from '../finding.ts'
 import type {FindingTable} from '../tables.ts'
@@ -29,7 +29,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showReply(ctx, deps, formState),
     submit: async (ctx) => {
       const row = await ofOthers(ctx, deps)
-      const schema = alsoBetween(reply, (read) => replyProblems(read, row, deps.clock.today()))
+      const schema = withCrossChecks(reply, (read) => replyProblems(read, row, deps.clock.today()))
       return change(ctx, deps, 'replied', (tx, id) =>
         recordReply(tx, id, readForm(schema, ctx.state.body), uploadsOf(ctx.state.uploads)),
       )

@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, amongFew, cachedQuery, partOf, type Reader} from '#core'
+import {type Ability, cachedQuery, likePattern, type Reader, withoutIndex} from '#core'
 import {cacheFor} from '#lib'
 import {fiscalYearEnd, fiscalYearStart, writingsOf} from '#thai'
 import {may} from '../access.store.ts'
@@ -11,7 +11,7 @@ type Values = Record<string, string | undefined>
 export function valuesOf({q, year, after}: ListQuery): Values {
   const words = q.split(' ').filter(Boolean)
   const writings = words.flatMap((word, at) =>
-    writingsOf(word.toLowerCase()).map((each, nth) => [`word ${at} ${nth}`, partOf(each)]),
+    writingsOf(word.toLowerCase()).map((each, nth) => [`word ${at} ${nth}`, likePattern(each)]),
   )
   const period = year === null ? {} : {from: fiscalYearStart(year), to: fiscalYearEnd(year)}
   return {...period, ...after, ...Object.fromEntries(writings)}
@@ -36,10 +36,10 @@ export function listQuery(
 ) {
   let query = db
     .selectFrom('docket')
-    .where(amongFew(may(ability)))
-    .where(amongFew(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
+    .where(withoutIndex(may(ability)))
+    .where(withoutIndex(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
   if (state === 'open') query = query.where('closedOn', 'is', null)
-  if (state === 'ended') query = query.where(amongFew(sql`closed_on is not null`))
+  if (state === 'ended') query = query.where(withoutIndex(sql`closed_on is not null`))
   if (from && to) query = query.where('receivedOn', '>=', from).where('receivedOn', '<=', to)
   if (day && id)
     query = query

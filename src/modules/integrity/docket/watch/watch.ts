@@ -1,6 +1,6 @@
 // Keeps dockets closed while offices, accounts and families change.
 
-import {letOthersIn, type Reader, type Recorded, type Tx, transact} from '#core'
+import {type Reader, type Recorded, type Tx, transact, yieldToEventLoop} from '#core'
 import {relativesOf} from '#modules/personnel'
 import {holders, renewAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
@@ -42,7 +42,7 @@ async function* unguarded(db: Reader, today: Day, watchers: Watcher[], whose: Wh
       const mayStay = docket.closedOn !== null && docket.desk !== null
       if (isOpen || (desk !== docket.desk && !mayStay)) yield docket.id
     }
-    await letOthersIn()
+    await yieldToEventLoop()
     rows = await docketsAfter(db, rows.at(-1)?.id ?? '', whose)
   }
 }

@@ -1,7 +1,7 @@
 // Publishes the names of officials graded ดีเด่น and ดีมาก, with the percentage of the calculation base by which
 // salaries rise (AP-06).
 import {z} from 'zod'
-import {alsoBetween, problemAt, requiredText, thaiDate} from '#web/fields'
+import {problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {weightPlaces, wholeWeight} from '../../decimal.ts'
 import {optionalDecimal} from '../../decimal-field.ts'
 import {roundPath} from '../../round/round.ts'
@@ -19,7 +19,7 @@ const percent = () => optionalDecimal({places: weightPlaces, min: 0, max: wholeW
 
 /** `percents`: the rise for each grade; grades without one are left out. */
 export const honoursForm = (bands: readonly Band[]) =>
-  alsoBetween(
+  withCrossChecks(
     z.object({
       publishedOn: thaiDate(),
       number: requiredText(120),

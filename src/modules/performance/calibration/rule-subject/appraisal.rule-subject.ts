@@ -1,8 +1,8 @@
 import type {Facts, RuleSubject} from '#core/rules'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {gradeOf} from '../../appraisal/score.ts'
-import {appraisalFacts} from './appraisal-facts.ts'
 import {appraisalsJudged, appraisalsTouched, type JudgedAppraisalRow} from './appraisal.rule-subject.store.ts'
+import {appraisalFacts} from './appraisal-facts.ts'
 
 /** Hundredths of a percent as a percentage. */
 const whole = (hundredths: number): number => hundredths / 100

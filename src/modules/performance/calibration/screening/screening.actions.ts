@@ -1,4 +1,4 @@
-import {can, type More, type Tx} from '#core'
+import {can, type EventExtras, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {bangkokDay} from '#thai'
@@ -104,7 +104,7 @@ export async function answerOpinion(tx: Tx, roundId: string, id: string, input: 
 }
 
 /** Reopens a form. @throws Refusal conflict: the result has been told */
-async function sendBack(tx: Tx, form: AppraisalTable): Promise<More> {
+async function sendBack(tx: Tx, form: AppraisalTable): Promise<EventExtras> {
   if (!underScreening.includes(form.state)) throw conflict('calibration.problem.notScored')
   const shares = await sharesOfForm(tx.db, form.id)
   return takeBack(

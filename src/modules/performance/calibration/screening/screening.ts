@@ -1,6 +1,6 @@
 // The screening committee of a round, its opinions, and the decisions on its objections.
 import {z} from 'zod'
-import {alsoBetween, answer, choice, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
+import {answer, choice, optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 import {roundPath} from '../../round/round.ts'
 
@@ -23,7 +23,7 @@ export type ScreeningInput = z.output<typeof screeningForm>
  * An opinion on one form (`form`), on the list of an office (`unit`) or, without either, on the whole list. An
  * objection needs a reason.
  */
-export const opinionForm = alsoBetween(
+export const opinionForm = withCrossChecks(
   z.object({
     meetingId: requiredText(26),
     form: optionalText(26),

@@ -1,5 +1,7 @@
 // The queries behind the list of officials: search, counts, and the list as of a past moment.
 
+export {bucketsFor, bucketsForAll, noteBucketed, writeBuckets} from './bucket.store.ts'
+export {bucketOf, lotsOf} from './bucket.ts'
 export {cellOf, countsOf, forgetCounts, isOf, sumOf} from './counts.store.ts'
 export {
   columns,
@@ -12,5 +14,3 @@ export {
   type Place,
 } from './list.store.ts'
 export {listOfficialsOn, type OfficialThenRow, type ThenQuestion} from './list-on.store.ts'
-export {bucketsFor, bucketsForAll, noteBucketed, writeBuckets} from './bucket.store.ts'
-export {bucketOf, lotsOf} from './bucket.ts'

@@ -2,7 +2,6 @@
 import {z} from 'zod'
 import {paperYears, readPaperNumber} from '#services/registers'
 import {
-  alsoBetween,
   answer,
   choice,
   flag,
@@ -12,6 +11,7 @@ import {
   problemAt,
   requiredText,
   thaiDate,
+  withCrossChecks,
 } from '#web/fields'
 import {type OrderKind, type OrderOrigin, orderKinds, orderPowers, undoes, version} from '../order.ts'
 
@@ -27,7 +27,7 @@ const head = {
 const correctsSomething = ({kind, correctsOrderId}: {kind?: OrderKind; correctsOrderId?: string | null}) =>
   kind && undoes(kind) && correctsOrderId === null ? [problemAt('correctsOrderId', 'form.choiceRequired')] : []
 
-export const newOrder = alsoBetween(z.object({kind: choice(orderKinds), ...head}), correctsSomething)
+export const newOrder = withCrossChecks(z.object({kind: choice(orderKinds), ...head}), correctsSomething)
 export type NewOrder = z.output<typeof newOrder>
 
 const paper = {
@@ -56,7 +56,7 @@ const withYear = <Given extends Numbered>({number: {number, year}, numberYear, .
 })
 
 /** An order of another office, as written on its paper. */
-export const recordedOrder = alsoBetween(z.object({kind: choice(orderKinds), ...head, ...paper}), (input) => [
+export const recordedOrder = withCrossChecks(z.object({kind: choice(orderKinds), ...head, ...paper}), (input) => [
   ...correctsSomething(input),
   ...yearProblems(input),
 ]).transform(withYear)
@@ -65,8 +65,8 @@ export type RecordedOrder = z.output<typeof recordedOrder>
 /** The form for the heading of a draft. For a recorded order it includes what its paper says. */
 export const headingOf = (kind: OrderKind, origin: OrderOrigin): z.ZodType<OrderHeading> =>
   origin === 'own'
-    ? alsoBetween(z.object({...head, version}), (input) => correctsSomething({kind, ...input}))
-    : alsoBetween(z.object({...head, ...paper, version}), (input) => [
+    ? withCrossChecks(z.object({...head, version}), (input) => correctsSomething({kind, ...input}))
+    : withCrossChecks(z.object({...head, ...paper, version}), (input) => [
         ...correctsSomething({kind, ...input}),
         ...yearProblems(input),
       ]).transform(withYear)

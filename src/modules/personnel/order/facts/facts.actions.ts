@@ -1,4 +1,4 @@
-import {differs, type More, type Tx} from '#core'
+import {differs, type EventExtras, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {lineById, orderLines, orders} from '../order.store.ts'
 import {binding} from '../order.ts'
@@ -20,7 +20,7 @@ export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts):
   const ofLine = stored(facts)
   const ofOrder = stored({orderedBy, delegationCited})
   if (!differs(line, ofLine) && !differs(order, ofOrder)) return
-  const {before, after}: More = differs(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}
+  const {before, after}: EventExtras = differs(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}
   await orders.change(tx, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})
 }
 

@@ -2,7 +2,6 @@
 import {z} from 'zod'
 import {idPattern} from '#lib'
 import {
-  alsoBetween,
   answer,
   optionalBaht,
   optionalChoice,
@@ -12,6 +11,7 @@ import {
   optionalWholeNumber,
   problemAt,
   requiredText,
+  withCrossChecks,
 } from '#web/fields'
 import {administrations} from '../../position/position.ts'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
@@ -31,7 +31,7 @@ export const resignationFacts = {
   politicalOrElection: answer().optional(),
 }
 
-export const newLine = alsoBetween(
+export const newLine = withCrossChecks(
   z.object({
     officialId: requiredText(26),
     toUnitId: optionalText(26),

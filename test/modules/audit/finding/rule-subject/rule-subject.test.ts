@@ -4,9 +4,9 @@ import {newId} from '#lib'
 import {findingRuleSubject} from '#modules/audit/finding/rule-subject/rule-subject.ts'
 import type {FollowUpKind} from '#modules/audit/finding/tables.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {findingIn, type Place, recorded} from '../../../../support/judged-work.ts'
 import {province} from '../../../../support/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
+import {findingIn, type Place, recorded} from '../../../../support/rule-subjects.ts'
 
 async function auditUnit(t: ExecutionContext): Promise<{deps: Deps; place: Place}> {
   const deps = await testDeps(t)

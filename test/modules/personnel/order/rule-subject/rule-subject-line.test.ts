@@ -1,5 +1,9 @@
 import test from 'ava'
-import {appointmentFactsOf, type JudgedLine, resignationFactsOf} from '#modules/personnel/order/rule-subject/rule-subject-line.ts'
+import {
+  appointmentFactsOf,
+  type JudgedLine,
+  resignationFactsOf,
+} from '#modules/personnel/order/rule-subject/rule-subject-line.ts'
 
 /** Somebody who moves within his type of position, with nothing else known. */
 const moved: JudgedLine = {

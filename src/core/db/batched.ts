@@ -29,7 +29,7 @@ export const isGathered = (db: object): boolean => gathers.has(db)
  * The same database for a page with many queries. Start them without waiting in between (`Promise.all`): those of one
  * turn of the event loop are sent as one statement. Handwritten statements are sent separately.
  */
-export function gathered(db: Kysely<Database>): Kysely<Database> {
+export function batched(db: Kysely<Database>): Kysely<Database> {
   const known = cache.get(db)
   if (known) return known
   const executor = gathering(db)

@@ -6,7 +6,7 @@ import type {Problem} from '#lib'
  * Adds to a schema the problems that concern several fields. `problems` is given the fields that could be read (the
  * others are undefined), so that a person hears of everything at once.
  */
-export function alsoBetween<S extends z.ZodType<object>>(
+export function withCrossChecks<S extends z.ZodType<object>>(
   schema: S,
   problems: (input: Partial<z.output<S>>) => readonly Problem[],
 ): S {
