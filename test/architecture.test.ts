@@ -214,7 +214,7 @@ test('every file that a document names is there', (t) => {
     const named = [...text.matchAll(/`([\w./-]+\.(?:ts|js|json|hbs|css|sql|csv|md))`/g)].map(([, name]) => name ?? '')
     return [
       ...linked.filter((path) => !existsSync(path)),
-      ...named.filter((name) => !name.startsWith('noun.') && !notWritten.test(name) && !isThere(name)),
+      ...named.filter((name) => !notWritten.test(name) && !isThere(name)),
     ].map((name) => `${document} -> ${name}`)
   })
   t.is(list(wrong), '')

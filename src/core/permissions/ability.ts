@@ -17,7 +17,7 @@ export interface Permissions {}
 export type Subject = keyof Permissions
 export type Action<S extends Subject = Subject> = Permissions[S]
 
-/** Each module adds the names of its ties: `'committee.barred-items': string[]`. See `TiesOf`. */
+/** Each module adds the names of its ties: `'committee.barred-items': string[]`. See `TiesOf`. @public */
 // biome-ignore lint/suspicious/noEmptyInterface: modules add to it
 export interface TieLists {}
 export type TieName = keyof TieLists

@@ -18,7 +18,8 @@ export type Adapted<F extends Fields> = {
   [Name in keyof F]?: Field<Input<F>[Name]> | (null extends Input<F>[Name] ? null : never)
 }
 
-type Present = Record<string, Field | null>
+/** The fields of one form for one record. */
+export type Present = Record<string, Field | null>
 
 export function widgetsOf(fields: Present, messages: string, t: Translate): FieldDefinition[] {
   return Object.entries(fields).flatMap(([name, field]) => {

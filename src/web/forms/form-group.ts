@@ -5,7 +5,16 @@ import type {Message, Problem} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {type Crumb, show, translatorFor} from '../rendering/page.ts'
-import {type Adapted, type Fields, type Input, jsonSchemaOf, readInput, typedValues, widgetsOf} from './field-set.ts'
+import {
+  type Adapted,
+  type Fields,
+  type Input,
+  jsonSchemaOf,
+  type Present,
+  readInput,
+  typedValues,
+  widgetsOf,
+} from './field-set.ts'
 import {type FormPlace, formPage} from './form-page.ts'
 import {callerOf, formRoute} from './form-route.ts'
 
@@ -65,7 +74,7 @@ export const formGroup =
   ): void => {
     const key = group.keyOf?.(name) ?? `${group.messages}.form.${name}`
     const postTo = form.postTo ?? form.path
-    const fieldsFor = async (record: R, ctx: Ctx) => ({...form.fields, ...(await form.adapt?.(record, ctx))})
+    const fieldsFor = async (record: R, ctx: Ctx) => ({...form.fields, ...(await form.adapt?.(record, ctx))}) as Present
     const backOf = (record: R, t: Translate) => group.above(record, t).at(-1)?.href ?? '/'
 
     async function placeOf(record: R, ctx: Ctx, t: Translate): Promise<FormPlace> {

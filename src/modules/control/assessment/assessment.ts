@@ -7,7 +7,7 @@ import {optionalText, problemAt} from '#web/fields'
 import {components, eachComponent, progresses} from '../control.ts'
 import type {AssessmentTable, RowTable} from '../tables.ts'
 
-export const longest = {component: 4000, cell: 2000}
+const longest = {component: 4000, cell: 2000}
 
 /** They may be saved empty, but the assessment cannot be submitted without them, so none is marked as optional. */
 export const componentFields = eachComponent(() =>

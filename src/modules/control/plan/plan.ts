@@ -7,8 +7,8 @@ import {choice, problemAt} from '#web/fields'
 import {progresses} from '../control.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 
-export const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
-export const responses = ['reduce', 'avoid', 'share', 'accept'] as const
+const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
+const responses = ['reduce', 'avoid', 'share', 'accept'] as const
 const scores = ['1', '2', '3', '4', '5'] as const
 
 const score = (keyPrefix: string) =>

@@ -1,0 +1,117 @@
+import test, {type ExecutionContext} from 'ava'
+import {modules} from '#app/modules.ts'
+import type {Module} from '#core'
+import {forbidden, newId} from '#lib'
+import {describe} from '#services/api/description.ts'
+import {field, formGroup} from '#web'
+import {problemAt} from '#web/fields'
+import {serve, testDeps} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {person} from '../../support/people.ts'
+
+const once = onceOf(test)
+
+const fields = {
+  process: field.text(10),
+  progress: field.radios(['done', 'not-begun'], 'control.progress', {optional: true}),
+  dueOn: field.date({optional: true}),
+  copy: field.checkbox(),
+  kind: field.checkboxes(['financial', 'strategic'], 'control.kind'),
+  files: field.files({label: 'control.field.rows'}),
+}
+
+/** A form for the records `plain`, `followed` (which also has a progress) and `closed`, that notes what `run` is given. */
+async function office(t: ExecutionContext) {
+  const runs: {input: object; version: number}[] = []
+  const trial: Module = {
+    name: 'trial',
+    pages: {
+      under: ['trial'],
+      read: async () => (router, deps) => {
+        const above = () => [{label: 'บน', href: '/account'}]
+        formGroup(router, deps, {messages: 'control', keyOf: () => 'control.step.addRow', above})('add', {
+          path: '/trial/:id/new',
+          postTo: '/trial/:id',
+          async load({params}) {
+            if (params.id === 'closed') throw forbidden()
+            return {isFollowed: params.id === 'followed'}
+          },
+          fields,
+          adapt: ({isFollowed}) => (isFollowed ? {} : {progress: null}),
+          values: () => ({process: 'เดิม', dueOn: '2027-01-05', copy: true}),
+          version: () => 3,
+          check: ({copy, dueOn}) => (copy && dueOn === null ? [problemAt('dueOn', 'form.required')] : []),
+          run: async (_tx, _record, input, version) => void runs.push({input, version}),
+        })
+      },
+    },
+  }
+  const deps = await testDeps(t, {modules: [...modules, trial]})
+  return {deps, runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
+}
+
+once('a form shows stored values as they are typed, with its version and the path it is sent to', async (t) => {
+  const {client} = await office(t)
+  const page = (await client.getJson('/trial/plain/new')).json()
+  t.like(page, {action: '/trial/plain', back: '/account', form: {version: 3, multipart: true}})
+  t.like(page.form.fields, {process: {value: 'เดิม', max: 10}, dueOn: {value: '5/1/2570'}, copy: {checked: true}})
+  t.is(page.form.fields.progress, undefined)
+})
+
+once('whoever load refuses can neither see nor send the form', async (t) => {
+  const {client, runs} = await office(t)
+  t.is((await client.get('/trial/closed/new')).status, 403)
+  t.is((await client.post('/trial/closed', {process: 'ก'})).status, 403)
+  t.deepEqual(runs, [])
+})
+
+once('errors in fields and between them come at once, and what was typed stays', async (t) => {
+  const {client, runs} = await office(t)
+  const sent = {process: 'ยาวเกินสิบตัวอักษร', progress: 'unknown', copy: 'yes'}
+  const {error} = (await client.postJson('/trial/followed', sent)).json()
+  t.deepEqual(Object.keys(error.fields).sort(), ['dueOn', 'process', 'progress'])
+  const page = await client.post('/trial/followed', sent)
+  t.is(page.status, 422)
+  t.true(page.text.includes(sent.process))
+  t.deepEqual(runs, [])
+})
+
+once('the change is given values, files and version, and nothing for a field that the record lacks', async (t) => {
+  const {client, runs} = await office(t)
+  const bytes = Buffer.from('ข้อความ')
+  const typed = {
+    process: ' ก ',
+    progress: 'done',
+    dueOn: '5 ม.ค. 2570',
+    kind: 'financial',
+    version: '3',
+    unitId: 'another',
+  }
+  const answer = await client.upload('/trial/plain', typed, [
+    {field: 'files', name: 'a.txt', bytes},
+    {field: 'other', name: 'b.txt', bytes},
+  ])
+  t.like(answer, {status: 303, location: '/account'})
+  await client.post('/trial/followed', {process: 'ข', progress: 'done', files: 'not a file'})
+  const files = [{field: 'files', name: 'a.txt', bytes}]
+  t.deepEqual(runs, [
+    {input: {process: 'ก', progress: null, dueOn: '2027-01-05', copy: false, kind: ['financial'], files}, version: 3},
+    {input: {process: 'ข', progress: 'done', dueOn: null, copy: false, kind: [], files: []}, version: 0},
+  ])
+})
+
+once('a form that is sent twice runs once, and leads to the same page', async (t) => {
+  const {client, runs} = await office(t)
+  const submission = newId()
+  await client.post('/trial/plain', {process: 'ก', submission})
+  t.like(await client.post('/trial/plain', {process: '', submission}), {status: 303, location: '/account'})
+  t.is(runs.length, 1)
+})
+
+once('the description for programs names every declared field', async (t) => {
+  const {deps} = await office(t)
+  const {paths} = JSON.parse(JSON.stringify(await describe(deps)))
+  const [, {properties}] = paths['/trial/{id}'].post.requestBody.content['application/json'].schema.allOf
+  t.deepEqual(Object.keys(properties), Object.keys(fields))
+  t.is(properties.process.maxLength, 10)
+})
