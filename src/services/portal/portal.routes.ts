@@ -29,8 +29,8 @@ import {type Visit, visitsAt} from './visit.ts'
 /** Something that a sender adds later: how to store it, and the message shown afterwards. */
 type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
-export type Counter<S extends Sender> = {
-  door: Omit<Portal, 'read'>
+export type PortalHandlers<S extends Sender> = {
+  portal: Omit<Portal, 'read'>
   /** Its file of messages, with `follow`, `another`, `lost.signed` and `lost.anonymous`. */
   area: string
   showForm(ctx: Ctx, formState: FormState, ticket: string): Promise<void>
@@ -43,28 +43,28 @@ export type Counter<S extends Sender> = {
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
 
-export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>): void {
-  const path = `/${counter.door.under}`
+export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, handlers: PortalHandlers<S>): void {
+  const path = `/${handlers.portal.under}`
   const gate = gateOf(deps)
-  const visiting = visitsOf(deps, counter)
+  const visiting = visitsOf(deps, handlers)
   router.use(async (context, next) => {
     const ctx = context as Ctx
     const wait = ctx.method === 'POST' && ctx.path === path ? gate.turnsAway(ctx) : 0
     if (wait > 0) return turnAway(ctx, wait)
-    if (!(await counter.door.isOpen(deps))) throw notFound()
+    if (!(await handlers.portal.isOpen(deps))) throw notFound()
     return next()
   })
   formRoute(router, {
     path,
-    show: (ctx, formState) => counter.showForm(ctx, formState, gate.ticketFor(ctx)),
+    show: (ctx, formState) => handlers.showForm(ctx, formState, gate.ticketFor(ctx)),
     async submit(ctx) {
-      const keep = await counter.readLetter(ctx)
+      const keep = await handlers.readLetter(ctx)
       const {code} = await gate.pass(ctx, () => transact(deps, asSender(ctx.state.caller), keep))
       return visiting.letIn(ctx, {code, isNew: true})
     },
   })
   codeRoutes(router, deps, visiting)
-  addingRoutes(router, deps, counter, visiting)
+  addingRoutes(router, deps, handlers, visiting)
 }
 
 /** Refuses a flood cheaply, without a query or a rendered page. */
@@ -77,14 +77,14 @@ function turnAway(ctx: Ctx, seconds: number): void {
 
 type Visiting<S extends Sender> = ReturnType<typeof visitsOf<S>>
 
-function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
+function visitsOf<S extends Sender>(deps: Deps, handlers: PortalHandlers<S>) {
   const {db, keys, clock} = deps
-  const path = `/${counter.door.under}`
+  const path = `/${handlers.portal.under}`
   const visits = visitsAt(deps, path)
   const pagePath = `${path}/follow`
 
   async function following(visit: Visit | null): Promise<Following<S> | null> {
-    const sender = visit && (await counter.senderOf(db, receiptHash(keys, visit.code)))
+    const sender = visit && (await handlers.senderOf(db, receiptHash(keys, visit.code)))
     return sender ? {sender, visit, megabytes: await readSetting(db, 'files.megabytes', clock.today())} : null
   }
 
@@ -97,11 +97,11 @@ function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
         ctx,
         deps,
         'portal/code',
-        codePage(counter.area, path, formState, translatorFor(ctx)),
+        codePage(handlers.area, path, formState, translatorFor(ctx)),
         formState.status,
       )
     visits.keep(ctx, found.visit)
-    await counter.showProgress(ctx, found, sent)
+    await handlers.showProgress(ctx, found, sent)
   }
 
   /** Redirects to the progress page; a JSON client gets it directly. */
@@ -140,7 +140,12 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: V
   })
 }
 
-function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>, visiting: Visiting<S>) {
+function addingRoutes<S extends Sender>(
+  router: Routes,
+  deps: Deps,
+  handlers: PortalHandlers<S>,
+  visiting: Visiting<S>,
+) {
   const {address: path, visits, following, showVisit, letIn} = visiting
   const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
   const takeFiles = strangersFiles(deps)
@@ -170,11 +175,11 @@ function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Cou
     return letIn(ctx, visit, flash)
   }
 
-  for (const [form, read] of Object.entries(counter.forms))
+  for (const [form, read] of Object.entries(handlers.forms))
     route(form, (ctx, found) => add(ctx, found, read(ctx, found.sender)))
   route('files', (ctx, found) =>
     takeFiles(ctx, found.sender.id, found.megabytes, async () =>
-      add(ctx, found, counter.files(ctx, found.sender, await filesIn(ctx, found.megabytes))),
+      add(ctx, found, handlers.files(ctx, found.sender, await filesIn(ctx, found.megabytes))),
     ),
   )
 }

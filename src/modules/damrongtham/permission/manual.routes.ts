@@ -65,7 +65,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
   )
 }
 
-/** Behind the centre's door. */
+/** In the centre's public portal. */
 export function publicManualRoutes(router: Routes, deps: Deps): void {
   router.get(publicManualsPath, async (ctx) => {
     const t = translatorFor(ctx as Ctx)

@@ -13,10 +13,10 @@ import {matterByReceipt} from './tell.store.ts'
 import {answerInput, petitionerProblems, tellInput, textInput} from './tell.ts'
 
 export function tellRoutes(router: Routes, deps: Deps): void {
-  // these are read also while the door is closed
+  // these are read also while the portal is closed
   publicManualRoutes(router, deps)
   portalRoutes(router, deps, {
-    door: tellPortal,
+    portal: tellPortal,
     area: 'tell',
     async showForm(ctx, formState, ticket) {
       show(

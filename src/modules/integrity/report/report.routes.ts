@@ -15,7 +15,7 @@ const textInput = z.object({words: requiredText(longest), named: letterInput.sha
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   portalRoutes(router, deps, {
-    door: reportPortal,
+    portal: reportPortal,
     area: 'publicReport',
     async showForm(ctx, formState, ticket) {
       const office = await readSetting(deps.db, 'office.name', deps.clock.today())

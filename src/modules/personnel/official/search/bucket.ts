@@ -1,4 +1,4 @@
-// For the search, officials are grouped into shelves by the beginning of their names, so that results come in name
+// For the search, officials are grouped into buckets by the beginning of their names, so that results come in name
 // order.
 import type {Buckets} from '#core'
 
@@ -25,7 +25,7 @@ export function bucketOf(sortKey: string): number {
 const lots = [64, 128, 256, 512, 1024]
 
 /**
- * Splits shelves into batches, each of which comes before the next in name order; shelves of the same range stay
+ * Splits buckets into batches, each of which comes before the next in name order; buckets of the same range stay
  * together. The first batch is as small as a page may need, and the following ones are larger. A batch is filled up
  * by repeating its last shelf.
  */
