@@ -44,5 +44,10 @@ export const privacyAddresses: Record<string, May> = {
   ...page('/breaches/:id', knows),
   ...page('/breaches/:id/papers/notice', knows),
   ...page('/breaches/:id/papers/telling', knows),
-  ...form('/breaches/:id/:step', knows),
+  ...form('/breaches/:id/facts', keeps),
+  ...form('/breaches/:id/notice', keeps),
+  ...form('/breaches/:id/supplement', keeps),
+  ...form('/breaches/:id/telling', keeps),
+  ...form('/breaches/:id/extract', knows),
+  ...form('/breaches/:id/attach', knows),
 }

@@ -4,7 +4,7 @@ import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
 import {keepActivity} from '#modules/privacy/activity/activity.actions.ts'
 import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
-import {recordBreach, takeStep} from '#modules/privacy/breach/breach.actions.ts'
+import {recordBreach, sendNotice, tellPersons} from '#modules/privacy/breach/breach.actions.ts'
 import {answerRequest, askToSee, recordRequest} from '#modules/privacy/request/request.actions.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, formatDay} from '#thai'
@@ -19,25 +19,40 @@ const purposes: Partial<Record<OwnCode, [purpose: string, recipients: string]>> 
 }
 
 const contact = 'เจ้าหน้าที่คุ้มครองข้อมูลส่วนบุคคล สำนักงานจังหวัดมุกดาหาร ศาลากลางจังหวัด โทร 042-000-000'
-const usual = {basis: 'public-task', keeping: 'ตามตารางกำหนดอายุการเก็บเอกสารของสำนักงาน'}
+const usual = {
+  name: null,
+  whom: null,
+  held: null,
+  purpose: '',
+  basis: 'public-task',
+  law: null,
+  recipients: '',
+  keeping: 'ตามตารางกำหนดอายุการเก็บเอกสารของสำนักงาน',
+  safeguards: null,
+  ended: null,
+} as const
 
 async function completeRecord(tx: Tx): Promise<void> {
   for (const [code, [purpose, recipients]] of Object.entries(purposes))
-    await keepActivity(tx, code, {...usual, purpose, recipients})
-  await keepActivity(tx, null, {
-    ...usual,
-    name: 'กล้องวงจรปิดของศาลากลางจังหวัด',
-    whom: 'เจ้าหน้าที่และผู้มาติดต่อ',
-    held: 'ภาพเคลื่อนไหว วันและเวลา',
-    purpose: 'รักษาความปลอดภัยของอาคาร',
-    recipients: 'พนักงานสอบสวน เมื่อมีหนังสือขอ',
-    keeping: '30 วัน แล้วบันทึกทับ',
-  })
+    await keepActivity(tx, code, {...usual, purpose, recipients}, 0)
+  await keepActivity(
+    tx,
+    null,
+    {
+      ...usual,
+      name: 'กล้องวงจรปิดของศาลากลางจังหวัด',
+      whom: 'เจ้าหน้าที่และผู้มาติดต่อ',
+      held: 'ภาพเคลื่อนไหว วันและเวลา',
+      purpose: 'รักษาความปลอดภัยของอาคาร',
+      recipients: 'พนักงานสอบสวน เมื่อมีหนังสือขอ',
+      keeping: '30 วัน แล้วบันทึกทับ',
+    },
+    0,
+  )
 }
 
 export async function demo(deps: Deps): Promise<void> {
   const dayOf = (ago: number) => addDays(deps.clock.today(), -ago)
-  const typed = (ago: number) => formatDay(dayOf(ago), 'th', 'numeric')
   async function as<T>(account: string, ago: number, act: (tx: Tx) => Promise<T>): Promise<T> {
     const actor = await actorNamed(deps, account)
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
@@ -47,25 +62,33 @@ export async function demo(deps: Deps): Promise<void> {
     await completeRecord(tx)
     const id = await recordBreach(tx, deps, {
       title: 'แฟลชไดรฟ์ที่มีรายชื่อผู้เข้าอบรมสูญหาย',
-      knownOn: typed(202),
-      knownTime: '14.30',
+      knownOn: dayOf(202),
+      knownTime: '14:30',
       kinds: ['confidentiality', 'availability'],
       risk: 'high',
+      riskReason: null,
       nature: 'แฟลชไดรฟ์ที่ไม่ได้เข้ารหัสสูญหายระหว่างเดินทาง มีชื่อ เลขประจำตัวประชาชน และเลขบัญชีธนาคาร',
-      persons: '42',
+      persons: 42,
       contact,
       effects: 'อาจมีผู้นำข้อมูลไปแอบอ้างหรือหลอกลวง',
       measures: 'แจ้งความไว้เป็นหลักฐาน และห้ามเก็บข้อมูลส่วนบุคคลในสื่อที่ไม่เข้ารหัส',
+      lateReason: null,
     })
-    const notice = {notifiedOn: typed(201), notifiedTime: '10.00', letter: 'มห 0017.5/2140'}
-    await takeStep(tx, deps, id, 'notice', {body: notice, uploads: []})
-    const told = {toldOn: typed(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
-    await takeStep(tx, deps, id, 'telling', {body: told, uploads: []})
+    const notice = {notifiedOn: dayOf(201), notifiedTime: '10:00', letter: 'มห 0017.5/2140', lateReason: null}
+    await sendNotice(tx, deps, id, notice, 1)
+    const told = {toldOn: dayOf(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
+    await tellPersons(tx, deps, id, told, 2)
   })
   await exampleYears(deps, 'privacy', 'privacy-officer')
-  const asked = await as('official', 9, (tx) => askToSee(tx, deps, {}))
+  const asked = await as('official', 9, (tx) => askToSee(tx, deps, null))
   await as('privacy-officer', 0, async (tx) => {
-    await answerRequest(tx, deps, asked, {state: 'granted', answeredOn: typed(2)})
+    await answerRequest(tx, deps, asked, {
+      state: 'granted',
+      answer: null,
+      answeredOn: dayOf(2),
+      letter: null,
+      files: [],
+    })
     await recordRequest(tx, deps, {
       kind: 'see',
       from: 'public',
@@ -73,17 +96,21 @@ export async function demo(deps: Deps): Promise<void> {
       contact: '12 หมู่ 3 ตำบลบางทรายใหญ่ อำเภอเมืองมุกดาหาร',
       identifiedBy: 'แสดงบัตรประจำตัวประชาชนต่อเจ้าหน้าที่',
       words: 'ขอสำเนาข้อมูลของตนที่ศูนย์ดำรงธรรมเก็บไว้',
-      receivedOn: typed(18),
+      receivedOn: formatDay(dayOf(18), 'th', 'numeric'),
     })
     await recordBreach(tx, deps, {
       title: 'ส่งบัญชีเงินเดือนทางอีเมลผิดผู้รับ',
-      knownOn: typed(1),
-      knownTime: '16.10',
-      kinds: 'confidentiality',
+      knownOn: dayOf(1),
+      knownTime: '16:10',
+      kinds: ['confidentiality'],
       risk: 'some',
+      riskReason: null,
       nature: 'ส่งแฟ้มที่มีชื่อ ตำแหน่ง และเงินเดือน ไปยังหน่วยงานอื่นหนึ่งแห่ง',
-      persons: '18',
+      persons: 18,
       contact,
+      effects: null,
+      measures: null,
+      lateReason: null,
     })
   })
 }

@@ -25,6 +25,9 @@ export const custom = <T>(widget: Widget, schema: z.ZodType<T>): Field<T> => ({w
 /** The same widget, read by another schema. */
 export const parsedBy = <T>({widget}: Field, schema: z.ZodType<T>): Field<T> => ({widget, schema})
 
+/** A required field that `adapt` may leave out. */
+export const omissible = <T>(field: Field<T>): Field<T | null> => field
+
 function either<T, E extends Extras>(
   widget: Widget,
   required: z.ZodType<T>,
@@ -46,6 +49,10 @@ export const date = <const E extends Extras>(extras?: E) =>
 
 export const integer = <const E extends Extras>(min: number, max: number, extras?: E) =>
   either({kind: 'number'}, parse.wholeNumber(min, max), parse.optionalWholeNumber(min, max), extras)
+
+/** Typed in baht; its value is in satang. `zero`: zero is allowed. */
+export const money = <const E extends Extras>(amount: {zero?: boolean}, extras?: E) =>
+  either({kind: 'money'}, parse.baht(amount), parse.optionalBaht(amount), extras)
 
 export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras}, parse.flag())
 

@@ -1,28 +1,16 @@
-import {canSome, type Deps, type Translate, transact, translator} from '#core'
+import {canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {
-  type Ctx,
-  callerOf,
-  type FormState,
-  fieldsIn,
-  formPage,
-  formRoute,
-  optionsOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {copiedColumns} from '../copy/copy.text.ts'
 import {ownProvince} from '../law.ts'
 import {paperOf, paperView} from '../paper.ts'
-import {type CardFor, privacyCrumb} from '../privacy.ts'
-import {keepActivity} from './activity.actions.ts'
+import {type CardFor, privacyCrumb, saved} from '../privacy.ts'
+import {activityFields, keepActivity} from './activity.actions.ts'
 import {activitiesPath, activityPath, activityRows, activitySubject} from './activity.store.ts'
-import {type Activity, activitiesOf, bases, factsOf, recordBlocks} from './activity.ts'
+import {type Activity, activitiesOf, factsOf, recordBlocks} from './activity.ts'
 
-const field = fieldsIn('processing')
 const keeps = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', activitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesPath}]
 const allOf = async ({db}: Deps, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
@@ -44,18 +32,42 @@ export const activityCard: CardFor = async (deps, _caller, lang) => {
 export function activityRoutes(router: Routes, deps: Deps): void {
   router.get(activitiesPath, (ctx) => showList(ctx as Ctx, deps))
   router.get(`${activitiesPath}/print`, (ctx) => showPaper(ctx as Ctx, deps))
-  for (const path of [`${activitiesPath}/new`, `${activityPath(':key')}/edit`])
-    formRoute(router, {
-      path,
-      show: (ctx, formState) => showForm(ctx, deps, formState),
-      async submit(ctx) {
-        const key = ctx.params.key ?? null
-        const location = await transact(deps, callerOf(ctx), async (tx) =>
-          activityPath(await keepActivity(tx, key, ctx.state.body)),
-        )
-        return {location, flash: {key: 'privacy.saved'}, ...(key === null && {created: true})}
-      },
-    })
+  const form = formGroup(router, deps, {messages: 'processing', above: (_, t) => above(t)})
+  form('new', {
+    path: `${activitiesPath}/new`,
+    async load(ctx) {
+      if (!keeps(ctx)) throw forbidden()
+    },
+    fields: activityFields,
+    adapt: () => ({ended: null}),
+    version: () => 0,
+    page: (_, t) => ({title: t('processing.add'), lead: t('processing.outsideLead'), verb: t('privacy.save')}),
+    run: (tx, _, input) => keepActivity(tx, null, input, 0),
+    redirect: activityPath,
+    flash: saved,
+    created: true,
+  })
+  form('edit', {
+    path: `${activityPath(':key')}/edit`,
+    load(ctx) {
+      if (!keeps(ctx)) throw forbidden()
+      return opened(ctx, deps)
+    },
+    fields: activityFields,
+    adapt: ({isOwn}) => (isOwn ? {name: null, whom: null, held: null, ended: null} : {}),
+    values: ({row}) => row ?? {},
+    version: ({row}) => row?.version ?? 0,
+    page: ({key, name, isOwn, whom, held}, t) => ({
+      title: name,
+      lead: isOwn ? t('processing.ownLead', {whom, held}) : t('processing.outsideLead'),
+      verb: t('privacy.save'),
+      action: `${activityPath(key)}/edit`,
+      back: activityPath(key),
+    }),
+    run: (tx, {key}, input, version) => keepActivity(tx, key, input, version),
+    redirect: activityPath,
+    flash: saved,
+  })
   router.get(activityPath(':key'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
@@ -103,41 +115,6 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     panels: [],
     history: it.row ? (await timelineFor(deps, caller, activitySubject, it.row.id, lang)).events : [],
   })
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!keeps(ctx)) throw forbidden()
-  const it = ctx.params.key === undefined ? null : await opened(ctx, deps)
-  const t = translatorFor(ctx)
-  const long = (name: string, max: number, more = {}) => field(name, 'textarea', {max, rows: 3, help: true, ...more})
-  const fields = [
-    ...(it?.isOwn ? [] : [field('name', 'text', {max: 240}), long('whom', 1000), long('held', 2000)]),
-    long('purpose', 2000),
-    field('basis', 'radios', {options: optionsOf(bases, 'processing.basis', t)}),
-    long('law', 1000, {optional: true}),
-    long('recipients', 2000),
-    long('keeping', 1000),
-    long('safeguards', 2000, {optional: true}),
-    ...(it && !it.isOwn ? [field('ended', 'checkbox', {optional: true})] : []),
-  ]
-  const back = it ? activityPath(it.key) : activitiesPath
-  const place = {
-    title: it?.name ?? t('processing.add'),
-    above: above(t),
-    lead: it?.isOwn ? t('processing.ownLead', {whom: it.whom, held: it.held}) : t('processing.outsideLead'),
-    verb: t('privacy.save'),
-    action: `${back}/${it ? 'edit' : 'new'}`,
-    back,
-    version: it?.row?.version ?? 0,
-  }
-  const {version: _, ended, ...typed} = it?.row ?? {version: 0, ended: 0}
-  show(
-    ctx,
-    deps,
-    'form',
-    formPage(place, fields, formState, t, {...typed, ended: ended ? 'yes' : null}),
-    formState.status,
-  )
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {

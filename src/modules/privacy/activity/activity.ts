@@ -1,8 +1,6 @@
 // The record of processing (section 39 of the Act): Mukda's own activities as people completed them, and those outside it.
-import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Block} from '#services/live-pages'
-import {choice, flag, optionalText, requiredText} from '#web/fields'
 import type {Recorded} from '../privacy.ts'
 import {ownCodes} from './activity.tables.ts'
 
@@ -28,23 +26,6 @@ declare module '#core' {
     processingActivity: ActivityTable
   }
 }
-
-export const ownInput = z.object({
-  purpose: requiredText(2000),
-  basis: choice(bases),
-  law: optionalText(1000),
-  recipients: requiredText(2000),
-  keeping: requiredText(1000),
-  safeguards: optionalText(2000),
-})
-
-export const outsideInput = z.object({
-  name: requiredText(240),
-  whom: requiredText(1000),
-  held: requiredText(2000),
-  ...ownInput.shape,
-  ended: flag().transform(Number),
-})
 
 /** `key`: the code of one of Mukda's own, else the id. `row` is undefined until somebody has completed it. */
 export type Activity = {

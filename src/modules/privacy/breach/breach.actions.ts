@@ -1,22 +1,81 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict} from '#lib'
-import {ownProvince} from '../law.ts'
-import {readFacts, type Sent, type StepName, steps} from './breach.steps.ts'
+import {conflict, invalidField} from '#lib'
+import {mediaTypes} from '#lib/sheets'
+import {archiveIssued} from '#services/documents'
+import {attachAll, storeFile} from '#services/files'
+import {bangkokDay, type Day, formatDay} from '#thai'
+import type {Upload} from '#web'
+import {lawOf, ownProvince} from '../law.ts'
+import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
+import {noticePaper, tellingPaper} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
-import {breachSubject} from './breach.ts'
+import {type BreachTable, breachSubject, hoursLater, instantOf, partsUnwritten, type StepName, steps} from './breach.ts'
+import {extractOf} from './extract.ts'
 
-/** @throws Refusal forbidden, invalid */
-export async function recordBreach(tx: Tx, deps: Deps, body: Sent['body']): Promise<string> {
-  const unitId = await ownProvince(tx.db)
-  tx.require('edit', breachSubject, {unitId})
-  return breaches.add(tx, null, {unitId, ...(await readFacts(tx, deps, null, body))})
+/** @throws Refusal not-found, forbidden, conflict */
+async function lockFor(tx: Tx, step: StepName, id: string, version: number | null): Promise<BreachTable> {
+  const row = await breaches.lockForUpdate(tx, id, steps[step].action, null)
+  if (row.destroyedOn || !steps[step].offered(row)) throw conflict('dataBreach.problem.notNow')
+  if (version !== null) assertUnchanged(row, version)
+  return row
 }
 
-/** @throws Refusal not-found, forbidden, conflict, invalid */
-export async function takeStep(tx: Tx, deps: Deps, id: string, name: StepName, sent: Sent): Promise<void> {
-  const {action, offered, take} = steps[name]
-  const row = await breaches.lockForUpdate(tx, id, action, null)
-  if (row.destroyedOn || !offered(row)) throw conflict('dataBreach.problem.notNow')
-  if (action === 'edit' && sent.body.version !== undefined) assertUnchanged(row, Number(sent.body.version))
-  await take(tx, deps, row, sent)
+async function columnsOf(tx: Tx, deps: Deps, {knownOn, knownTime, kinds, ...facts}: Facts, knownBefore: string) {
+  const knownAt = knownOn && knownTime ? instantOf(knownOn, knownTime) : knownBefore
+  const dueAt = hoursLater(knownAt, (await lawOf(deps, tx.db))('noticeHours', bangkokDay(knownAt)))
+  return {...facts, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
+}
+
+/** @throws Refusal forbidden */
+export async function recordBreach(tx: Tx, deps: Deps, input: Facts): Promise<string> {
+  const unitId = await ownProvince(tx.db)
+  return breaches.add(tx, 'edit', {unitId, ...(await columnsOf(tx, deps, input, tx.now))})
+}
+
+export async function changeFacts(tx: Tx, deps: Deps, id: string, input: Facts, version: number) {
+  const row = await lockFor(tx, 'facts', id, version)
+  const lateReason = row.notifiedAt ? row.lateReason : input.lateReason
+  await breaches.change(tx, row, await columnsOf(tx, deps, {...input, lateReason}, row.knownAt))
+}
+
+/** A notice in time matters more than a whole one: what it lacks is sent after it. */
+async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
+  const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
+  await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
+  await archiveIssued(tx, deps, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+}
+
+export async function sendNotice(tx: Tx, deps: Deps, id: string, input: Notice, version: number) {
+  const {notifiedOn, notifiedTime, ...rest} = input
+  const row = await lockFor(tx, 'notice', id, version)
+  await send(tx, deps, row, notifiedOn, {...rest, notifiedAt: instantOf(notifiedOn, notifiedTime)})
+}
+
+export async function sendSupplement(tx: Tx, deps: Deps, id: string, input: Supplement, version: number) {
+  await send(tx, deps, await lockFor(tx, 'supplement', id, version), input.lastSentOn, input)
+}
+
+export async function tellPersons(tx: Tx, deps: Deps, id: string, input: Telling, version: number) {
+  await breaches.change(tx, await lockFor(tx, 'telling', id, version), input, 'told')
+  await archiveIssued(tx, deps, tellingPaper, id, {on: input.toldOn})
+}
+
+const ownerOf = ({id, unitId}: BreachTable, {keys}: Deps) => ({
+  subject: breachSubject,
+  subjectId: id,
+  unitId,
+  sealWith: keys,
+})
+
+export async function attachExtract(tx: Tx, deps: Deps, id: string, from: Day, to: Day) {
+  const row = await lockFor(tx, 'extract', id, null)
+  const bytes = await extractOf({...deps, db: tx.db}, tx, from, to)
+  const name = `ประวัติการใช้งาน ${formatDay(from, 'th', 'short')} ถึง ${formatDay(to, 'th', 'short')}.xlsx`
+  await storeFile(tx, {...ownerOf(row, deps), name, bytes, mediaType: mediaTypes.xlsx})
+}
+
+export async function attachEvidence(tx: Tx, deps: Deps, id: string, uploads: readonly Upload[]) {
+  const row = await lockFor(tx, 'attach', id, null)
+  if (uploads.length === 0) throw invalidField('files', 'dataBreach.problem.noFile')
+  await attachAll(tx, uploads, ownerOf(row, deps))
 }

@@ -3,7 +3,6 @@ import {codeOf} from '#lib'
 import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
 import {lawOf} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
-import {stepNames, steps} from './breach.steps.ts'
 import {breaches} from './breach.store.ts'
 import {
   type BreachTable,
@@ -13,6 +12,7 @@ import {
   owed,
   partsMissing,
   partsUnwritten,
+  steps,
 } from './breach.ts'
 
 const isLate = ({dueAt}: BreachTable, {clock}: Deps) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
@@ -96,9 +96,9 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
     badge: breachBadge(row, deps, t),
     callout: await calloutOf(row, deps, t),
     ways: [
-      ...stepNames
-        .filter((name) => steps[name].offered(row) && can(ability, steps[name].action, breachSubject, row))
-        .map((name) => ({
+      ...Object.entries(steps)
+        .filter(([, {offered, action}]) => offered(row) && can(ability, action, breachSubject, row))
+        .map(([name]) => ({
           label: t(`dataBreach.step.${name}.title`),
           href: `${path}/${name}`,
           next: next.includes(name),

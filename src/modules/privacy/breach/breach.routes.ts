@@ -1,112 +1,30 @@
-import {type Action, canSome, type Deps, type Translate, transact} from '#core'
-import {codeOf, conflict, forbidden, notFound} from '#lib'
+import {canSome, type Deps} from '#core'
+import {codeOf, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
-import {filesFor, uploadsOf} from '#services/files'
+import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
-import {formatDay, formatInstant} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  changing,
-  type FormState,
-  formPage,
-  formRoute,
-  listPage,
-  panelsOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {opening} from '../opening.ts'
+import {formatInstant} from '#thai'
+import {type Ctx, listPage, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
 import {privacyCrumb} from '../privacy.ts'
-import {recordBreach, takeStep} from './breach.actions.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {noticePaper, tellingPaper} from './breach.papers.ts'
-import {factFields, type StepName, stepNames, steps} from './breach.steps.ts'
 import {breaches} from './breach.store.ts'
 import {breachesPath, breachPath, breachSubject} from './breach.ts'
+import {breachFormRoutes} from './breach-form.routes.ts'
 
 const one = breachPath(':id')
 
-const openedOrRest = opening(breaches, breachSubject)
-
-/** A breach that is destroyed has neither steps nor papers. */
-async function opened(ctx: Ctx, deps: Deps, action?: Action<'DataBreach'>) {
-  const row = await openedOrRest(ctx, deps, action)
-  if (row.destroyedOn) throw notFound()
-  return row
-}
-
-function stepOf(ctx: Ctx): StepName {
-  const name = stepNames.find((each) => each === ctx.params.step)
-  if (!name) throw notFound()
-  return name
-}
-
-const placeOf = (name: string, back: string, t: Translate) => ({
-  title: t(`dataBreach.step.${name}.title`),
-  lead: t(`dataBreach.step.${name}.lead`),
-  verb: t('privacy.save'),
-  above: breachCrumbs(t),
-  action: `${back}/${name}`,
-  back,
-})
-
 export function breachRoutes(router: Routes, deps: Deps): void {
   router.get(breachesPath, (ctx) => showList(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${breachesPath}/new`,
-    async show(ctx, formState) {
-      if (!canSome(ctx.state.caller.ability, 'edit', breachSubject)) throw forbidden()
-      const t = translatorFor(ctx)
-      const values = {knownOn: formatDay(deps.clock.today(), 'th', 'numeric'), risk: 'some'}
-      show(
-        ctx,
-        deps,
-        'form',
-        formPage(placeOf('new', breachesPath, t), factFields(null, t), formState, t, values),
-        formState.status,
-      )
-    },
-    async submit(ctx) {
-      const location = await transact(deps, callerOf(ctx), async (tx) =>
-        breachPath(await recordBreach(tx, deps, ctx.state.body)),
-      )
-      return {location, flash: {key: 'privacy.saved'}, created: true}
-    },
-  })
+  breachFormRoutes(router, deps)
   router.get(one, (ctx) => showBreach(ctx as Ctx, deps))
   for (const [name, paper] of Object.entries({notice: noticePaper, telling: tellingPaper}))
-    router.get(`${one}/papers/${name}`, async (ctx) =>
-      showIssued(ctx as Ctx, deps, paper, (await opened(ctx as Ctx, deps)).id),
-    )
-  formRoute(router, {
-    path: `${one}/:step`,
-    show: (ctx, formState) => showStep(ctx, deps, formState),
-    submit: (ctx) =>
-      changing(opened, breachPath)(ctx, deps, 'privacy.saved', (tx, id) =>
-        takeStep(tx, deps, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
-      ),
-  })
-}
-
-async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const name = stepOf(ctx)
-  const t = translatorFor(ctx)
-  const {action, offered, fields, values} = steps[name]
-  const row = await opened(ctx, deps, action)
-  if (!offered(row) && formState.values === null) throw conflict('dataBreach.problem.notNow')
-  const back = breachPath(row.id)
-  const above = [...breachCrumbs(t), {label: row.title, href: back}]
-  const place = {...placeOf(name, back, t), above, ...(action === 'edit' && {version: row.version})}
-  show(
-    ctx,
-    deps,
-    'form',
-    formPage(place, fields(row, t), formState, t, values(row, deps.clock.today())),
-    formState.status,
-  )
+    router.get(`${one}/papers/${name}`, async (ctx) => {
+      const {id, destroyedOn} = await loadById(deps, breaches, 'know')(ctx as Ctx)
+      if (destroyedOn) throw notFound()
+      await showIssued(ctx as Ctx, deps, paper, id)
+    })
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
@@ -144,7 +62,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await openedOrRest(ctx, deps)
+  const row = await loadById(deps, breaches, 'know')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = row
   if (destroyedOn) {

@@ -61,6 +61,20 @@ export function owed(row: BreachTable): ('notice' | 'supplement' | 'telling')[] 
   return [...notice, ...(row.risk === 'high' && row.toldOn === null ? (['telling'] as const) : [])]
 }
 
+/** What is done about a breach, by whom and when. Evidence is added by all who know of it, and changes nothing in it. */
+export const steps = {
+  notice: {action: 'edit', offered: ({risk, notifiedAt}: BreachTable) => risk !== 'none' && notifiedAt === null},
+  supplement: {action: 'edit', offered: ({notifiedAt}: BreachTable) => notifiedAt !== null},
+  telling: {action: 'edit', offered: ({toldOn}: BreachTable) => toldOn === null},
+  facts: {action: 'edit', offered: () => true},
+  extract: {action: 'know', offered: () => true},
+  attach: {action: 'know', offered: () => true},
+} as const
+
+export type StepName = keyof typeof steps
+
+export const instantOf = (day: Day, time: string): string => new Date(`${day}T${time}:00+07:00`).toISOString()
+
 /** The day decides first, since a clock may be set to another day than its instants. */
 export const hasPassed = (instant: string, {now, today}: {now: string; today: Day}): boolean =>
   bangkokDay(instant) < today || (bangkokDay(instant) === today && (bangkokDay(now) !== today || instant <= now))

@@ -1,25 +1,17 @@
 import {z} from 'zod'
 import type {Deps, NewRow, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {officialsCalled} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
 import {addDays, type Day, fullName, numberKey} from '#thai'
-import type {State, Upload} from '#web'
-import {
-  choice,
-  optionalNumberText,
-  optionalText,
-  problemAt,
-  readForm,
-  requiredText,
-  thaiDate,
-  withCrossChecks,
-} from '#web/fields'
+import {field, type Input, type State, type Upload} from '#web'
+import {choice, optionalNumberText, problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {lawOf, ownProvince} from '../law.ts'
 import {answerPaper} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
-import {hasCopy, requestKinds, requestSubject} from './request.ts'
+import {hasCopy, type RequestTable, requestKinds, requestSubject} from './request.ts'
 
 type Body = State['body']
 
@@ -29,20 +21,17 @@ const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) =>
 const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
   requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn), state: 'waiting'})
 
-const notAhead =
-  ({today}: Tx) =>
-  ({receivedOn = ''}: {receivedOn?: Day}) =>
-    receivedOn > today ? [problemAt('receivedOn', 'privacy.ahead')] : []
+export const notAhead = (name: string, day: Day | undefined, today: Day) =>
+  day && day > today ? [problemAt(name, 'privacy.ahead')] : []
 
 /** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
-export async function askToSee(tx: Tx, deps: Deps, body: Body): Promise<string> {
+export async function askToSee(tx: Tx, deps: Deps, words: string | null): Promise<string> {
   const {officialId} = tx.actor
   if (officialId === null) throw forbidden()
-  const {words: text} = readForm(z.object({words: optionalText(4000)}), body)
   const applicant = fullName(await lockOfficial(tx.db, officialId))
   const his = (await requestsUnderWay(tx.db, tx.ability)).filter((row) => row.officialId === officialId)
   if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
-  const params = {kind: 'see', channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
+  const params = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: tx.today} as const
   return receive(tx, deps, {...params, unitId: await ownProvince(tx.db)})
 }
 
@@ -77,46 +66,48 @@ export async function recordRequest(tx: Tx, deps: Deps, body: Body, uploads: rea
   const unitId = await ownProvince(tx.db)
   tx.require('record', requestSubject, {unitId})
   const {officialId, problems} = await officialMeant(tx, unitId, body)
-  const {from: _, postNumber: __, ...input} = readForm(withCrossChecks(letter, notAhead(tx)), body, problems)
+  const schema = withCrossChecks(letter, ({receivedOn}) => notAhead('receivedOn', receivedOn, tx.today))
+  const {from: _, postNumber: __, ...input} = readForm(schema, body, problems)
   const id = await receive(tx, deps, {...input, unitId, officialId, channel: 'letter'})
   await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
   return id
 }
 
-const receipt = z.object({receivedOn: thaiDate(), reason: requiredText(500)})
-
-/** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function correctReceipt(tx: Tx, deps: Deps, id: string, body: Body): Promise<void> {
+/** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict */
+export async function correctReceipt(tx: Tx, deps: Deps, id: string, receivedOn: Day, reason: string): Promise<void> {
   const row = await requests.lockForUpdate(tx, id, 'redate', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
-  const {receivedOn, reason} = readForm(withCrossChecks(receipt, notAhead(tx)), body)
   const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
   await requests.change(tx, row, days, 'redated', {after: {reason}})
 }
 
-export const outcomes = ['granted', 'refused'] as const
+export const answerFields = {
+  state: field.radios(['granted', 'refused'], 'dataRequest.state'),
+  answer: field.textarea(8000, {optional: true, help: true}),
+  answeredOn: field.date(),
+  letter: field.text(120, {optional: true}),
+  files: field.files({accept: acceptedFiles()}),
+}
 
-const answering = z.object({
-  state: choice(outcomes),
-  answer: optionalText(8000),
-  answeredOn: thaiDate(),
-  letter: optionalText(120),
-})
+type Answer = Input<typeof answerFields>
 
-/** Only a copy that Mukda makes needs no words. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function answerRequest(tx: Tx, deps: Deps, id: string, body: Body, uploads: readonly Upload[] = []) {
+/** Only a copy that Mukda makes needs no words. */
+export const checkAnswer = ({state, answer, answeredOn}: Partial<Answer>, row: RequestTable, today: Day) => [
+  ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
+    ? [problemAt('answer', `dataRequest.problem.${state}`)]
+    : []),
+  ...notAhead('answeredOn', answeredOn, today),
+  ...(answeredOn && answeredOn < row.receivedOn
+    ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})]
+    : []),
+]
+
+/** @throws Refusal not-found, forbidden, conflict */
+export async function answerRequest(tx: Tx, deps: Deps, id: string, {files, ...input}: Answer) {
   const row = await requests.lockForUpdate(tx, id, 'answer', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
-  const schema = withCrossChecks(answering, ({state, answer, answeredOn = tx.today}) => [
-    ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
-      ? [problemAt('answer', `dataRequest.problem.${state}`)]
-      : []),
-    ...(answeredOn > tx.today ? [problemAt('answeredOn', 'privacy.ahead')] : []),
-    ...(answeredOn < row.receivedOn ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})] : []),
-  ])
-  const input = readForm(schema, body)
   await requests.change(tx, row, input, 'answered')
-  await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
+  await attachAll(tx, files, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
   await archiveIssued(tx, deps, answerPaper, id, {on: input.answeredOn})
 }
 

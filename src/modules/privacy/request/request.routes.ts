@@ -1,4 +1,4 @@
-import {canSome, type Deps, type Tx, transact} from '#core'
+import {canSome, type Deps, type Translate, transact} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDestroyed} from '#services/disposal'
@@ -9,12 +9,13 @@ import {formatDay} from '#thai'
 import {
   type Ctx,
   callerOf,
-  changing,
-  type FieldDefinition,
   type FormState,
+  field,
   fieldsIn,
+  formGroup,
   formPage,
   formRoute,
+  loadById,
   optionsOf,
   panelsOf,
   queryOf,
@@ -23,146 +24,98 @@ import {
   translatorFor,
 } from '#web'
 import {copyOf, zipOf} from '../copy/copy.ts'
-import {opening} from '../opening.ts'
 import {paperView} from '../paper.ts'
-import {privacyCrumb} from '../privacy.ts'
+import {privacyCrumb, saved} from '../privacy.ts'
 import {
+  answerFields,
   answerRequest,
   applicants,
   askToSee,
+  checkAnswer,
   correctReceipt,
+  notAhead,
   noteCopy,
-  outcomes,
   recordRequest,
 } from './request.actions.ts'
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerPaper} from './request.paper.ts'
 import {requests} from './request.store.ts'
-import {requestKinds, requestPath, requestSubject, requestsPath} from './request.ts'
+import {type RequestTable, requestKinds, requestPath, requestSubject, requestsPath} from './request.ts'
 
 const one = requestPath(':id')
-const field = fieldsIn('dataRequest')
-const files = field('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()})
-
-const opened = opening(requests, requestSubject)
+const above = (t: Translate) => [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
+const received = {key: 'dataRequest.received'}
+const answering = ({kind, officialId}: RequestTable) =>
+  kind === 'correct' ? 'correct' : officialId ? 'copy' : 'public'
 
 export function requestRoutes(router: Routes, deps: Deps): void {
-  const form = (
-    ctx: Ctx,
-    formState: FormState,
-    name: string,
-    fields: FieldDefinition[],
-    back = requestsPath,
-    lead = '',
-  ) => {
-    const t = translatorFor(ctx)
-    const today = formatDay(deps.clock.today(), 'th', 'numeric')
-    const say = (part: string) => t(`dataRequest.form.${name}.${part}`)
-    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
-    const place = {
-      title: say('title'),
-      lead: lead || say('lead'),
-      verb: say('verb'),
-      above,
-      action: `${back}/${name}`,
-      back,
-    }
-    show(
-      ctx,
-      deps,
-      'form',
-      formPage(place, fields, formState, t, {receivedOn: today, answeredOn: today}),
-      formState.status,
-    )
-  }
-  const received = async (ctx: Ctx, act: (tx: Tx) => Promise<string>) => ({
-    location: await transact(deps, callerOf(ctx), async (tx) => requestPath(await act(tx))),
-    flash: {key: 'dataRequest.received'},
-    created: true as const,
-  })
-
+  const known = loadById(deps, requests, 'know')
+  const form = formGroup(router, deps, {messages: 'dataRequest', above: (_, t) => above(t)})
   router.get(requestsPath, async (params) => {
     const ctx = params as Ctx
     const {caller, lang} = ctx.state
     if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
     show(ctx, deps, 'privacy/requests', await requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang))
   })
-  formRoute(router, {
+  form('own', {
     path: `${requestsPath}/own`,
-    async show(ctx, formState) {
+    async load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
-      form(ctx, formState, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
     },
-    submit: (ctx) => received(ctx, (tx) => askToSee(tx, deps, ctx.state.body)),
+    fields: {words: field.textarea(4000, {optional: true})},
+    run: (tx, _, {words}) => askToSee(tx, deps, words),
+    redirect: requestPath,
+    flash: () => received,
+    created: true,
   })
   formRoute(router, {
-    path: `${requestsPath}/new`,
-    async show(ctx, formState) {
-      if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
-      const t = translatorFor(ctx)
-      form(ctx, formState, 'new', [
-        field('kind', 'radios', {options: optionsOf(requestKinds, 'dataRequest.kind', t)}),
-        field('from', 'radios', {options: optionsOf(applicants, 'dataRequest.from', t)}),
-        field('applicant', 'text', {max: 240}),
-        field('postNumber', 'text', {max: 60, optional: true, help: true, width: 'short'}),
-        field('contact', 'textarea', {max: 500, rows: 2}),
-        field('identifiedBy', 'text', {max: 240, help: true}),
-        field('words', 'textarea', {max: 4000}),
-        field('receivedOn', 'date'),
-        files,
-      ])
+    path: requestPath('new'),
+    show: async (ctx, formState) => showLetterForm(ctx, deps, formState),
+    async submit(ctx) {
+      const location = await transact(deps, callerOf(ctx), async (tx) =>
+        requestPath(await recordRequest(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))),
+      )
+      return {location, flash: received, created: true}
     },
-    submit: (ctx) => received(ctx, (tx) => recordRequest(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))),
   })
-  formRoute(router, {
+  form('answer', {
     path: `${one}/answer`,
-    async show(ctx, formState) {
-      const row = await opened(ctx, deps, 'answer')
-      const t = translatorFor(ctx)
-      if (row.state !== 'waiting' && formState.values === null) throw conflict('dataRequest.problem.answered')
-      const what = row.kind === 'correct' ? 'correct' : row.officialId ? 'copy' : 'public'
-      const fields = [
-        field('state', 'radios', {options: optionsOf(outcomes, 'dataRequest.state', t)}),
-        field('answer', 'textarea', {max: 8000, optional: what === 'copy', help: true}),
-        field('answeredOn', 'date'),
-        field('letter', 'text', {max: 120, optional: true}),
-        files,
-      ]
-      form(
-        ctx,
-        formState,
-        'answer',
-        fields,
-        requestPath(row.id),
-        t(`dataRequest.answering.${what}`, {name: row.applicant}),
-      )
+    async load(ctx: Ctx) {
+      const row = await loadById(deps, requests, 'answer')(ctx)
+      if (ctx.method !== 'POST' && row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
+      return row
     },
-    submit: (ctx) =>
-      changing(opened, requestPath)(ctx, deps, 'privacy.saved', (tx, id) =>
-        answerRequest(tx, deps, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
+    fields: answerFields,
+    // shown as required, but `checkAnswer` says what is missing
+    adapt: (row) => ({
+      answer: field.parsedBy(
+        field.textarea(8000, {optional: answering(row) === 'copy', help: true}),
+        answerFields.answer.schema,
       ),
+    }),
+    values: () => ({answeredOn: deps.clock.today()}),
+    page: (row, t) => ({
+      lead: t(`dataRequest.answering.${answering(row)}`, {name: row.applicant}),
+      back: requestPath(row.id),
+    }),
+    check: (input, row) => checkAnswer(input, row, deps.clock.today()),
+    run: (tx, {id}, input) => answerRequest(tx, deps, id, input),
+    redirect: (_, {id}) => requestPath(id),
+    flash: saved,
   })
-  formRoute(router, {
+  form('receipt', {
     path: `${one}/receipt`,
-    async show(ctx, formState) {
-      const {id} = await opened(ctx, deps, 'redate')
-      form(
-        ctx,
-        formState,
-        'receipt',
-        [field('receivedOn', 'date'), field('reason', 'text', {max: 500})],
-        requestPath(id),
-      )
-    },
-    submit: (ctx) =>
-      changing(opened, requestPath)(ctx, deps, 'privacy.saved', (tx, id) =>
-        correctReceipt(tx, deps, id, ctx.state.body),
-      ),
+    load: loadById(deps, requests, 'redate'),
+    fields: {receivedOn: field.date(), reason: field.text(500)},
+    values: () => ({receivedOn: deps.clock.today()}),
+    page: ({id}) => ({back: requestPath(id)}),
+    check: ({receivedOn}) => notAhead('receivedOn', receivedOn, deps.clock.today()),
+    run: (tx, {id}, {receivedOn, reason}) => correctReceipt(tx, deps, id, receivedOn, reason),
+    redirect: (_, {id}) => requestPath(id),
+    flash: saved,
   })
   router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
-  router.get(`${one}/letter`, async (ctx) =>
-    showIssued(ctx as Ctx, deps, answerPaper, (await opened(ctx as Ctx, deps)).id),
-  )
+  router.get(`${one}/letter`, async (ctx) => showIssued(ctx as Ctx, deps, answerPaper, (await known(ctx as Ctx)).id))
   router.get(`${one}/copy`, async (ctx) =>
     showDocument(ctx as Ctx, deps, paperView, (await taken(ctx as Ctx, deps)).model),
   )
@@ -174,25 +127,47 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+/** Not declared, because the applicant is looked up in the database and reported together with the other problems. */
+function showLetterForm(ctx: Ctx, deps: Deps, formState: FormState): void {
+  if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
+  const t = translatorFor(ctx)
+  const of = fieldsIn('dataRequest')
+  const fields = [
+    of('kind', 'radios', {options: optionsOf(requestKinds, 'dataRequest.kind', t)}),
+    of('from', 'radios', {options: optionsOf(applicants, 'dataRequest.from', t)}),
+    of('applicant', 'text', {max: 240}),
+    of('postNumber', 'text', {max: 60, optional: true, help: true, width: 'short'}),
+    of('contact', 'textarea', {max: 500, rows: 2}),
+    of('identifiedBy', 'text', {max: 240, help: true}),
+    of('words', 'textarea', {max: 4000}),
+    of('receivedOn', 'date'),
+    of('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()}),
+  ]
+  const say = (part: string) => t(`dataRequest.form.new.${part}`)
+  const texts = {title: say('title'), lead: say('lead'), verb: say('verb')}
+  const place = {...texts, above: above(t), action: requestPath('new'), back: requestsPath}
+  const values = {receivedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
+  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
+}
+
 async function taken(ctx: Ctx, deps: Deps) {
-  const {id} = await opened(ctx, deps, 'copy')
+  const {id} = await loadById(deps, requests, 'copy')(ctx)
   const {caller} = ctx.state
   const row = await transact(deps, caller, (tx) => noteCopy(tx, id))
   return copyOf(deps, caller, {...row, back: requestPath(id)})
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await opened(ctx, deps)
+  const row = await loadById(deps, requests, 'know')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = translatorFor(ctx)
-    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
     return showDestroyed(ctx, deps, {
       subject: requestSubject,
       id,
       title: `${t('dataRequest.one')} ${codeOf(id)}`,
-      above,
+      above: above(t),
       destroyedOn,
     })
   }

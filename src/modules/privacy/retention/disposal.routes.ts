@@ -4,9 +4,19 @@ import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, callerOf, type FormState, formPage, formRoute, listPage, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  callerOf,
+  type FormState,
+  formPage,
+  formRoute,
+  listPage,
+  loadById,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {readForm} from '#web/fields'
-import {opening} from '../opening.ts'
 import * as act from './disposal.actions.ts'
 import {listTable, listTitle} from './disposal.paper.ts'
 import {mustKnow} from './period.routes.ts'
@@ -30,8 +40,6 @@ import {
 
 const one = disposalPath(':id')
 
-const openList = opening(disposals, disposalSubject)
-
 export function disposalRoutes(router: Routes, deps: Deps): void {
   router.get(disposalsPath, (ctx) => showLists(ctx as Ctx, deps))
   router.get(one, (ctx) => showList(ctx as Ctx, deps))
@@ -40,7 +48,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     path: `${one}/destroy`,
     show: (ctx, formState) => showStep(ctx, deps, formState, 'destroy', 'archives'),
     async submit(ctx) {
-      const {id} = await openList(ctx, deps, 'edit')
+      const {id} = await loadById(deps, disposals, 'edit')(ctx)
       const input = readForm(act.destroyInput, ctx.state.body)
       return {
         location: await transact(
@@ -55,7 +63,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     path: `${one}/give-up`,
     show: (ctx, formState) => showStep(ctx, deps, formState, 'give-up', 'reason'),
     async submit(ctx) {
-      const {id} = await openList(ctx, deps, 'edit')
+      const {id} = await loadById(deps, disposals, 'edit')(ctx)
       const input = readForm(act.givingUpInput, ctx.state.body)
       await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, input))
       return {location: disposalPath(id), flash: {key: 'disposal.give-up.said'}}
@@ -105,7 +113,7 @@ async function standing(deps: Deps, list: DisposalTable, t: Translate) {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const list = await openList(ctx, deps)
+  const list = await loadById(deps, disposals, 'read')(ctx)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const [{lines, fateOf, said}, [paper], history, {subject}] = await Promise.all([
@@ -162,7 +170,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string, name: 'archives' | 'reason') {
-  const list = await openList(ctx, deps, 'edit')
+  const list = await loadById(deps, disposals, 'edit')(ctx)
   const t = translatorFor(ctx)
   if (formState.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
     throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
@@ -190,7 +198,7 @@ async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const list = await openList(ctx, deps)
+  const list = await loadById(deps, disposals, 'read')(ctx)
   const thai = translator('th')
   const {lines, said} = await standing(deps, list, thai)
   const long = (day: string | null) => day && formatDay(day, 'th', 'long')

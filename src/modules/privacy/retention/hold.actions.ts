@@ -50,9 +50,7 @@ export async function placeHold(tx: Tx, deps: Deps, scope: Scope, body: Body): P
   return add(held)
 }
 
-export const releaseInput = z.object({releaseReason: reason, version: z.coerce.number().int().catch(0)})
-
-export async function releaseHold(tx: Tx, id: string, {version, releaseReason}: z.output<typeof releaseInput>) {
+export async function releaseHold(tx: Tx, id: string, releaseReason: string, version: number) {
   const hold = await holds.lockForUpdate(tx, id, 'release', version)
   if (hold.releasedOn !== null) throw conflict('hold.problem.released')
   await holds.change(tx, hold, {releasedOn: tx.today, releaseReason}, 'released')

@@ -9,23 +9,22 @@ import {
   callerOf,
   type FieldDefinition,
   type FormState,
+  field,
+  formGroup,
   formPage,
   formRoute,
   listPage,
+  loadById,
   type Routes,
   show,
   translatorFor,
 } from '#web'
-import {readForm} from '#web/fields'
-import {opening} from '../opening.ts'
-import {kindsToHold, mayHoldPeople, placeHold, releaseHold, releaseInput, type Scope, scopes} from './hold.actions.ts'
+import {kindsToHold, mayHoldPeople, placeHold, releaseHold, type Scope, scopes} from './hold.actions.ts'
 import {mustKnow} from './period.routes.ts'
 import {holds} from './retention.store.ts'
 import {crumbsTo, holdName, holdPath, holdSubject, holdsPath, placeOf} from './retention.ts'
 
 const newPath = (scope: Scope) => `${holdsPath}/new/${scope}`
-
-const openHold = opening(holds, holdSubject)
 
 /** The kinds to choose from; null where the reader may place no such hold. */
 async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Promise<string[] | null> {
@@ -50,15 +49,22 @@ export function holdRoutes(router: Routes, deps: Deps): void {
       },
     })
   router.get(holdPath(':id'), (ctx) => showHold(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup<HoldTable>(router, deps, {
+    messages: 'hold',
+    keyOf: (name) => `hold.${name}`,
+    above: (hold, t) => [...crumbsTo('hold', t), {label: holdName(hold, t), href: holdPath(hold.id)}],
+  })
+  form('release', {
     path: `${holdPath(':id')}/release`,
-    show: (ctx, formState) => showRelease(ctx, deps, formState),
-    async submit(ctx) {
-      const {id} = await openHold(ctx, deps, 'release')
-      const input = readForm(releaseInput, ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => releaseHold(tx, id, input))
-      return {location: holdPath(id), flash: {key: 'hold.release.said'}}
+    async load(ctx: Ctx) {
+      const hold = await loadById(deps, holds, 'release')(ctx)
+      if (ctx.method !== 'POST' && hold.releasedOn) throw conflict('hold.problem.released')
+      return hold
     },
+    fields: {releaseReason: field.textarea(2000, {rows: 3})},
+    version: ({version}) => version,
+    page: (_, t) => ({verb: t('hold.release.title')}),
+    run: (tx, {id}, {releaseReason}, version) => releaseHold(tx, id, releaseReason, version),
   })
 }
 
@@ -128,7 +134,7 @@ async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
-  const hold = await openHold(ctx, deps)
+  const hold = await loadById(deps, holds, 'read')(ctx)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const {events} = await timelineFor(deps, caller, holdSubject, hold.id, lang)
@@ -151,28 +157,4 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
     })),
     history: events,
   })
-}
-
-async function showRelease(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const hold = await openHold(ctx, deps, 'release')
-  const t = translatorFor(ctx)
-  if (hold.releasedOn && formState.values === null) throw conflict('hold.problem.released')
-  const back = holdPath(hold.id)
-  const place = {
-    title: t('hold.release.title'),
-    above: [...crumbsTo('hold', t), {label: holdName(hold, t), href: back}],
-    lead: t('hold.release.lead'),
-    verb: t('hold.release.title'),
-    action: `${back}/release`,
-    back,
-    version: hold.version,
-  }
-  const field = {
-    name: 'releaseReason',
-    kind: 'textarea',
-    label: 'hold.field.releaseReason',
-    max: 2000,
-    rows: 3,
-  } as const
-  show(ctx, deps, 'form', formPage(place, [field], formState, t), formState.status)
 }

@@ -1,20 +1,8 @@
-import {z} from 'zod'
-import {type Ability, can, canSome, type Deps, transact} from '#core'
+import {type Ability, can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {readSetting} from '#services/settings'
-import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm, requiredText, wholeNumber} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
 import {lockRetention} from './disposal.actions.ts'
 import {holds, ownPeriods, periods} from './retention.store.ts'
 import {
@@ -32,40 +20,45 @@ import {
   retentionPath,
 } from './retention.ts'
 
-const periodInput = z.object({
-  years: wholeNumber(law.leastYears, mostYears),
-  reason: requiredText(1000),
-  version: z.coerce.number().int().catch(0),
-})
-
 /** @throws Refusal not-found for whoever has nothing to do with keeping records */
 export function mustKnow({state: {caller}}: Ctx): Ability {
   if (!canSome(caller.ability, 'read', periodSubject)) throw notFound()
   return caller.ability
 }
 
-function kindToSet(ctx: Ctx) {
-  const kind = kinds.find((each) => each.kind === ctx.params.kind && each.years !== null)
-  if (!kind || !canSome(ctx.state.caller.ability, 'edit', periodSubject)) throw notFound()
-  return kind
-}
-
 export function periodRoutes(router: Routes, deps: Deps): void {
   router.get(retentionPath, (ctx) => showPeriods(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'retention',
+    keyOf: () => 'retention',
+    above: (_, t) => crumbsTo('retention', t),
+  })
+  form('period', {
     path: periodPath(':kind'),
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    async submit(ctx) {
-      const {kind} = kindToSet(ctx)
-      const {version, ...input} = readForm(periodInput, ctx.state.body)
-      await transact(deps, callerOf(ctx), async (tx) => {
-        const unitId = await lockRetention(tx, deps)
-        tx.require('edit', periodSubject, {unitId})
-        const own = (await ownPeriods(tx.db)).find((each) => each.kind === kind)
-        if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
-        await periods.put(tx, own, {unitId, kind, ...input}, 'changed')
-      })
-      return {location: retentionPath, flash: {key: 'retention.said'}}
+    async load(ctx: Ctx) {
+      const found = kinds.find(({kind, years}) => kind === ctx.params.kind && years !== null)
+      if (!found || !canSome(ctx.state.caller.ability, 'edit', periodSubject)) throw notFound()
+      return {...found, own: (await ownPeriods(deps.db)).find(({kind}) => kind === found.kind)}
+    },
+    fields: {
+      years: field.integer(law.leastYears, mostYears, {
+        help: 'retention.help',
+        values: {least: law.leastYears, most: mostYears},
+      }),
+      reason: field.textarea(1000, {rows: 3}),
+    },
+    values: ({own, years}) => ({years: own?.years ?? years}),
+    version: ({own}) => own?.version ?? 0,
+    page: ({kind}, t) => ({
+      title: t('retention.title', {kind: t(`retention.kind.${kind}`)}),
+      lead: `${t('retention.changing')} ${leastInWords(t)}`,
+    }),
+    async run(tx, {kind}, input, version) {
+      const unitId = await lockRetention(tx, deps)
+      tx.require('edit', periodSubject, {unitId})
+      const own = (await ownPeriods(tx.db)).find((each) => each.kind === kind)
+      if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
+      await periods.put(tx, own, {unitId, kind, ...input}, 'changed')
     },
   })
 }
@@ -110,25 +103,4 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     law: leastInWords(t),
     kinds: [...papers, ...copies],
   })
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {kind, years} = kindToSet(ctx)
-  const t = translatorFor(ctx)
-  const own = (await ownPeriods(deps.db)).find((each) => each.kind === kind)
-  const values = {least: law.leastYears, most: mostYears}
-  const fields: FieldDefinition[] = [
-    {name: 'years', kind: 'number', label: 'retention.field.years', help: 'retention.help', values, width: 'short'},
-    {name: 'reason', kind: 'textarea', label: 'retention.field.reason', max: 1000, rows: 3},
-  ]
-  const place = {
-    title: t('retention.title', {kind: t(`retention.kind.${kind}`)}),
-    above: crumbsTo('retention', t),
-    lead: `${t('retention.changing')} ${leastInWords(t)}`,
-    verb: t('retention.verb'),
-    action: periodPath(kind),
-    back: retentionPath,
-    version: own?.version ?? 0,
-  }
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {years: String(own?.years ?? years)}), formState.status)
 }

@@ -1,0 +1,115 @@
+import {canSome, type Deps, type Translate, type Tx} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {bangkokDay, bangkokMinute} from '#thai'
+import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {saved} from '../privacy.ts'
+import * as act from './breach.actions.ts'
+import {
+  checkFacts,
+  checkNotice,
+  dayBetween,
+  factFields,
+  noticeFields,
+  supplementFields,
+  tellingFields,
+} from './breach.fields.ts'
+import {breachCrumbs} from './breach.page.ts'
+import {breaches} from './breach.store.ts'
+import {type BreachTable, breachPath, breachSubject, type StepName, steps} from './breach.ts'
+
+const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')}), flash: saved}
+
+export function breachFormRoutes(router: Routes, deps: Deps): void {
+  const today = () => deps.clock.today()
+  const moment = () => ({now: deps.clock.now(), today: today()})
+  const since = (first: string) => dayBetween(first, today())
+  const form = formGroup<BreachTable | null>(router, deps, {
+    messages: 'dataBreach',
+    keyOf: (name) => `dataBreach.step.${name}`,
+    above: (row, t) => [...breachCrumbs(t), ...(row ? [{label: row.title, href: breachPath(row.id)}] : [])],
+  })
+  const step = (name: StepName) => ({
+    path: `${breachPath(':id')}/${name}`,
+    async load(ctx: Ctx) {
+      const row = await loadById(deps, breaches, steps[name].action)(ctx)
+      if (row.destroyedOn) throw notFound()
+      // a form that was sent is refused by its action, and comes back with what was typed
+      if (ctx.method !== 'POST' && !steps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
+      return row
+    },
+    ...saving,
+  })
+  /** A program need not send a version: then the one counts that its input was checked against. */
+  const versioned = <T>(action: (tx: Tx, deps: Deps, id: string, input: T, version: number) => Promise<void>) => ({
+    version: (row: BreachTable) => row.version,
+    run: (tx: Tx, row: BreachTable, input: T, version: number) =>
+      action(tx, deps, row.id, input, version || row.version),
+  })
+
+  form('new', {
+    path: breachPath('new'),
+    async load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'edit', breachSubject)) throw forbidden()
+      return null
+    },
+    ...saving,
+    fields: factFields,
+    adapt: () => ({knownOn: since(''), lateReason: null}),
+    values: () => ({knownOn: today(), risk: 'some'}),
+    check: (input) => checkFacts(input, null, moment()),
+    run: (tx, _, input) => act.recordBreach(tx, deps, input),
+    redirect: breachPath,
+    created: true,
+  })
+  form('facts', {
+    ...step('facts'),
+    fields: factFields,
+    // once the notice has gone, the moment from which its hours ran stays as it is
+    adapt: ({notifiedAt}) => (notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
+    values: ({knownAt, kinds, ...row}) => ({
+      ...row,
+      knownOn: bangkokDay(knownAt),
+      knownTime: bangkokMinute(knownAt).slice(11),
+      kinds: JSON.parse(kinds),
+    }),
+    check: (input, row) => checkFacts(input, row, moment()),
+    ...versioned(act.changeFacts),
+  })
+  form('notice', {
+    ...step('notice'),
+    fields: noticeFields,
+    adapt: ({knownAt}) => ({notifiedOn: since(bangkokDay(knownAt))}),
+    values: ({lateReason}) => ({notifiedOn: today(), lateReason}),
+    check: (input, row) => checkNotice(input, row, moment()),
+    ...versioned(act.sendNotice),
+  })
+  form('supplement', {
+    ...step('supplement'),
+    fields: supplementFields,
+    adapt: ({lastSentOn}) => ({lastSentOn: since(lastSentOn ?? '')}),
+    values: () => ({lastSentOn: today()}),
+    ...versioned(act.sendSupplement),
+  })
+  form('telling', {
+    ...step('telling'),
+    fields: tellingFields,
+    adapt: ({knownAt}) => ({toldOn: since(bangkokDay(knownAt))}),
+    values: () => ({toldOn: today()}),
+    ...versioned(act.tellPersons),
+  })
+  form('extract', {
+    ...step('extract'),
+    fields: {from: field.date(), to: field.date()},
+    adapt: () => ({from: since(''), to: since('')}),
+    values: ({knownAt}) => ({from: bangkokDay(knownAt), to: today()}),
+    check: ({from, to}) => (from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : []),
+    run: (tx, {id}, {from, to}) => act.attachExtract(tx, deps, id, from, to),
+  })
+  form('attach', {
+    ...step('attach'),
+    fields: {files: field.files({optional: false, accept: acceptedFiles()})},
+    run: (tx, {id}, {files}) => act.attachEvidence(tx, deps, id, files),
+  })
+}

@@ -1,0 +1,77 @@
+// The fields of a breach's forms, and the rules between them.
+import type {Tx} from '#core'
+import {type Day, formatInstant, readClockTime} from '#thai'
+import {field, type Input} from '#web'
+import {choices, problemAt, requiredText, thaiDate} from '#web/fields'
+import {type BreachTable, breachKinds, hasPassed, instantOf, risks} from './breach.ts'
+
+const long = field.textarea(4000, {rows: 3, optional: true, help: true})
+const letter = field.text(120, {optional: true})
+const time = field.custom(
+  {kind: 'text', width: 'short', help: true},
+  requiredText(20)
+    .transform((text) => readClockTime(text) ?? '')
+    .refine((read) => read !== '', 'dataBreach.problem.time'),
+)
+
+export const dayBetween = (first: Day, today: Day) =>
+  field.parsedBy(
+    field.date(),
+    thaiDate().superRefine((day, context) => {
+      if (day > today) context.addIssue({code: 'custom', message: 'privacy.ahead'})
+      else if (day < first) context.addIssue({code: 'custom', message: 'privacy.notBefore', params: {day: first}})
+    }),
+  )
+
+export const factFields = {
+  title: field.text(240, {help: true}),
+  knownOn: field.omissible(field.date()),
+  knownTime: field.omissible(time),
+  kinds: field.parsedBy(
+    field.checkboxes(breachKinds, 'dataBreach.kinds'),
+    choices(breachKinds).refine((some) => some.length > 0, 'form.choiceRequired'),
+  ),
+  risk: field.radios(risks, 'dataBreach.risk', {help: true}),
+  riskReason: long,
+  nature: long,
+  persons: field.integer(0, 100_000_000, {optional: true}),
+  contact: long,
+  effects: long,
+  measures: long,
+  lateReason: long,
+}
+export const noticeFields = {notifiedOn: field.date(), notifiedTime: time, letter, lateReason: long}
+export const supplementFields = {lastSentOn: field.date(), letter}
+export const tellingFields = {
+  toldOn: field.date(),
+  toldHow: field.text(240, {help: true}),
+  remedy: field.textarea(4000, {rows: 3, help: true}),
+}
+
+export type Facts = Input<typeof factFields>
+export type Notice = Input<typeof noticeFields>
+export type Supplement = Input<typeof supplementFields>
+export type Telling = Input<typeof tellingFields>
+
+type Moment = Pick<Tx, 'now' | 'today'>
+
+export const checkFacts = (
+  {knownOn, knownTime, risk, riskReason}: Partial<Facts>,
+  row: BreachTable | null,
+  moment: Moment,
+) => [
+  ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), moment)
+    ? [problemAt('knownTime', 'privacy.ahead')]
+    : []),
+  ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
+  ...(risk === 'none' && row?.notifiedAt ? [problemAt('risk', 'dataBreach.problem.notified')] : []),
+]
+
+export function checkNotice({notifiedOn, notifiedTime, lateReason}: Partial<Notice>, row: BreachTable, moment: Moment) {
+  if (!notifiedOn || !notifiedTime) return []
+  const at = instantOf(notifiedOn, notifiedTime)
+  if (!hasPassed(at, moment)) return [problemAt('notifiedTime', 'privacy.ahead')]
+  if (at < row.knownAt) return [problemAt('notifiedTime', 'dataBreach.problem.early')]
+  const due = {due: formatInstant(row.dueAt, 'th')}
+  return at > row.dueAt && lateReason === null ? [problemAt('lateReason', 'dataBreach.problem.late', due)] : []
+}
