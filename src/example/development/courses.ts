@@ -12,10 +12,9 @@ import {plans} from '#modules/development/plan/plan.ts'
 import {planYear} from '#modules/development/year/year.actions.ts'
 import {unitNamed} from '#modules/personnel'
 import {actorNamed} from '#services/accounts'
-import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
+import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {exampleYears} from '../duties/years.ts'
 
-const typed = (day: Day) => formatDay(day, 'th', 'numeric')
 const analysis = 'การคิดวิเคราะห์'
 
 /** `after`: days from the beginning of its year. */
@@ -25,11 +24,18 @@ const courses = [
     title: 'การทำงานเป็นทีมข้ามหน่วยงาน',
     need: 'การทำงานเป็นทีม',
     provider: 'own',
-    budget: '48,000',
+    budget: 48_000_00,
     cost: '45,200',
   },
-  {after: 200, title: 'การวิเคราะห์ข้อมูลเพื่อการตัดสินใจ', need: analysis, provider: 'ocsc', budget: '24,000', cost: '21,600'},
-]
+  {
+    after: 200,
+    title: 'การวิเคราะห์ข้อมูลเพื่อการตัดสินใจ',
+    need: analysis,
+    provider: 'ocsc',
+    budget: 24_000_00,
+    cost: '21,600',
+  },
+] as const
 
 export async function developmentDemo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
@@ -49,16 +55,16 @@ export async function developmentDemo(deps: Deps): Promise<void> {
     const start = fiscalYearStart(fiscalYear)
     const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'
     await by(hr, addDays(start, 30), (tx) =>
-      planYear(tx, {unitId, fiscalYear}, {aims, budget: '180,000', staffBudget: '6,400,000'}),
+      planYear(tx, {unitId, fiscalYear}, {aims, budget: 180_000_00, staffBudget: 6_400_000_00}, 0),
     )
-    for (const {after, cost, ...course} of courses) {
+    for (const {after, cost, budget, ...course} of courses) {
       const startsOn = addDays(start, after)
       const endsOn = addDays(start, after + 2)
-      const days = {startsOn: typed(startsOn), endsOn: typed(endsOn), hours: '18'}
       const id = await by(hr, addDays(start, 35), async (tx) => {
-        const more = {trainingKind: 'course', places: '20', audience: 'ข้าราชการประเภทวิชาการและประเภททั่วไป'}
-        const id = await planCourse(tx, unitId, {...course, ...days, ...more})
-        if (endsOn < today) await namePeople(tx, id, {names: names.join('\n')})
+        const held = {organiser: null, letter: null, trainingKind: 'course', startsOn, endsOn, hours: 18} as const
+        const more = {venue: null, audience: 'ข้าราชการประเภทวิชาการและประเภททั่วไป', places: 20, budget, funds: null}
+        const id = await planCourse(tx, unitId, {...course, ...held, ...more})
+        if (endsOn < today) await namePeople(tx, id, [], names.join('\n'))
         return id
       })
       const results = (await participantsOf(deps.db, id)).map((it, at) => [
@@ -66,9 +72,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
         at === 1 ? 'absent' : 'passed',
       ])
       if (endsOn < today)
-        await by(hr, addDays(endsOn, 5), (tx) =>
-          recordResults(tx, id, {...Object.fromEntries(results), cost, version: '1'}),
-        )
+        await by(hr, addDays(endsOn, 5), (tx) => recordResults(tx, id, {...Object.fromEntries(results), cost}, 1))
     }
   }
   for (const [at, official] of people.entries()) {
@@ -82,34 +86,29 @@ export async function developmentDemo(deps: Deps): Promise<void> {
     await by(superior, addDays(day, 3), async (tx) => agreePlan(tx, plan.id, await seen(tx, plan.id)))
     await by(official, addDays(today, -7), async (tx) => {
       const [{id} = {id: ''}] = await activitiesOf(tx.db, plan.id)
-      await followActivity(tx, plan.id, id, {
-        progress: 'running',
-        result: 'เริ่มแล้วตามแผน',
-        ...(await seen(tx, plan.id)),
-      })
+      const found = {progress: 'running', result: 'เริ่มแล้วตามแผน', hours: null} as const
+      await followActivity(tx, plan.id, id, found, await seen(tx, plan.id))
     })
   }
   await exampleYears(deps, 'development', 'hr-officer')
 }
 
-const seen = async (tx: Tx, id: string) => ({version: String((await plans.locked(tx, id, null)).version)})
+const seen = async (tx: Tx, id: string) => (await plans.locked(tx, id, null)).version
 
 /** An official says how he will close his gaps, adds a need of his own, and agrees. */
 async function written(tx: Tx, year: number) {
   const id = await beginPlan(tx, null)
-  const days = {startsOn: typed(tx.today), endsOn: typed(fiscalYearEnd(year))}
+  const days = {startsOn: tx.today, endsOn: fiscalYearEnd(year)}
   const gaps = await activitiesOf(tx.db, id)
   for (const {id: gap, need} of gaps)
-    await writeActivity(tx, id, gap, {
-      need,
-      method: 'others',
-      way: 'หัวหน้าสอนงานเดือนละครั้ง',
-      ...days,
-      ...(await seen(tx, id)),
-    })
-  const own = {need: analysis, method: 'course', way: 'เข้าอบรมหลักสูตรของสำนักงาน ก.พ. แล้วนำมาใช้กับรายงานประจำเดือน'}
+    await writeActivity(tx, id, gap, {need, method: 'others', way: 'หัวหน้าสอนงานเดือนละครั้ง', ...days}, await seen(tx, id))
+  const own = {
+    need: analysis,
+    method: 'course',
+    way: 'เข้าอบรมหลักสูตรของสำนักงาน ก.พ. แล้วนำมาใช้กับรายงานประจำเดือน',
+  } as const
   if (!gaps.some(({need}) => need === analysis))
-    await writeActivity(tx, id, null, {...own, ...days, ...(await seen(tx, id))})
+    await writeActivity(tx, id, null, {...own, ...days}, await seen(tx, id))
   await agreePlan(tx, id, await seen(tx, id))
   return plans.locked(tx, id, null)
 }

@@ -8,10 +8,10 @@ import {type Ctx, queryOf} from '#web'
 import {problemAt} from '#web/fields'
 import {yearPath, yearSubject} from './year/year.ts'
 
-export type Body = Ctx['state']['body']
 type Period = {startsOn: Day; endsOn: Day}
 
-export const version = z.coerce.number().int().catch(0)
+/** The version that came with a button or a form that is not declared; 0 if none did. */
+export const versionOf = ({state}: Ctx): number => z.coerce.number().int().catch(0).parse(state.body.version)
 
 export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
   startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
@@ -38,8 +38,3 @@ export const yearTabs = (shown: number, page: string) =>
 
 export const periodOf = ({startsOn, endsOn}: Period, lang: Lang): string =>
   [...new Set([startsOn, endsOn])].map((day) => formatDay(day, lang, 'short')).join(' – ')
-
-export const typedPeriod = ({startsOn, endsOn}: Period) => ({
-  startsOn: formatDay(startsOn, 'th', 'numeric'),
-  endsOn: formatDay(endsOn, 'th', 'numeric'),
-})

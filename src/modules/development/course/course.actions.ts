@@ -1,11 +1,11 @@
 import {z} from 'zod'
 import {type Action, differs, type Tx, translator} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict, invalid, invalidField} from '#lib'
 import {postsHeldOn, recordTraining} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
-import * as field from '#web/fields'
-import {problemAt, readForm, withCrossChecks} from '#web/fields'
-import {type Body, backwards, version} from '../requested-year.ts'
+import {field, type Input, type State} from '#web'
+import {baht, choice, optionalText, problemAt, readForm, requiredText} from '#web/fields'
+import {backwards} from '../requested-year.ts'
 import {assertOpen, isClosed} from '../year/year.ts'
 import {participantsFor, participantsOf} from './course.store.ts'
 import {type Course, courses, type Participant, participants, providers, results, trainingKinds} from './course.ts'
@@ -13,56 +13,63 @@ import {type Course, courses, type Participant, participants, providers, results
 const thai = translator('th')
 export const mostPlaces = 500
 
-const row = field.optionalText(240)
-const courseForm = (named: number) =>
-  withCrossChecks(
-    z.object({
-      title: field.requiredText(240),
-      need: row,
-      provider: field.choice(providers),
-      organiser: row,
-      letter: row,
-      trainingKind: field.choice(trainingKinds),
-      startsOn: field.thaiDate(),
-      endsOn: field.thaiDate(),
-      hours: field.wholeNumber(1, 5000),
-      venue: row,
-      audience: row,
-      places: field.wholeNumber(1, mostPlaces),
-      budget: field.baht({zero: true}),
-      funds: row,
-    }),
-    (input) => [
-      ...backwards(input),
-      ...(input.provider === 'other' && input.organiser === null ? [problemAt('organiser', 'form.required')] : []),
-      ...((input.places ?? named) < named ? [problemAt('places', 'course.problem.fewer', {named})] : []),
-    ],
-  )
+export const courseFields = {
+  title: field.text(240),
+  need: field.text(240, {optional: true, help: true}),
+  provider: field.radios(providers, 'course.provider'),
+  organiser: field.text(240, {optional: true, help: true}),
+  letter: field.text(240, {optional: true, help: true}),
+  trainingKind: field.radios(trainingKinds, 'trail.value.trainingKind'),
+  startsOn: field.date(),
+  endsOn: field.date(),
+  hours: field.integer(1, 5000),
+  venue: field.text(240, {optional: true}),
+  audience: field.text(240, {optional: true, help: true}),
+  places: field.integer(1, mostPlaces),
+  budget: field.money({zero: true}, {help: true}),
+  funds: field.text(240, {optional: true}),
+}
 
-async function readCourse(tx: Tx, unitId: string, body: Body, named = 0) {
-  const input = readForm(courseForm(named), body)
+type CourseInput = Input<typeof courseFields>
+
+/** @param named how many places are taken */
+export const checkCourse = (input: Partial<CourseInput>, named: number) => [
+  ...backwards(input),
+  ...(input.provider === 'other' && input.organiser === null ? [problemAt('organiser', 'form.required')] : []),
+  ...((input.places ?? named) < named ? [problemAt('places', 'course.problem.fewer', {named})] : []),
+]
+
+async function columnsOf(tx: Tx, unitId: string, input: CourseInput) {
   const fiscalYear = fiscalYearOf(input.startsOn)
   if (await isClosed(tx.db, unitId, fiscalYear)) throw invalidField('startsOn', 'development.problem.closed')
   return {...input, unitId, fiscalYear}
 }
 
 /** @returns its id @throws Refusal forbidden, invalid */
-export const planCourse = async (tx: Tx, unitId: string, body: Body): Promise<string> =>
-  courses.add(tx, 'edit', {...(await readCourse(tx, unitId, body)), state: 'planned'})
+export const planCourse = async (tx: Tx, unitId: string, input: CourseInput): Promise<string> =>
+  courses.add(tx, 'edit', {...(await columnsOf(tx, unitId, input)), state: 'planned'})
 
 /** Locks a course that was not cancelled. @throws Refusal not-found, forbidden, conflict */
-export async function lockCourse(tx: Tx, id: string, action: Action<'Course'>, seen: unknown): Promise<Course> {
-  const course = await courses.lockForUpdate(tx, id, action, seen === null ? null : version.parse(seen))
+export async function lockCourse(
+  tx: Tx,
+  id: string,
+  action: Action<'Course'>,
+  version: number | null,
+): Promise<Course> {
+  const course = await courses.lockForUpdate(tx, id, action, version)
   if (course.state === 'cancelled') throw conflict('course.problem.cancelled')
   return course
 }
 
 /** The files of those who passed follow. */
-export async function correctCourse(tx: Tx, id: string, body: Body): Promise<void> {
-  const course = await lockCourse(tx, id, 'edit', body.version ?? 0)
+export async function correctCourse(tx: Tx, id: string, typed: CourseInput, version: number): Promise<void> {
+  const course = await lockCourse(tx, id, 'edit', version)
   await assertOpen(tx.db, course)
   const named = await participantsOf(tx.db, id)
-  const input = await readCourse(tx, course.unitId, body, named.filter(takesPlace).length)
+  // naming somebody leaves the version as it is, so the places are counted again under the lock
+  const problems = checkCourse(typed, named.filter(takesPlace).length)
+  if (problems.length > 0) throw invalid(problems)
+  const input = await columnsOf(tx, course.unitId, typed)
   if (course.state === 'held' && input.endsOn > tx.today) throw invalidField('endsOn', 'course.problem.held')
   await courses.change(tx, course, input)
   const corrected = {...course, ...input}
@@ -71,9 +78,8 @@ export async function correctCourse(tx: Tx, id: string, body: Body): Promise<voi
 
 export const takesPlace = ({result}: Participant): boolean => result !== 'absent'
 
-export async function cancelCourse(tx: Tx, id: string, body: Body): Promise<void> {
-  const course = await lockCourse(tx, id, 'edit', body.version ?? 0)
-  const {reason} = readForm(z.object({reason: field.requiredText(2000)}), body)
+export async function cancelCourse(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const course = await lockCourse(tx, id, 'edit', version)
   await assertOpen(tx.db, course)
   if (course.state === 'held') throw conflict('course.problem.hasResults')
   await courses.change(tx, course, {state: 'cancelled', reason}, 'cancelled')
@@ -88,17 +94,17 @@ type Judged = Pick<Participant, 'result' | 'certificate'>
  * Records or corrects the results, also after the year is closed. Somebody who was named while the form was open is not
  * in it, and stays as he is.
  */
-export async function recordResults(tx: Tx, id: string, body: Body): Promise<void> {
-  const course = await lockCourse(tx, id, 'edit', body.version ?? 0)
+export async function recordResults(tx: Tx, id: string, body: State['body'], version: number): Promise<void> {
+  const course = await lockCourse(tx, id, 'edit', version)
   if (course.endsOn > tx.today) throw conflict('course.problem.notOver')
   const people = (await participantsFor(tx.db, tx.ability, 'judge', id)).filter((it) => resultField(it) in body)
   const own = people.flatMap((it) => [
-    [resultField(it), field.choice(results)],
-    [certificateField(it), row],
+    [resultField(it), choice(results)],
+    [certificateField(it), optionalText(240)],
   ])
   const corrects = people.some((it) => it.result !== 'named' && body[resultField(it)] !== it.result)
-  const reason = corrects ? field.requiredText(2000) : field.optionalText(2000)
-  const typed = readForm(z.object({...Object.fromEntries(own), cost: field.baht({zero: true}), reason}), body)
+  const reason = corrects ? requiredText(2000) : optionalText(2000)
+  const typed = readForm(z.object({...Object.fromEntries(own), cost: baht({zero: true}), reason}), body)
   const input = typed as Record<string, unknown> & {cost: number; reason: string | null}
   const judged = people.map((it): [string, Judged] => [
     it.id,

@@ -1,13 +1,13 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {timelineFor} from '#services/history'
 import {formatBaht, fullName, type Lang} from '#thai'
-import {type Ctx, confirmButton, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, loadById, type Routes, show, translatorFor} from '#web'
 import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {isClosed} from '../year/year.ts'
 import {takesPlace} from './course.actions.ts'
 import {participantsFor, participantsOf} from './course.store.ts'
-import {type Course, courseBadge, coursePath, courseSubject, participantSubject} from './course.ts'
-import {courseFormRoutes, openCourse} from './course-form.routes.ts'
+import {type Course, courseBadge, coursePath, courseSubject, courses, participantSubject} from './course.ts'
+import {courseFormRoutes} from './course-form.routes.ts'
 
 const tones = {named: 'info', passed: 'good', failed: 'attention', absent: 'neutral'}
 
@@ -38,7 +38,7 @@ function factsOf(course: Course, lang: Lang, t: Translate) {
 }
 
 async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
-  const course = await openCourse(ctx, deps)
+  const course = await loadById(deps, courses, 'read')(ctx)
   const t = translatorFor(ctx)
   const today = deps.clock.today()
   const {caller, lang} = ctx.state
@@ -57,7 +57,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
   const isJudged = course.state === 'held' && all.every(({result}) => result !== 'named')
   const link = (name: string, icon: string, may: boolean, text = name) =>
-    may ? [{label: t(`course.way.${text}`), href: `${path}/${name}`, icon}] : []
+    may ? [{label: t(`course.form.${text}.title`), href: `${path}/${name}`, icon}] : []
   const [next = null, ...more] = [
     ...link(
       'results',

@@ -1,19 +1,14 @@
 // Names people for a course, and takes a name back.
 
-import {z} from 'zod'
 import {can, canSome, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService, officialsCalled} from '#modules/personnel'
 import {numberKey} from '#thai'
-import {choices, optionalText, readForm} from '#web/fields'
 import {officialsOf} from '../names.store.ts'
-import type {Body} from '../requested-year.ts'
 import {assertOpen} from '../year/year.ts'
 import {lockCourse, mostPlaces, postsAt, takesPlace} from './course.actions.ts'
 import {candidatesFor, participantsOf} from './course.store.ts'
 import {type Course, courses, participantSubject, participants} from './course.ts'
-
-export const longestList = 40_000
 
 /** A line as it is pasted from a letter: perhaps numbered, perhaps with the number of the post in brackets. */
 function readLine(line: string) {
@@ -48,17 +43,17 @@ async function officialsIn(tx: Tx, course: Course, list: string): Promise<string
 }
 
 /** Whoever is named already stays named once. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function namePeople(tx: Tx, id: string, body: Body): Promise<void> {
+export async function namePeople(tx: Tx, id: string, planned: readonly string[], names: string): Promise<void> {
   const course = await lockCourse(tx, id, 'read', null)
   if (!canSome(tx.ability, 'name', participantSubject)) throw forbidden()
   await assertOpen(tx.db, course)
   const there = await participantsOf(tx.db, id)
   const named = there.map(({officialId}) => officialId)
-  const offered = (await candidatesFor(tx.db, tx.ability, course)).map((it) => it.id)
-  const form = z.object({planned: choices([...offered, ...named]), names: optionalText(longestList)})
-  const {planned, names} = readForm(form, body)
-  const all = new Set([...planned, ...(await officialsIn(tx, course, names ?? ''))])
-  if (all.size === 0) throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')
+  const all = new Set([...planned, ...(await officialsIn(tx, course, names))])
+  if (all.size === 0) {
+    const offered = await candidatesFor(tx.db, tx.ability, course)
+    throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')
+  }
   const added = [...all].filter((each) => !named.includes(each))
   const free = Math.max(0, course.places - there.filter(takesPlace).length)
   if (added.length > free) throw invalidField('names', 'course.problem.full', {free, count: added.length})

@@ -1,20 +1,11 @@
-import {z} from 'zod'
-import {type Action, can, differs, insertOrRefuse, type Tx} from '#core'
+import {can, differs, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService} from '#modules/personnel'
-import {fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {
-  choice,
-  optionalChoice,
-  optionalWholeNumber,
-  problemAt,
-  readForm,
-  requiredText,
-  thaiDate,
-  withCrossChecks,
-} from '#web/fields'
+import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {field, type Input} from '#web'
+import {problemAt} from '#web/fields'
 import {officialsOf} from '../names.store.ts'
-import {type Body, backwards, version} from '../requested-year.ts'
+import {backwards} from '../requested-year.ts'
 import {activitiesOf, appraisalWithGaps, planOfYear} from './plan.store.ts'
 import {
   type Activity,
@@ -28,11 +19,6 @@ import {
   plans,
 } from './plan.ts'
 import {placesOf} from './superior.actions.ts'
-
-export const longest = {need: 1000, way: 2000, result: 2000}
-
-const lockForUpdate = (tx: Tx, id: string, action: Action<'IndividualPlan'>, body: Body) =>
-  plans.lockForUpdate(tx, id, action, version.parse(body.version))
 
 /** What is left of its year. */
 export const restOfYear = (fiscalYear: number, today: string) => ({
@@ -88,22 +74,22 @@ export async function beginPlan(tx: Tx, appraisalId: string | null): Promise<str
   return plan.id
 }
 
-const activityForm = ({fiscalYear}: Plan) =>
-  withCrossChecks(
-    z.object({
-      need: requiredText(longest.need),
-      method: optionalChoice(methods),
-      way: requiredText(longest.way),
-      startsOn: thaiDate(),
-      endsOn: thaiDate(),
-    }),
-    (input) => [
-      ...backwards(input),
-      ...(['startsOn', 'endsOn'] as const)
-        .filter((name) => input[name] && fiscalYearOf(input[name]) !== fiscalYear)
-        .map((name) => problemAt(name, 'individualPlan.problem.year', {year: fiscalYear})),
-    ],
-  )
+export const activityFields = {
+  need: field.textarea(1000, {rows: 2, help: true}),
+  way: field.textarea(2000, {rows: 3, help: true}),
+  method: field.radios(methods, 'individualPlan.method', {optional: true}),
+  startsOn: field.date(),
+  endsOn: field.date(),
+}
+
+type ActivityInput = Input<typeof activityFields>
+
+export const checkActivity = (input: Partial<ActivityInput>, {fiscalYear}: Plan) => [
+  ...backwards(input),
+  ...(['startsOn', 'endsOn'] as const)
+    .filter((name) => input[name] && fiscalYearOf(input[name]) !== fiscalYear)
+    .map((name) => problemAt(name, 'individualPlan.problem.year', {year: fiscalYear})),
+]
 
 async function unsettled(tx: Tx, plan: Plan, id: string): Promise<Activity> {
   const activity = await activities.locked(tx, id, null, {planId: plan.id})
@@ -112,9 +98,17 @@ async function unsettled(tx: Tx, plan: Plan, id: string): Promise<Activity> {
 }
 
 /** Adds an activity, or changes one. Every form carries the version of the whole plan. */
-export async function writeActivity(tx: Tx, id: string, activityId: string | null, body: Body): Promise<void> {
-  const plan = await lockForUpdate(tx, id, 'write', body)
-  const input = readForm(activityForm(plan), body)
+export async function writeActivity(
+  tx: Tx,
+  id: string,
+  activityId: string | null,
+  typed: ActivityInput,
+  version: number,
+) {
+  const plan = await plans.lockForUpdate(tx, id, 'write', version)
+  // the history lists the columns in this order
+  const {need, method, ...rest} = typed
+  const input = {need, method, ...rest}
   if (activityId === null) await activities.add(tx, {...input, planId: id, progress: 'open'}, 'activity-added')
   else {
     const activity = await unsettled(tx, plan, activityId)
@@ -124,8 +118,8 @@ export async function writeActivity(tx: Tx, id: string, activityId: string | nul
   await reopen(tx, plan)
 }
 
-export async function removeActivity(tx: Tx, id: string, activityId: string, body: Body): Promise<void> {
-  const plan = await lockForUpdate(tx, id, 'write', body)
+export async function removeActivity(tx: Tx, id: string, activityId: string, version: number): Promise<void> {
+  const plan = await plans.lockForUpdate(tx, id, 'write', version)
   await activities.remove(tx, await unsettled(tx, plan, activityId), 'activity-removed')
   await reopen(tx, plan)
 }
@@ -148,17 +142,16 @@ async function agreed(tx: Tx, plan: Plan, labels: Partial<Plan>, verb: string): 
 const stateOf = (all: readonly Activity[]) => (all.every(isSettled) ? 'done' : 'agreed')
 
 /** The official or his superior agrees to the plan as he saw it, in either order. */
-export async function agreePlan(tx: Tx, id: string, body: Body): Promise<void> {
-  const plan = await lockForUpdate(tx, id, 'read', body)
+export async function agreePlan(tx: Tx, id: string, version: number): Promise<void> {
+  const plan = await plans.lockForUpdate(tx, id, 'read', version)
   if (can(tx.ability, 'accept', planSubject, plan)) return agreed(tx, plan, {officialAgreedOn: tx.today}, 'accepted')
   tx.require('approve', planSubject, plan)
   await agreed(tx, plan, {superiorAgreedOn: tx.today, superiorAgreedBy: tx.actor.name}, 'approved')
 }
 
 /** For people without an account: both signed the printed plan. */
-export async function agreeOnPaper(tx: Tx, id: string, body: Body): Promise<void> {
-  const plan = await lockForUpdate(tx, id, 'transcribe', body)
-  const {signedOn} = readForm(z.object({signedOn: thaiDate()}), body)
+export async function agreeOnPaper(tx: Tx, id: string, signedOn: Day, version: number): Promise<void> {
+  const plan = await plans.lockForUpdate(tx, id, 'transcribe', version)
   if (signedOn > tx.today) throw invalidField('signedOn', 'individualPlan.problem.future')
   const labels = {
     officialAgreedOn: plan.officialAgreedOn ?? signedOn,
@@ -168,16 +161,21 @@ export async function agreeOnPaper(tx: Tx, id: string, body: Body): Promise<void
   await agreed(tx, plan, labels, 'transcribed')
 }
 
-const followForm = z.object({
-  progress: choice(findings),
-  result: requiredText(longest.result),
-  hours: optionalWholeNumber(1, 2000),
-})
+export const followFields = {
+  progress: field.radios(findings, 'individualPlan.progress'),
+  result: field.textarea(2000, {rows: 4, help: true}),
+  hours: field.integer(1, 2000, {optional: true, help: true}),
+}
 
 /** The official tells how far he is; only superior or HR find an activity done, or move it into next year's plan. */
-export async function followActivity(tx: Tx, id: string, activityId: string, body: Body): Promise<void> {
-  const plan = await lockForUpdate(tx, id, 'write', body)
-  const input = readForm(followForm, body)
+export async function followActivity(
+  tx: Tx,
+  id: string,
+  activityId: string,
+  input: Input<typeof followFields>,
+  version: number,
+) {
+  const plan = await plans.lockForUpdate(tx, id, 'write', version)
   if (!isAgreed(plan)) throw conflict('individualPlan.problem.notAgreed')
   const activity = await activities.locked(tx, activityId, null, {planId: id})
   if (activity.progress === 'moved') throw conflict('individualPlan.problem.settled')

@@ -18,7 +18,11 @@ const planTones = {draft: 'neutral', proposed: 'attention', agreed: 'info', done
 const activityTones = {open: 'neutral', running: 'info', done: 'good', moved: 'attention'}
 
 const wordOf = (result: string | null): string =>
-  result === null ? 'individualPlan.fits' : result === 'named' ? 'course.said.participants' : `course.result.${result}`
+  result === null
+    ? 'individualPlan.fits'
+    : result === 'named'
+      ? 'course.form.participants.said'
+      : `course.result.${result}`
 
 export const planBadge = ({state}: Plan, t: Translate) => ({
   label: t(`individualPlan.state.${state}`),

@@ -1,5 +1,5 @@
-import {type Action, can, type Deps, type Tx, transact} from '#core'
-import {forbidden, notFound} from '#lib'
+import {can, type Deps, type Tx, transact} from '#core'
+import {notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -10,31 +10,22 @@ import {
   callerOf,
   changing,
   confirmButton,
-  type FieldDefinition,
-  type FormValues,
-  fieldsIn,
-  formPage,
-  formRoute,
+  field,
+  formGroup,
   listPage,
-  optionsOf,
+  loadById,
   queryOf,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {officialsOf} from '../names.store.ts'
-import {requestedYear, typedPeriod, yearCrumbs, yearTabs} from '../requested-year.ts'
+import {requestedYear, versionOf, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {planBadge, planCrumbs, planPage, planPaper, type Reading} from './plan.page.ts'
 import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
 import * as it from './plan.ts'
-
-async function openPlan(ctx: Ctx, {db}: Deps): Promise<it.Plan> {
-  const plan = await it.plans.one(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!plan) throw notFound()
-  return plan
-}
 
 const readingOf = (ctx: Ctx, {clock}: Deps): Reading => ({
   ability: ctx.state.caller.ability,
@@ -44,70 +35,10 @@ const readingOf = (ctx: Ctx, {clock}: Deps): Reading => ({
 })
 
 const one = it.planPath(':id')
-const change = changing(openPlan, it.planPath, 'individualPlan.said.')
-
-const of = fieldsIn('individualPlan')
-const words = (name: keyof typeof act.longest, rows: number) =>
-  of(name, 'textarea', {max: act.longest[name], rows, help: true})
-
-type Form = {
-  path: string
-  may: Action<'IndividualPlan'>
-  shown(plan: it.Plan, activity: it.Activity | null, reading: Reading): {fields: FieldDefinition[]; values: FormValues}
-  act(tx: Tx, id: string, ctx: Ctx): Promise<void>
-}
-
-const activityForm: Omit<Form, 'path'> = {
-  may: 'write',
-  shown: (plan, activity, {t, today}) => ({
-    fields: [
-      words('need', 2),
-      words('way', 3),
-      of('method', 'radios', {optional: true, options: optionsOf(it.methods, 'individualPlan.method', t)}),
-      of('startsOn', 'date'),
-      of('endsOn', 'date'),
-    ],
-    values: {
-      ...(activity && {need: activity.need, way: activity.way, method: activity.method}),
-      ...typedPeriod(activity ?? act.restOfYear(plan.fiscalYear, today)),
-    },
-  }),
-  act: (tx, id, {params, state}) => act.writeActivity(tx, id, params.activity ?? null, state.body),
-}
-
-const forms: Record<string, Form> = {
-  add: {path: '/activities/new', ...activityForm},
-  edit: {path: '/activities/:activity', ...activityForm},
-  follow: {
-    path: '/activities/:activity/follow-up',
-    may: 'write',
-    shown(plan, activity, {ability, t}) {
-      const found = can(ability, 'settle', it.planSubject, plan) ? it.findings : ['running']
-      const hours = of('hours', 'number', {optional: true, width: 'short', help: true})
-      return {
-        fields: [
-          of('progress', 'radios', {options: optionsOf(found, 'individualPlan.progress', t)}),
-          words('result', 4),
-          ...(activity?.method === 'course' ? [] : [hours]),
-        ],
-        values: {
-          progress: activity?.progress === 'done' ? 'done' : 'running',
-          result: activity?.result,
-          hours: String(activity?.hours ?? ''),
-        },
-      }
-    },
-    act: (tx, id, {params, state}) => act.followActivity(tx, id, String(params.activity), state.body),
-  },
-  paper: {
-    path: '/paper',
-    may: 'transcribe',
-    shown: () => ({fields: [of('signedOn', 'date')], values: {}}),
-    act: (tx, id, {state}) => act.agreeOnPaper(tx, id, state.body),
-  },
-}
 
 export function planRoutes(router: Routes, deps: Deps): void {
+  const readable = loadById(deps, it.plans, 'read')
+  const change = changing(readable, it.planPath, 'individualPlan.said.')
   router.get(it.plansPath, (ctx) => showList(ctx as Ctx, deps))
   actionRoute(router, it.plansPath, async (ctx) => {
     const begin = async (tx: Tx) => it.planPath(await act.beginPlan(tx, queryOf(ctx).appraisal ?? null))
@@ -125,41 +56,76 @@ export function planRoutes(router: Routes, deps: Deps): void {
     show(ctx as Ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
   })
   router.get(`${one}/print`, async (ctx) => {
-    const paper = await planPaper(deps.db, await openPlan(ctx as Ctx, deps), deps.clock.today())
+    const paper = await planPaper(deps.db, await readable(ctx as Ctx), deps.clock.today())
     await showDocument(ctx as Ctx, deps, 'development/plan/print', paper)
   })
   actionRoute(router, `${one}/agreement`, (ctx) =>
-    change(ctx, deps, 'agreed', (tx, id) => act.agreePlan(tx, id, ctx.state.body)),
+    change(ctx, deps, 'agreed', (tx, id) => act.agreePlan(tx, id, versionOf(ctx))),
   )
   actionRoute(router, `${one}/activities/:activity/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (tx, id) => act.removeActivity(tx, id, String(ctx.params.activity), ctx.state.body)),
+    change(ctx, deps, 'removed', (tx, id) => act.removeActivity(tx, id, String(ctx.params.activity), versionOf(ctx))),
   )
-  for (const [name, form] of Object.entries(forms))
-    formRoute(router, {
-      path: one + form.path,
-      async show(ctx, formState) {
-        const plan = await openPlan(ctx, deps)
-        const reading = readingOf(ctx, deps)
-        const {ability, t} = reading
-        if (!can(ability, form.may, it.planSubject, plan)) throw forbidden()
-        const activity = (await activitiesOf(deps.db, plan.id)).find(({id}) => id === ctx.params.activity) ?? null
-        if (ctx.params.activity && !activity) throw notFound()
-        const {fields, values} = form.shown(plan, activity, reading)
-        const back = it.planPath(plan.id)
-        const official = (await officialsOf(deps.db, [plan.officialId])).get(plan.officialId)
-        const place = {
-          title: t(`individualPlan.way.${name}`),
-          above: [...planCrumbs(plan, t), {label: official?.name ?? '', href: back}],
-          lead: t(`individualPlan.lead.${name}`, {need: activity?.need ?? ''}),
-          verb: t('individualPlan.save'),
-          action: ctx.path,
-          back,
-          version: plan.version,
-        }
-        show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
-      },
-      submit: (ctx) => change(ctx, deps, name, (tx, id) => form.act(tx, id, ctx)),
-    })
+  planFormRoutes(router, deps)
+}
+
+function planFormRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<it.Plan & {name: string}>(router, deps, {
+    messages: 'individualPlan',
+    above: (plan, t) => [...planCrumbs(plan, t), {label: plan.name, href: it.planPath(plan.id)}],
+  })
+  const planTo = (action: 'write' | 'transcribe') => async (ctx: Ctx) => {
+    const plan = await loadById(deps, it.plans, action)(ctx)
+    return {...plan, name: (await officialsOf(deps.db, [plan.officialId])).get(plan.officialId)?.name ?? ''}
+  }
+  async function withActivity(ctx: Ctx) {
+    const plan = await planTo('write')(ctx)
+    const activity = (await activitiesOf(deps.db, plan.id)).find(({id}) => id === ctx.params.activity)
+    if (!activity) throw notFound()
+    return {...plan, activity}
+  }
+  form('add', {
+    path: `${one}/activities/new`,
+    load: planTo('write'),
+    fields: act.activityFields,
+    values: ({fiscalYear}) => act.restOfYear(fiscalYear, deps.clock.today()),
+    version: ({version}) => version,
+    check: act.checkActivity,
+    run: (tx, {id}, input, version) => act.writeActivity(tx, id, null, input, version),
+  })
+  form('edit', {
+    path: `${one}/activities/:activity`,
+    load: withActivity,
+    fields: act.activityFields,
+    values: ({activity}) => activity,
+    version: ({version}) => version,
+    check: act.checkActivity,
+    run: (tx, {id, activity}, input, version) => act.writeActivity(tx, id, activity.id, input, version),
+  })
+  form('follow', {
+    path: `${one}/activities/:activity/follow-up`,
+    load: withActivity,
+    fields: act.followFields,
+    adapt(plan, {state: {caller, body}}) {
+      const offered = can(caller.ability, 'settle', it.planSubject, plan) ? it.findings : ['running']
+      return {
+        // all findings are read, so that the action can say who may settle
+        progress: field.parsedBy(field.radios(offered, 'individualPlan.progress'), act.followFields.progress.schema),
+        // a program may send the hours of a course too
+        ...(plan.activity.method === 'course' && !body.hours && {hours: null}),
+      }
+    },
+    values: ({activity}) => ({...activity, progress: activity.progress === 'done' ? 'done' : 'running'}),
+    version: ({version}) => version,
+    lead: ({activity}) => ({need: activity.need}),
+    run: (tx, {id, activity}, input, version) => act.followActivity(tx, id, activity.id, input, version),
+  })
+  form('paper', {
+    path: `${one}/paper`,
+    load: planTo('transcribe'),
+    fields: {signedOn: field.date()},
+    version: ({version}) => version,
+    run: (tx, {id}, {signedOn}, version) => act.agreeOnPaper(tx, id, signedOn, version),
+  })
 }
 
 const perPage = 100

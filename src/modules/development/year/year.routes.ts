@@ -1,27 +1,17 @@
-import {can, type Deps, type Translate, transact, translator} from '#core'
+import {can, type Deps, type Translate, translator} from '#core'
 import {dutyOfYear, dutyPath} from '#modules/duties'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {blocksModel, counting} from '#services/live-pages'
 import {formatBaht} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'
 import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
-import {planYear} from './year.actions.ts'
+import {planYear, yearFields} from './year.actions.ts'
 import {budgetMeasure, planPage, reportPage} from './year.live.ts'
-import {type Figures, figuresOf, needsOf, yearPlanOf} from './year.store.ts'
+import {type Figures, figuresOf, needsOf, type Year, yearPlanOf} from './year.store.ts'
 import {developmentPath, yearPath, yearSubject} from './year.ts'
 
 const papers = {plan: planPage, report: counting(courseRecords, reportPage)}
@@ -30,14 +20,22 @@ const mostNeeds = 40
 
 export function yearRoutes(router: Routes, deps: Deps): void {
   router.get(developmentPath, (ctx) => showYear(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup<{year: Year}>(router, deps, {
+    messages: 'development',
+    above: ({year}, t) => yearCrumbs(year.fiscalYear, t),
+  })
+  form('edit', {
     path: `${developmentPath}/edit`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: async (ctx) => {
+    async load(ctx: Ctx) {
       const year = await requestedYear(ctx, deps, 'edit')
-      await transact(deps, callerOf(ctx), (tx) => planYear(tx, year, ctx.state.body))
-      return {location: yearPath(year.fiscalYear), flash: {key: 'development.said'}}
+      return {year, plan: await yearPlanOf(deps.db, year)}
     },
+    fields: yearFields,
+    values: async ({year, plan}) =>
+      plan ?? {aims: (await yearPlanOf(deps.db, {...year, fiscalYear: year.fiscalYear - 1}))?.aims},
+    version: ({plan}) => plan?.version ?? 0,
+    page: ({year}) => ({action: yearPath(year.fiscalYear, '/edit')}),
+    run: (tx, {year}, input, version) => planYear(tx, year, input, version),
   })
   for (const [name, page] of Object.entries(papers))
     router.get(`${developmentPath}/${name}/print`, async (ctx) => {
@@ -143,38 +141,4 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     })),
     history: plan && keeps ? (await timelineFor(deps, caller, yearSubject, plan.id, lang)).events : null,
   })
-}
-
-const fields: FieldDefinition[] = [
-  {name: 'aims', kind: 'textarea', label: 'development.field.aims', max: 8000, rows: 6},
-  {name: 'budget', kind: 'money', label: 'development.field.budget'},
-  {
-    name: 'staffBudget',
-    kind: 'money',
-    label: 'development.field.staffBudget',
-    help: 'development.help',
-    optional: true,
-  },
-]
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const year = await requestedYear(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  const {fiscalYear} = year
-  const plan = await yearPlanOf(deps.db, year)
-  const from = plan ?? (await yearPlanOf(deps.db, {...year, fiscalYear: fiscalYear - 1}))
-  const place = {
-    title: t('development.edit'),
-    above: yearCrumbs(fiscalYear, t),
-    lead: t('development.editLead'),
-    verb: t('development.save'),
-    action: yearPath(fiscalYear, '/edit'),
-    back: yearPath(fiscalYear),
-    version: plan?.version ?? 0,
-  }
-  const amounts = plan && {
-    budget: formatBaht(plan.budget),
-    staffBudget: plan.staffBudget ? formatBaht(plan.staffBudget) : '',
-  }
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {aims: from?.aims, ...amounts}), formState.status)
 }
