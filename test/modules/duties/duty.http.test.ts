@@ -22,7 +22,7 @@ const fieldsOf = (answer: Answer) => Object.keys(answer.json().error.fields)
 async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
   const live: {blocks: Block[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
-  const module = {name: 'figures', live: {'hr-plan': async () => live.blocks}}
+  const module = {name: 'figures', livePages: {'hr-plan': async () => live.blocks}}
   all.deps.modules = [...all.deps.modules, module]
   all.list('development', 2570, [first, second])
   const duty = await all.year('development')
