@@ -1,21 +1,10 @@
 // The standards and the advice given, for everybody who works in the province; his own questions with their answers.
-import {z} from 'zod'
-import {can, type Deps, transact} from '#core'
-import {forbidden, notFound} from '#lib'
+import {can, type Deps} from '#core'
+import {notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
-import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {optionalText, readForm, requiredText} from '#web/fields'
+import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
 import {provinceFor} from '../duty.store.ts'
+import {saved} from '../forms.ts'
 import {advise, ask} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
 import {ethicsPath, questionPath, questionSubject, standardsOn} from './ethics.ts'
@@ -32,59 +21,34 @@ async function provinceOf(ctx: Ctx, {db}: Deps): Promise<string> {
 
 export function adviceRoutes(router: Routes, deps: Deps): void {
   router.get(ethicsPath, (ctx) => showAdvice(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'advice',
+    above: (_, t) => [{label: t('ethics.way.advice'), href: ethicsPath}],
+  })
+  form('ask', {
     path: questionPath('new'),
-    async show(ctx, formState) {
-      await provinceOf(ctx, deps)
-      const fields: FieldDefinition[] = [
-        {name: 'question', kind: 'textarea', label: 'advice.question', max: most, rows: 6},
-      ]
-      showForm(ctx, deps, formState, {name: 'ask', lead: translatorFor(ctx)('advice.askLead'), fields})
-    },
-    async submit(ctx) {
-      const unitId = await provinceOf(ctx, deps)
-      const {question} = readForm(z.object({question: requiredText(most)}), ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => ask(tx, unitId, question).then(() => ethicsPath))
-      return {location: ethicsPath, flash: {key: 'advice.asked'}, created: true}
-    },
+    load: (ctx) => provinceOf(ctx, deps),
+    page: (_, t) => ({title: t('advice.ask'), lead: t('advice.askLead'), verb: t('advice.ask')}),
+    fields: {question: field.textarea(most, {label: 'advice.question', rows: 6})},
+    run: (tx, unitId, {question}) => ask(tx, unitId, question),
+    flash: () => ({key: 'advice.asked'}),
+    created: true,
   })
   router.get(questionPath(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
-  formRoute(router, {
+  const answerable = loadById(deps, questions, 'answer')
+  form('reply', {
     path: `${questionPath(':id')}/answer`,
-    async show(ctx, formState) {
-      const {question, answer, forAll, version, ...row} = await opened(ctx, deps)
-      if (!can(ctx.state.caller.ability, 'answer', questionSubject, row)) throw forbidden()
-      const fields: FieldDefinition[] = [
-        {name: 'answer', kind: 'textarea', label: 'advice.answer', max: most, rows: 6},
-        {
-          name: 'forAll',
-          kind: 'textarea',
-          label: 'advice.forAll',
-          help: 'advice.forAllHelp',
-          optional: true,
-          max: most,
-        },
-      ]
-      showForm(ctx, deps, formState, {name: 'reply', lead: question, fields, version}, {answer, forAll})
+    load: answerable,
+    page: ({question}, t) => ({title: t('advice.reply'), lead: question, verb: t('advice.reply')}),
+    fields: {
+      answer: field.textarea(most, {label: 'advice.answer', rows: 6}),
+      forAll: field.textarea(most, {label: 'advice.forAll', help: 'advice.forAllHelp', optional: true}),
     },
-    async submit(ctx) {
-      const {id} = await opened(ctx, deps)
-      const input = z.object({
-        answer: requiredText(most),
-        forAll: optionalText(most),
-        version: z.coerce.number().catch(0),
-      })
-      const {version, ...values} = readForm(input, ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => advise(tx, id, version, values).then(() => ethicsPath))
-      return {location: ethicsPath, flash: {key: 'dutyItem.said'}}
-    },
+    values: (row) => row,
+    version: ({version}) => version,
+    run: (tx, {id}, input, version) => advise(tx, id, version, input),
+    flash: saved,
   })
-}
-
-async function opened(ctx: Ctx, {db}: Deps) {
-  const row = await questions.one(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  return row
 }
 
 async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
@@ -92,16 +56,6 @@ async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
   if (!row) return showDeleted(ctx, deps, questionSubject, {label: translatorFor(ctx)('advice.one'), href: ethicsPath})
   ctx.status = 303
   ctx.redirect(`${ethicsPath}#q-${row.id}`)
-}
-
-type Form = {name: string; lead: string; fields: FieldDefinition[]; version?: number}
-
-function showForm(ctx: Ctx, deps: Deps, formState: FormState, {name, fields, ...more}: Form, values = {}): void {
-  const t = translatorFor(ctx)
-  const title = t(`advice.${name}`)
-  const above = [{label: t('ethics.way.advice'), href: ethicsPath}]
-  const place = {...more, title, above, verb: title, action: ctx.path, back: ethicsPath}
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,27 +1,30 @@
 // Breaches of conduct that are no offence, each with one of the three measures.
 
-import {z} from 'zod'
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FormState,
-  fieldsIn,
-  formPage,
-  formRoute,
-  listPage,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {choice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
+import {type Ctx, field, formGroup, listPage, type Routes, show, translatorFor} from '#web'
+import {choice, thaiDate} from '#web/fields'
+import {saved} from '../forms.ts'
 import {breaches, officialsNamed} from './ethics.store.ts'
 import {type BreachTable, breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 
-const field = fieldsIn('misconduct')
+const standardField = (standards: string[]) =>
+  field.custom({kind: 'radios', options: standards.map((value) => ({value, label: value}))}, choice(standards))
+
+const breachFields = ({clock}: Deps) => ({
+  standard: standardField([]),
+  what: field.textarea(4000),
+  measure: field.radios(measures, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
+  orderedBy: field.text(240),
+  orderedOn: field.parsedBy(
+    field.date(),
+    thaiDate().refine((day) => day <= clock.today(), 'ethics.dayAhead'),
+  ),
+  result: field.textarea(2000, {optional: true}),
+  reason: field.textarea(2000, {optional: true, help: 'misconduct.reasonHelp'}),
+})
 
 /** Whom the address is about, and the breach if it names one. @throws Refusal */
 async function opened(ctx: Ctx, {db, clock}: Deps) {
@@ -48,61 +51,31 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     ctx.status = 303
     ctx.redirect(`${officialPath(row.officialId)}#misconduct`)
   })
+  const form = formGroup<Awaited<ReturnType<typeof opened>>>(router, deps, {
+    messages: 'misconduct',
+    above: ({name, of}) => [{label: name, href: officialPath(of.officialId)}],
+  })
   for (const path of [`${breachesPath}/of/:official`, `${breachPath(':id')}/edit`])
-    formRoute(router, {
+    form('breach', {
       path,
-      show: (ctx, formState) => showForm(ctx, deps, formState),
-      submit: (ctx) => submit(ctx, deps),
+      load: (ctx) => opened(ctx, deps),
+      page: ({name, row}, t) => ({
+        title: t('misconduct.one'),
+        lead: t('misconduct.lead', {name}),
+        verb: t('dutyItem.save'),
+        ...(row && {version: row.version}),
+      }),
+      fields: breachFields(deps),
+      adapt: ({row, standards}) => ({standard: standardField(standards), ...(!row && {reason: null})}),
+      values: ({row}) => row ?? {},
+      async run(tx, {row, of}, {reason, ...input}, version) {
+        if (!row) return breaches.add(tx, 'edit', {...input, ...of})
+        const held = await breaches.lockForUpdate(tx, row.id, 'edit', version)
+        return breaches.change(tx, held, {...input, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
+      },
+      redirect: () => breachesPath,
+      flash: saved,
     })
-}
-
-async function submit(ctx: Ctx, deps: Deps) {
-  const {row, of, standards} = await opened(ctx, deps)
-  const input = z.object({
-    standard: choice(standards),
-    what: requiredText(4000),
-    measure: choice(measures),
-    orderedBy: requiredText(240),
-    orderedOn: thaiDate().refine((day) => day <= deps.clock.today(), 'ethics.dayAhead'),
-    result: optionalText(2000),
-    reason: optionalText(2000),
-    version: z.coerce.number().catch(0),
-  })
-  const {version, reason, ...values} = readForm(input, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    if (row) {
-      const held = await breaches.lockForUpdate(tx, row.id, 'edit', version)
-      await breaches.change(tx, held, {...values, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
-    } else await breaches.add(tx, 'edit', {...values, ...of})
-    return breachesPath
-  })
-  return {location, flash: {key: 'dutyItem.said'}}
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {row, of, name, standards} = await opened(ctx, deps)
-  const t = translatorFor(ctx)
-  const options = measures.map((value) => ({value, label: t(`misconduct.measure.${value}`)}))
-  const fields = [
-    field('standard', 'radios', {options: standards.map((value) => ({value, label: value}))}),
-    field('what', 'textarea', {max: 4000}),
-    field('measure', 'radios', {options, help: 'misconduct.measureHelp'}),
-    field('orderedBy', 'text', {max: 240}),
-    field('orderedOn', 'date'),
-    field('result', 'textarea', {optional: true, max: 2000}),
-    ...(row ? [field('reason', 'textarea', {optional: true, max: 2000, help: 'misconduct.reasonHelp'})] : []),
-  ]
-  const place = {
-    title: t('misconduct.one'),
-    above: [{label: name, href: officialPath(of.officialId)}],
-    lead: t('misconduct.lead', {name}),
-    verb: t('dutyItem.save'),
-    action: ctx.path,
-    back: officialPath(of.officialId),
-    ...(row && {version: row.version}),
-  }
-  const {version: _, ...values} = {...row, orderedOn: row && formatDay(row.orderedOn, 'th', 'numeric')}
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {

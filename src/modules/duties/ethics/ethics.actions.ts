@@ -2,25 +2,44 @@ import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
+import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
 import {whileOpen} from '../item/item.actions.ts'
 import {activities, ethicsYearOf, ethicsYears, questions} from './ethics.store.ts'
-import type {ActivityTable, YearTable} from './ethics.ts'
+import {activityKinds} from './ethics.ts'
 import {reportPaper} from './report.ts'
 
 const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
 
-type Named = Pick<YearTable, 'responsible' | 'namedBy' | 'remarks'>
+export const responsibleFields = {
+  responsible: field.text(240),
+  namedBy: field.text(240, {optional: true}),
+  remarks: field.textarea(4000, {optional: true, help: 'ethics.forAllHelp'}),
+}
 
 /** @param version of what was there; 0 for nothing */
-export async function nameResponsible(tx: Tx, dutyId: string, version: number, input: Named): Promise<void> {
+export async function nameResponsible(
+  tx: Tx,
+  dutyId: string,
+  version: number,
+  input: Input<typeof responsibleFields>,
+): Promise<void> {
   const {unitId} = await lockYear(tx, dutyId)
   const there = await ethicsYearOf(tx.db, dutyId)
   if (there) assertUnchanged(there, version)
   await ethicsYears.put(tx, there, {...input, unitId, dutyId}, 'named')
 }
 
-export type Activity = Pick<ActivityTable, 'kind' | 'title' | 'heldOn' | 'staff' | 'citizens' | 'words'>
+export const activityFields = {
+  kind: field.radios(activityKinds, 'duty.activityKind', {label: 'duty.field.activityKind'}),
+  title: field.text(240, {label: 'duty.field.activity'}),
+  heldOn: field.date(),
+  staff: field.integer(0, 100_000, {label: 'duty.field.attended'}),
+  citizens: field.integer(0, 1_000_000),
+  words: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'}),
+}
+
+export type Activity = Input<typeof activityFields>
 
 export async function addActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
   await activities.add(tx, {...input, dutyId, unitId: (await lockYear(tx, dutyId)).unitId}, 'held')

@@ -22,7 +22,7 @@ declare module '#core' {
 /** `unitId` is the province. */
 type Own = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
-export type YearTable = Own & {
+type YearTable = Own & {
   dutyId: string
   responsible: string
   namedBy: string | null
@@ -31,7 +31,7 @@ export type YearTable = Own & {
   letter: string | null
 }
 
-export type ActivityTable = Own & {
+type ActivityTable = Own & {
   dutyId: string
   kind: (typeof activityKinds)[number]
   title: string

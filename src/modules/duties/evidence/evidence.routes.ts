@@ -1,93 +1,79 @@
-import {z} from 'zod'
-import type {Deps} from '#core'
+import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showIssued} from '#services/documents'
-import {uploadsOf} from '#services/files'
 import {livePagesOf} from '#services/live-pages'
-import {fiscalYearOf, formatDay} from '#thai'
-import {type Ctx, type FieldDefinition, formRoute, type Routes} from '#web'
-import {choice, readForm, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, field, optionsOf, type Routes} from '#web'
+import {choice, problemAt, requiredText, thaiDate} from '#web/fields'
 import {dutyById, evidenceById, items} from '../duty.store.ts'
-import {evidencePath} from '../duty.ts'
-import {itemForm, reasonField} from '../item/item-form.ts'
+import {evidencePath, itemPath} from '../duty.ts'
+import {dutyForms, ofItem, reasonFields} from '../forms.ts'
+import {openedItem} from '../year/opened.ts'
 import {addEvidence, withdrawEvidence} from './evidence.actions.ts'
 import {evidencePaper} from './live.ts'
-
-const title: FieldDefinition = {name: 'title', kind: 'text', label: 'dutyItem.evidenceTitle', max: 240}
-const onDay: FieldDefinition = {name: 'onDay', kind: 'date', label: 'dutyItem.field.onDay'}
-const files = {name: 'files', kind: 'file', label: 'dutyItem.files', multiple: true, accept: acceptedFiles()} as const
 
 export const webUrl = () =>
   requiredText(2000).refine((url) => /^https?:\/\/\S+$/i.test(url) && URL.canParse(url), 'dutyItem.noAddress')
 
 export function evidenceRoutes(router: Routes, deps: Deps): void {
-  const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(deps, form))
-  const today = () => ({onDay: formatDay(deps.clock.today(), 'th', 'numeric')})
-  const named = z.object({
-    title: requiredText(240),
-    onDay: thaiDate().refine((day) => day <= deps.clock.today(), 'dutyItem.dayAhead'),
-  })
+  const form = dutyForms(router, deps, 'dutyItem')
+  const today = () => ({onDay: deps.clock.today()})
+  const title = field.text(240, {label: 'dutyItem.evidenceTitle'})
+  const onDay = field.parsedBy(
+    field.date(),
+    thaiDate().refine((day) => day <= deps.clock.today(), 'dutyItem.dayAhead'),
+  )
+  const accept = acceptedFiles()
+  const pageFields = () => {
+    const pages = [...livePagesOf(deps).keys()]
+    const options = (t: Translate) => optionsOf(pages, 'live', t)
+    return {
+      page: field.custom(
+        {kind: 'select', label: 'dutyItem.form.page', help: 'dutyItem.pageHelp', options},
+        choice(pages),
+      ),
+      fiscalYear: field.integer(2550, fiscalYearOf(deps.clock.today()) + 1),
+    }
+  }
   router.get(evidencePath(':id'), (ctx) => showLive(ctx as Ctx, deps))
-  route({
-    name: 'file',
-    by: 'answer',
-    form: async () => ({fields: [title, onDay, files], values: today()}),
-    act(tx, {item}, {state}) {
-      const uploads = uploadsOf(state.uploads)
-      const none = uploads.length > 0 ? [] : [{field: 'files', message: {key: 'dutyItem.noFile'}}]
-      return addEvidence(tx, deps, item.id, {form: 'file', ...readForm(named, state.body, none), uploads})
-    },
+  form('file', {
+    ...ofItem(deps, 'file', 'answer'),
+    fields: {title, onDay, files: field.files({label: 'dutyItem.files', optional: false, accept})},
+    values: today,
+    check: ({files}) => (files?.length ? [] : [problemAt('files', 'dutyItem.noFile')]),
+    run: (tx, {item}, {files, ...input}) => addEvidence(tx, deps, item.id, {form: 'file', ...input, uploads: files}),
   })
-  route({
-    name: 'link',
-    by: 'answer',
-    form: async () => ({
-      fields: [
-        title,
-        {name: 'url', kind: 'text', label: 'dutyItem.field.url', max: 2000},
-        onDay,
-        {...files, label: 'dutyItem.picture', optional: true},
-      ],
-      values: today(),
-    }),
-    act(tx, {item}, {state}) {
-      const input = readForm(named.extend({url: webUrl()}), state.body)
-      return addEvidence(tx, deps, item.id, {form: 'link', ...input, uploads: uploadsOf(state.uploads)})
+  form('link', {
+    ...ofItem(deps, 'link', 'answer'),
+    fields: {
+      title,
+      url: field.parsedBy(field.text(2000), webUrl()),
+      onDay,
+      files: field.files({label: 'dutyItem.picture', accept}),
     },
+    values: today,
+    run: (tx, {item}, {files, ...input}) => addEvidence(tx, deps, item.id, {form: 'link', ...input, uploads: files}),
   })
-  route({
-    name: 'page',
-    by: 'answer',
-    async form({item, duty, t}) {
-      const options = [...livePagesOf(deps).keys()].map((value) => ({value, label: t(`live.${value}`)}))
-      return {
-        fields: [
-          {name: 'page', kind: 'select', label: 'dutyItem.form.page', help: 'dutyItem.pageHelp', options},
-          {name: 'fiscalYear', kind: 'number', label: 'dutyItem.field.fiscalYear'},
-        ],
-        values: {page: item.page, fiscalYear: String(duty.fiscalYear - item.yearsBack)},
-      }
-    },
-    act(tx, {item}, {state}) {
-      const page = choice([...livePagesOf(deps).keys()])
-      const input = readForm(z.object({page, fiscalYear: wholeNumber(2550, fiscalYearOf(tx.today) + 1)}), state.body)
-      return addEvidence(tx, deps, item.id, {form: 'page', ...input})
-    },
+  form('page', {
+    ...ofItem(deps, 'page', 'answer'),
+    fields: pageFields(),
+    adapt: pageFields,
+    values: ({item, duty}) => ({page: item.page, fiscalYear: duty.fiscalYear - item.yearsBack}),
+    run: (tx, {item}, input) => addEvidence(tx, deps, item.id, {form: 'page', ...input}),
   })
-  route({
-    name: 'withdrawal',
-    below: '/:evidence',
-    by: 'answer',
-    async form({item}, {params}) {
-      const row = await evidenceById(deps.db, String(params.evidence))
-      if (row?.itemId !== item.id) throw notFound()
-      return {fields: [{...reasonField, help: 'dutyItem.withdrawalHelp', values: {title: row.title}}]}
+  form('withdrawal', {
+    ...ofItem(deps, 'withdrawal', 'answer'),
+    path: `${itemPath(':id')}/withdrawal/:evidence`,
+    async load(ctx) {
+      const opened = await openedItem(ctx, deps, 'answer')
+      const row = await evidenceById(deps.db, String(ctx.params.evidence))
+      if (row?.itemId !== opened.item.id) throw notFound()
+      return {...opened, row}
     },
-    act(tx, {item}, {state, params}) {
-      const {reason} = readForm(z.object({reason: requiredText(2000)}), state.body)
-      return withdrawEvidence(tx, item.id, String(params.evidence), reason)
-    },
+    fields: reasonFields(),
+    adapt: ({row}) => reasonFields({help: 'dutyItem.withdrawalHelp', values: {title: row.title}}),
+    run: (tx, {item, row}, {reason}) => withdrawEvidence(tx, item.id, row.id, reason),
   })
 }
 

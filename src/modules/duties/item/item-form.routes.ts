@@ -1,46 +1,41 @@
 import {z} from 'zod'
 import {assertUnchanged, type Deps, type Reader, transact} from '#core'
 import {notFound} from '#lib'
-import {fiscalYearEnd, formatDay} from '#thai'
-import {type Ctx, callerOf, type FieldDefinition, formPage, formRoute, type Routes, show} from '#web'
-import {choices, flag, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
+import {fiscalYearEnd} from '#thai'
+import {callerOf, type FieldDefinition, field, formPage, formRoute, type Routes, show} from '#web'
+import {choices, flag, optionalText, readForm, requiredText} from '#web/fields'
 import {dutyPath, type ItemTable, itemPath} from '../duty.ts'
-import {openedYear} from '../year/opened.ts'
+import {dutyForms, ofItem, reasonFields, saved} from '../forms.ts'
+import {doubted} from '../list/doubt.ts'
+import {works} from '../works.ts'
+import {type OpenedItem, type OpenedYear, openedYear} from '../year/opened.ts'
 import {addItem, answerItem, changeItem, reopenItem, waiveItem} from './item.actions.ts'
-import {hasOwnAnswer, itemForm, type Opened, reasonField} from './item-form.ts'
-import {ownerOptions, possibleOwners} from './owner.store.ts'
+import {type Owner, ownerOptions, possibleOwners} from './owner.store.ts'
 
-const versionIn = ({state}: Ctx) => z.coerce.number().int().catch(0).parse(state.body.version)
+export const hasOwnAnswer = async (db: Reader, {duty, item}: OpenedItem): Promise<boolean> =>
+  item.listed === 1 && Boolean(await works[item.kind]?.ownAnswer?.(db, duty))
 
-const handing = z.object({ownerId: requiredText(26), dueOn: thaiDate()})
-const ownItem = handing.extend({
-  title: requiredText(240),
-  demands: optionalText(4000).transform((text) => [...new Set(text?.split('\n'))].filter(Boolean)),
-})
+/** The action checks who was chosen. */
+const ownerField = (owners: Owner[]) =>
+  field.custom({kind: 'select', label: 'dutyItem.field.owner', options: ownerOptions(owners)}, requiredText(26))
 
-async function itemFields({deps, duty}: Pick<Opened, 'deps' | 'duty'>, own: boolean): Promise<FieldDefinition[]> {
-  const options = ownerOptions(await possibleOwners(deps.db, duty.unitId, deps.clock.today()))
-  const asked: FieldDefinition[] = [
-    {name: 'title', kind: 'text', label: 'dutyItem.field.title', max: 240},
-    {
-      name: 'demands',
-      kind: 'textarea',
-      label: 'dutyItem.field.demands',
-      help: 'dutyItem.lines',
-      optional: true,
-      max: 4000,
-    },
-  ]
-  return [
-    ...(own ? asked : []),
-    {name: 'ownerId', kind: 'select', label: 'dutyItem.field.owner', options},
-    {name: 'dueOn', kind: 'date', label: 'dutyItem.field.dueOn'},
-  ]
+const itemFields = {
+  title: field.text(240),
+  demands: field.parsedBy(
+    field.textarea(4000, {help: 'dutyItem.lines', optional: true}),
+    optionalText(4000).transform((text) => [...new Set(text?.split('\n'))].filter(Boolean)),
+  ),
+  ownerId: ownerField([]),
+  dueOn: field.date(),
 }
+
+const withOwners = async ({deps, duty}: OpenedYear) => ({
+  ownerId: ownerField(await possibleOwners(deps.db, duty.unitId, deps.clock.today())),
+})
 
 const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
 
-async function answerForm(opened: Opened, db: Reader = opened.deps.db) {
+async function answerForm(opened: OpenedItem, db: Reader = opened.deps.db) {
   if (await hasOwnAnswer(db, opened)) throw notFound()
   const {item} = opened
   const demands = demandsOf(item)
@@ -65,67 +60,71 @@ async function answerForm(opened: Opened, db: Reader = opened.deps.db) {
 }
 
 export function itemFormRoutes(router: Routes, deps: Deps): void {
-  const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(deps, form))
-  formRoute(router, {
+  const form = dutyForms(router, deps, 'dutyItem')
+  form('item', {
     path: `${dutyPath(':id')}/item`,
+    load: (ctx) => openedYear(ctx, deps, 'edit'),
+    page: (_, t) => ({title: t('duty.way.item'), lead: t('duty.lead.item'), verb: t('dutyItem.save')}),
+    fields: itemFields,
+    adapt: withOwners,
+    values: ({duty}) => ({dueOn: fiscalYearEnd(duty.fiscalYear)}),
+    run: (tx, {duty}, input) => addItem(tx, duty.id, input),
+    redirect: itemPath,
+    flash: saved,
+    created: true,
+  })
+  form('edit', {
+    ...ofItem(deps, 'edit', 'edit'),
+    fields: {
+      ...itemFields,
+      title: itemFields.title as field.Field<string | null>,
+      demands: itemFields.demands as field.Field<string[] | null>,
+    },
+    adapt: async (opened) => ({
+      ...(await withOwners(opened)),
+      ...(opened.item.listed ? {title: null, demands: null} : {}),
+    }),
+    values: ({item}) => ({...item, demands: demandsOf(item).join('\n')}),
+    run: (tx, {item}, {title, demands, ...input}, version) =>
+      changeItem(tx, item.id, version, {...input, title: title ?? item.title, demands: demands ?? []}),
+  })
+  answerRoute(router, deps)
+  form('waiver', {
+    ...ofItem(deps, 'waiver', 'edit'),
+    fields: reasonFields({help: 'dutyItem.waiverHelp'}),
+    run: (tx, {item}, {reason}, version) => waiveItem(tx, item.id, version, reason),
+  })
+  form('reopening', {
+    ...ofItem(deps, 'reopening', 'answer'),
+    run: (tx, {item}, _, version) => reopenItem(tx, item.id, version),
+  })
+}
+
+/** Not a declared form, since a doubt about the list stands above it. */
+function answerRoute(router: Routes, deps: Deps): void {
+  const {path, load, page} = ofItem(deps, 'answer', 'answer')
+  formRoute(router, {
+    path,
     async show(ctx, formState) {
-      const opened = await openedYear(ctx, deps, 'edit')
-      const {duty, t, above} = opened
-      const title = t('duty.way.item')
-      const back = dutyPath(duty.id)
-      const place = {title, above, lead: t('duty.lead.item'), verb: t('dutyItem.save'), action: ctx.path, back}
-      const values = {dueOn: formatDay(fiscalYearEnd(duty.fiscalYear), 'th', 'numeric')}
-      show(ctx, deps, 'form', formPage(place, await itemFields(opened, true), formState, t, values), formState.status)
+      const opened = await load(ctx)
+      const {item, duty, t, above} = opened
+      const {fields, values} = await answerForm(opened)
+      const place = {...page(opened, t), above, action: ctx.path, back: itemPath(item.id), version: item.version}
+      const shown = formPage(place, fields, formState, t, values)
+      show(ctx, deps, 'form', demandsOf(item).length > 0 ? doubted(shown, duty, t) : shown, formState.status)
     },
     async submit(ctx) {
-      const {duty} = await openedYear(ctx, deps, 'edit')
-      const input = readForm(ownItem, ctx.state.body)
-      const location = await transact(deps, callerOf(ctx), async (tx) => itemPath(await addItem(tx, duty.id, input)))
-      return {location, flash: {key: 'dutyItem.said'}, created: true}
-    },
-  })
-  route({
-    name: 'edit',
-    by: 'edit',
-    async form(opened) {
-      const {title, ownerId, dueOn, listed} = opened.item
-      const values = {
-        title,
-        ownerId,
-        demands: demandsOf(opened.item).join('\n'),
-        dueOn: formatDay(dueOn, 'th', 'numeric'),
-      }
-      return {fields: await itemFields(opened, listed === 0), values}
-    },
-    act(tx, {item}, ctx) {
-      const input = readForm(item.listed ? handing : ownItem, ctx.state.body)
-      return changeItem(tx, item.id, versionIn(ctx), {title: item.title, demands: [], ...input})
-    },
-  })
-  route({
-    name: 'answer',
-    by: 'answer',
-    form: (opened) => answerForm(opened),
-    async act(tx, opened, ctx) {
+      const opened = await load(ctx)
       const {item} = opened
-      const {met, ...input} = readForm((await answerForm(opened, tx.db)).input, ctx.state.body)
-      // the ticks count the demands as they were on the page
-      assertUnchanged(item, versionIn(ctx))
-      const ticked = demandsOf(item).filter((_, at) => met.includes(String(at)))
-      return answerItem(tx, item.id, item.version, {...input, met: ticked})
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        const {met, ...input} = readForm((await answerForm(opened, tx.db)).input, ctx.state.body)
+        // the ticks count the demands as they were on the page
+        assertUnchanged(item, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
+        const ticked = demandsOf(item).filter((_, at) => met.includes(String(at)))
+        await answerItem(tx, item.id, item.version, {...input, met: ticked})
+        return itemPath(item.id)
+      })
+      return {location, flash: saved()}
     },
-  })
-  route({
-    name: 'waiver',
-    by: 'edit',
-    form: async () => ({fields: [{...reasonField, help: 'dutyItem.waiverHelp'}]}),
-    act: (tx, {item}, ctx) =>
-      waiveItem(tx, item.id, versionIn(ctx), readForm(z.object({reason: requiredText(2000)}), ctx.state.body).reason),
-  })
-  route({
-    name: 'reopening',
-    by: 'answer',
-    form: async () => ({fields: []}),
-    act: (tx, {item}, ctx) => reopenItem(tx, item.id, versionIn(ctx)),
   })
 }

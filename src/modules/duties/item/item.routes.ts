@@ -8,19 +8,17 @@ import {dutyName, evidenceOf} from '../duty.store.ts'
 import {type EvidenceTable, evidencePath, evidenceSubject, itemPath, itemSubject} from '../duty.ts'
 import {doubtOf} from '../list/doubt.ts'
 import {works} from '../works.ts'
-import {openedItem, sectionsOf} from '../year/opened.ts'
+import {type OpenedItem, openedItem, sectionsOf} from '../year/opened.ts'
 import {completionsOf} from './completion.ts'
-import {hasOwnAnswer} from './item-form.ts'
+import {hasOwnAnswer} from './item-form.routes.ts'
 import {standingOfItem} from './standing.store.ts'
 import {itemRows} from './standing.ts'
-
-type Opened = Awaited<ReturnType<typeof openedItem>>
 
 export function itemRoutes(router: Routes, deps: Deps): void {
   router.get(itemPath(':id'), (ctx) => showItem(ctx as Ctx, deps))
 }
 
-function linksOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], own: boolean) {
+function linksOf({item, may, t, deps}: OpenedItem, shown: readonly EvidenceTable[], own: boolean) {
   const {id, state} = item
   const answers = may.answer && state !== 'dropped'
   const keeps = may.keep && state !== 'dropped'
@@ -39,7 +37,7 @@ function linksOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], 
   ]
 }
 
-async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: readonly EvidenceTable[]) {
+async function evidenceShown({deps, caller, duty, may, t, item}: OpenedItem, rows: readonly EvidenceTable[]) {
   const answers = can(caller.ability, 'answer', itemSubject, item)
   const ids = rows.flatMap(({id, withdrawnOn}) => (answers || !withdrawnOn ? id : []))
   const files = await filesForMany(deps, evidenceSubject, ids, t)
@@ -64,7 +62,7 @@ async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: r
 }
 
 /** Which record has finished the item, or will. A name that no module knows finishes nothing. */
-function recordNotice({item: {doneBy, recordOn, state}, deps, t}: Opened) {
+function recordNotice({item: {doneBy, recordOn, state}, deps, t}: OpenedItem) {
   if (!completionsOf(deps.modules).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null
   const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})

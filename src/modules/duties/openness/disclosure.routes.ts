@@ -1,18 +1,28 @@
 // Publishing one item, taking it back, and its score.
 import {z} from 'zod'
-import {type Deps, type Tx, transact} from '#core'
+import {type Deps, type Translate, type Tx, transact} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
 import {livePagesOf} from '#services/live-pages'
-import {type Ctx, callerOf, type FieldDefinition, type FormValues, formPage, formRoute, type Routes, show} from '#web'
-import {choices, optionalText, optionalWholeNumber, readForm, requiredText, wholeNumber} from '#web/fields'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  type FormValues,
+  field,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+} from '#web'
+import {choices, optionalText, readForm} from '#web/fields'
 import {evidenceOf} from '../duty.store.ts'
 import {type ItemTable, itemPath} from '../duty.ts'
 import {webUrl} from '../evidence/evidence.routes.ts'
-import {type Opened, reasonField} from '../item/item-form.ts'
+import {dutyForms, reasonFields} from '../forms.ts'
 import {doubted, doubtOf} from '../list/doubt.ts'
-import {openedItem} from '../year/opened.ts'
+import {type OpenedItem, openedItem} from '../year/opened.ts'
 import {
   isPictured,
   produce,
@@ -27,44 +37,49 @@ import {disclosurePath, pagesOf} from './disclosure.ts'
 import {measuresOfYear} from './measure/measure.ts'
 import {partsModel} from './parts.page.ts'
 
-type Shown = {fields: FieldDefinition[]; values?: FormValues; version?: number; preview?: object}
+type Shown = {fields: FieldDefinition[]; values?: FormValues; preview?: object}
 
 type Form = {
   /** The end of its address, and the name of its words. */
   name: string
-  below?: string
-  form(opened: Opened): Promise<Shown>
-  act(tx: Tx, opened: Opened, ctx: Ctx, version: number): Promise<void>
+  form(opened: OpenedItem): Promise<Shown>
+  act(tx: Tx, opened: OpenedItem, ctx: Ctx, version: number): Promise<void>
 }
 
-function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form): void {
+/** The part of a form that puts it among the disclosures of an item. */
+const ofDisclosure = (deps: Deps, name: string, below = '') => ({
+  path: disclosurePath(':id', name + below),
+  load: (ctx: Ctx) => openedItem(ctx, deps, 'edit', 'openness'),
+  page: ({item}: OpenedItem, t: Translate) => ({
+    title: t(`openness.way.${name}`),
+    lead: t(`openness.lead.${name}`, {item: `${item.code} ${item.title}`}),
+    verb: t(`openness.verb.${name}`),
+  }),
+  flash: () => ({key: `openness.said.${name}`}),
+})
+
+/** For the two forms that publish: a preview or a doubt about the list stands above them. */
+function route(router: Routes, deps: Deps, {name, form, act}: Form): void {
+  const {path, load, page: wordsOf, flash} = ofDisclosure(deps, name)
   formRoute(router, {
-    path: disclosurePath(':id', name + below),
+    path,
     async show(ctx, formState) {
-      const opened = await openedItem(ctx, deps, 'edit', 'openness')
+      const opened = await load(ctx)
       const {item, duty, above, t} = opened
-      const {fields, values, version = item.version, preview} = await form(opened)
-      const place = {
-        title: t(`openness.way.${name}`),
-        above,
-        lead: t(`openness.lead.${name}`, {item: `${item.code} ${item.title}`}),
-        verb: t(`openness.verb.${name}`),
-        action: ctx.path,
-        back: itemPath(item.id),
-        version,
-      }
+      const {fields, values, preview} = await form(opened)
+      const place = {...wordsOf(opened, t), above, action: ctx.path, back: itemPath(item.id), version: item.version}
       const page = formPage(place, fields, formState, t, values)
       if (preview)
         show(ctx, deps, 'duties/openness/publish', {...page, ...preview, doubt: doubtOf(duty, t)}, formState.status)
-      else show(ctx, deps, 'form', name === 'link' ? doubted(page, duty, t) : page, formState.status)
+      else show(ctx, deps, 'form', doubted(page, duty, t), formState.status)
     },
     async submit(ctx) {
-      const opened = await openedItem(ctx, deps, 'edit', 'openness')
+      const opened = await load(ctx)
       const location = await transact(deps, callerOf(ctx), async (tx) => {
         await act(tx, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
         return itemPath(opened.item.id)
       })
-      return {location, flash: {key: `openness.said.${name}`}}
+      return {location, flash: flash()}
     },
   })
 }
@@ -147,49 +162,32 @@ const linking: Form = {
   },
 }
 
-const withdrawing: Form = {
-  name: 'withdrawal',
-  below: '/:edition',
-  form: async () => ({fields: [reasonField]}),
-  act(tx, {item}, {state, params}) {
-    const {reason} = readForm(z.object({reason: requiredText(2000)}), state.body)
-    return withdrawEdition(tx, item.id, String(params.edition), reason)
-  },
-}
-
-const scoreInput = z.object({
-  score: wholeNumber(0, 100),
-  remark: optionalText(4000),
-  explanation: optionalText(4000),
-  finalScore: optionalWholeNumber(0, 100),
-})
-
-const scoring: Form = {
-  name: 'score',
-  async form({deps, item}) {
-    const [row] = await scoresOf(deps.db, 'itemId', item.id)
-    const labels = {kind: 'textarea', max: 4000, optional: true} as const
-    return {
-      fields: [
-        {name: 'score', kind: 'number', label: 'dutyItem.field.score', help: 'openness.help.score'},
-        {name: 'remark', label: 'dutyItem.field.remark', ...labels},
-        {name: 'explanation', label: 'dutyItem.field.explanation', ...labels},
-        {name: 'finalScore', kind: 'number', label: 'dutyItem.field.finalScore', optional: true},
-      ],
-      values: row
-        ? {
-            ...{remark: row.remark, explanation: row.explanation},
-            ...{score: String(row.score), finalScore: row.finalScore?.toString()},
-          }
-        : {},
-      version: row?.version ?? 0,
-    }
-  },
-  act: (tx, {item}, {state}, version) => recordScore(tx, item.id, version, readForm(scoreInput, state.body)),
-}
-
 export function disclosureRoutes(router: Routes, deps: Deps): void {
-  for (const form of [publishing, linking, withdrawing, scoring]) route(router, deps, form)
+  for (const each of [publishing, linking]) route(router, deps, each)
+  const form = dutyForms(router, deps, 'dutyItem')
+  form('withdrawal', {
+    ...ofDisclosure(deps, 'withdrawal', '/:edition'),
+    load: async (ctx) => ({...(await openedItem(ctx, deps, 'edit', 'openness')), edition: String(ctx.params.edition)}),
+    fields: reasonFields(),
+    version: ({item}) => item.version,
+    run: (tx, {item, edition}, {reason}) => withdrawEdition(tx, item.id, edition, reason),
+  })
+  form('score', {
+    ...ofDisclosure(deps, 'score'),
+    async load(ctx) {
+      const opened = await openedItem(ctx, deps, 'edit', 'openness')
+      return {...opened, row: (await scoresOf(deps.db, 'itemId', opened.item.id))[0]}
+    },
+    fields: {
+      score: field.integer(0, 100, {help: 'openness.help.score'}),
+      remark: field.textarea(4000, {optional: true}),
+      explanation: field.textarea(4000, {optional: true}),
+      finalScore: field.integer(0, 100, {optional: true}),
+    },
+    values: ({row}) => row ?? {},
+    version: ({row}) => row?.version ?? 0,
+    run: (tx, {item}, input, version) => recordScore(tx, item.id, version, input),
+  })
   router.get(disclosurePath(':id', 'editions/:edition'), async (context) => {
     const ctx = context as Ctx
     const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')

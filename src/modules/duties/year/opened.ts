@@ -53,6 +53,9 @@ export async function openedItem(ctx: Ctx, deps: Deps, action: Action<DutySubjec
   return {...read, item, above: [...read.above, {label: item.code, href: itemPath(item.id)}]}
 }
 
+export type OpenedYear = Awaited<ReturnType<typeof openedYear>>
+export type OpenedItem = Awaited<ReturnType<typeof openedItem>>
+
 export function sectionsOf({main = [], aside = [], ways: links = [], leads}: Section = {}, own: Section['ways'] = []) {
   const all = [...links, ...own.map((link) => (leads ? {...link, next: false} : link))]
   return {sections: {main, aside}, next: all.filter(({next}) => next), otherWays: all.filter(({next}) => !next)}

@@ -10,7 +10,9 @@ import {
   callerOf,
   confirmButton,
   type FormState,
+  field,
   fieldsIn,
+  formGroup,
   formPage,
   formRoute,
   queryOf,
@@ -38,15 +40,27 @@ import {
 
 export function measureRoutes(router: Routes, deps: Deps): void {
   router.get(measuresPath, (ctx) => showYear(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup<{year: number}>(router, deps, {
+    messages: 'measure',
+    above: ({year}, t) => crumbsOf(year + 1, t),
+  })
+  form('result', {
     path: `${measuresPath}/result`,
-    show: (ctx, formState) => showResult(ctx, deps, formState),
-    async submit(ctx) {
+    async load(ctx) {
       const {unitId, year} = await readRequest(ctx, deps, 'edit', 0)
-      const {version, ...input} = readForm(resultInput, ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => recordResult(tx, {...input, unitId, fiscalYear: year}, version))
-      return {location: measuresOfYear(year + 1), flash: {key: 'measure.said.result'}}
+      return {unitId, year, row: await resultOf(deps.db, unitId, year)}
     },
+    page: ({year}, t) => ({
+      title: t('measure.resultOf', {year}),
+      lead: t('measure.resultLead'),
+      verb: t('measure.save'),
+      action: resultPath(year),
+    }),
+    fields: resultFields,
+    values: ({row}) => (row ? {...row, ...Object.fromEntries(resultParts.map((it) => [it, points(row[it])]))} : {}),
+    version: ({row}) => row?.version ?? 0,
+    run: (tx, {unitId, year}, input, version) => recordResult(tx, {...input, unitId, fiscalYear: year}, version),
+    flash: () => ({key: 'measure.said.result'}),
   })
   formRoute(router, {
     path: `${measuresPath}/new`,
@@ -146,7 +160,7 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
   return readForm(measureInput, body, problems)
 }
 
-const field = fieldsIn('measure')
+const widget = fieldsIn('measure')
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState, row: Measure | null): Promise<void> {
   const t = translatorFor(ctx)
@@ -156,15 +170,15 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState, row: Measure
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
     .map(({name}) => name)
   const fields = [
-    field('plan', 'radios', {options: plans.map((value) => ({value, label: t(`measure.plan.${value}`)}))}),
-    field('title', 'text', {max: 240}),
-    field('goal', 'textarea', {max: long, rows: 3}),
-    field('owner', 'text', {max: 240, suggestions, help: 'measure.help.owner'}),
-    field('dueOn', 'date'),
-    field('budget', 'money', {optional: true}),
-    field('result', 'textarea', {max: long, rows: 3, optional: true, help: 'measure.help.result'}),
-    field('spent', 'money', {optional: true}),
-    field('doneOn', 'date', {optional: true}),
+    widget('plan', 'radios', {options: plans.map((value) => ({value, label: t(`measure.plan.${value}`)}))}),
+    widget('title', 'text', {max: 240}),
+    widget('goal', 'textarea', {max: long, rows: 3}),
+    widget('owner', 'text', {max: 240, suggestions, help: 'measure.help.owner'}),
+    widget('dueOn', 'date'),
+    widget('budget', 'money', {optional: true}),
+    widget('result', 'textarea', {max: long, rows: 3, optional: true, help: 'measure.help.result'}),
+    widget('spent', 'money', {optional: true}),
+    widget('doneOn', 'date', {optional: true}),
   ]
   const place = {
     title: t(row ? 'measure.one' : 'measure.add'),
@@ -194,30 +208,18 @@ const typedOf = ({plan, title, goal, owner, dueOn, budget, result, spent, doneOn
   spent: spent === null ? null : formatBaht(spent),
 })
 
-const score = requiredText(20)
-  .transform(arabicDigits)
-  .refine((typed) => /^\d{1,3}(\.\d{1,2})?$/.test(typed) && Number(typed) <= 100, 'measure.problem.points')
-  .transform((typed) => Math.round(Number(typed) * 100))
+const score = field.custom(
+  {kind: 'number'},
+  requiredText(20)
+    .transform(arabicDigits)
+    .refine((typed) => /^\d{1,3}(\.\d{1,2})?$/.test(typed) && Number(typed) <= 100, 'measure.problem.points')
+    .transform((typed) => Math.round(Number(typed) * 100)),
+)
 
-const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
-
-async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {unitId, year} = await readRequest(ctx, deps, 'edit', 0)
-  const t = translatorFor(ctx)
-  const row = await resultOf(deps.db, unitId, year)
-  const fields = [
-    ...resultParts.map((part) => field(part, 'number', {width: 'short'})),
-    field('analysis', 'textarea', {max: 8000, optional: true, help: 'measure.help.analysis'}),
-  ]
-  const place = {
-    title: t('measure.resultOf', {year}),
-    above: crumbsOf(year + 1, t),
-    lead: t('measure.resultLead'),
-    verb: t('measure.save'),
-    action: resultPath(year),
-    back: measuresOfYear(year + 1),
-    version: row?.version ?? 0,
-  }
-  const values = row && {...Object.fromEntries(resultParts.map((it) => [it, points(row[it])])), analysis: row.analysis}
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
+const resultFields = {
+  iit: score,
+  eit: score,
+  oit: score,
+  total: score,
+  analysis: field.textarea(8000, {optional: true, help: true}),
 }
