@@ -38,8 +38,8 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
 
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
     const day = fiscalYearStart(year)
-    const body = {fiscalYear: String(year), words: usualText, route: 'governor'}
-    const paper = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, body))
+    const input = {fiscalYear: year, words: usualText, route: 'governor'}
+    const paper = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, input))
     await as('governor', day, (tx, then) =>
       sign(tx, then, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
     )

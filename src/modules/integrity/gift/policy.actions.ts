@@ -1,12 +1,9 @@
 // The No Gift Policy of a year: HR proposes its words, and the governor's signature declares it.
-import {z} from 'zod'
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {type Ended, propose} from '#services/approvals'
 import {type Day, fiscalYearOf} from '#thai'
-import {choice, optionalText, readForm, requiredText} from '#web/fields'
-import type {Sent} from '../record-form.ts'
 import {policyMatter, policySubject} from './gift.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
@@ -21,25 +18,25 @@ export const usualText = [
 /** It is often declared in September, for the year to come. */
 export const yearsOpen = (today: Day): string[] => [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
 
+type Proposal = {fiscalYear: number; words: string; route: string | null}
+
 /**
  * One that came back is proposed again with the new words.
- * @returns the id of the paper. @throws Refusal forbidden, invalid; conflict: one of that year is on its way
+ * @returns the id of the paper. @throws Refusal forbidden; conflict: one of that year is on its way
  */
-export async function proposePolicy(tx: Tx, deps: Deps, unitId: string, body: Sent['body']): Promise<string> {
+export async function proposePolicy(
+  tx: Tx,
+  deps: Deps,
+  unitId: string,
+  {fiscalYear, words, route}: Proposal,
+): Promise<string> {
   tx.require('propose', policySubject, {unitId})
-  const schema = z.object({
-    fiscalYear: choice(yearsOpen(tx.today)),
-    words: requiredText(8000),
-    route: optionalText(60),
-  })
-  const {route, words: text, ...read} = readForm(schema, body)
-  const fiscalYear = Number(read.fiscalYear)
   await lockProvince(tx.db, unitId)
   const open = (await policiesOf(tx.db, unitId)).find(
     (each) => each.fiscalYear === fiscalYear && each.state !== 'declared',
   )
   if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
-  const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words: text, state: 'proposed'}, 'proposed')
+  const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
   return propose(tx, deps, {matter: policyMatter, subjectId, route, note: null})
 }
 

@@ -1,10 +1,11 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, callerOf, type FormState, fieldsIn, formPage, formRoute, listPage, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, listPage, type Routes, show} from '#web'
+import {choice, optionalText} from '#web/fields'
 import {requestedRow} from '../record-form.ts'
 import {giftTabs} from './gift.page.ts'
 import {readerOf} from './gift.routes.ts'
@@ -13,18 +14,45 @@ import {proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
 import {policyPaper, policySheet} from './policy.paper.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
+const yearField = (years: string[]) =>
+  field.custom(
+    {kind: 'radios', options: years.map((year) => ({value: year, label: year}))},
+    choice(years).transform(Number),
+  )
+
+const routeOptions = (t: Translate) => policyPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))
+
 export function policyRoutes(router: Routes, deps: Deps): void {
   router.get(policiesPath, (ctx) => showPolicies(ctx as Ctx, deps))
-  formRoute(router, {
+  const years = () => yearsOpen(deps.clock.today())
+  const form = formGroup(router, deps, {
+    messages: 'giftPolicy',
+    keyOf: () => 'giftPolicy',
+    above: (_, t) => [{label: t('giftPolicy.one'), href: policiesPath}],
+  })
+  form('new', {
     path: `${policiesPath}/new`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    async submit(ctx) {
+    async load(ctx) {
       const unitId = (await provinceUnit(deps.db)) ?? ''
-      const location = await transact(deps, callerOf(ctx), async (tx) =>
-        decisionPath(await proposePolicy(tx, deps, unitId, ctx.state.body)),
-      )
-      return {location, flash: {key: 'giftPolicy.said'}, created: true}
+      if (!can(ctx.state.caller.ability, 'propose', policySubject, {unitId})) throw forbidden()
+      return unitId
     },
+    page: (_, t) => ({title: t('giftPolicy.add'), lead: t('giftPolicy.formLead')}),
+    fields: {
+      fiscalYear: yearField([]),
+      words: field.textarea(8000, {rows: 12}),
+      route: field.custom({kind: 'radios', options: routeOptions}, optionalText(60)),
+    },
+    adapt: () => ({fiscalYear: yearField(years())}),
+    async values(unitId) {
+      const earlier = await policiesOf(deps.db, unitId)
+      const taken = earlier.filter(({state}) => state !== 'draft').map(({fiscalYear}) => String(fiscalYear))
+      const fiscalYear = years().find((year) => !taken.includes(year))
+      return {fiscalYear, words: earlier[0]?.words ?? usualText, route: policyPaper.routes[0].id}
+    },
+    run: (tx, unitId, input) => proposePolicy(tx, deps, unitId, input),
+    redirect: decisionPath,
+    created: true,
   })
   router.get(`${policyPath(':id')}/print`, async (ctx) => {
     const {id} = await requestedRow({rows: policies}, ctx as Ctx, deps)
@@ -64,35 +92,4 @@ async function showPolicies(ctx: Ctx, deps: Deps): Promise<void> {
     t,
   )
   show(ctx, deps, 'list', page)
-}
-
-const field = fieldsIn('giftPolicy')
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability, t} = readerOf(ctx)
-  const unitId = (await provinceUnit(deps.db)) ?? ''
-  if (!can(ability, 'propose', policySubject, {unitId})) throw forbidden()
-  const years = yearsOpen(deps.clock.today())
-  const earlier = await policiesOf(deps.db, unitId)
-  const place = {
-    title: t('giftPolicy.add'),
-    above: [{label: t('giftPolicy.one'), href: policiesPath}],
-    lead: t('giftPolicy.formLead'),
-    verb: t('giftPolicy.verb'),
-    action: `${policiesPath}/new`,
-    back: policiesPath,
-  }
-  const fields = [
-    field('fiscalYear', 'radios', {options: years.map((year) => ({value: year, label: year}))}),
-    field('words', 'textarea', {max: 8000, rows: 12}),
-    field('route', 'radios', {options: policyPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))}),
-  ]
-  const isTaken = (year: string) =>
-    earlier.some(({fiscalYear, state}) => String(fiscalYear) === year && state !== 'draft')
-  const values = {
-    fiscalYear: years.find((year) => !isTaken(year)),
-    words: earlier[0]?.words ?? usualText,
-    route: policyPaper.routes[0].id,
-  }
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
