@@ -68,9 +68,12 @@ const common = {
   TZ: 'America/New_York',
 }
 
-/** Runs the files in few processes, because loading the program takes longer than most tests. */
+/**
+ * Runs the files in few processes, because loading the program takes longer than most tests. Very many are split further,
+ * so that no core is idle while one long process ends.
+ */
 function together(title: string, files: string[], env: Record<string, string> = {}) {
-  const count = Math.min(atOnce, Math.ceil(files.length / 8))
+  const count = Math.max(Math.min(atOnce, Math.ceil(files.length / 8)), Math.ceil(files.length / 50))
   const jobs = Array.from({length: count}, (_, part) => ({
     title: count > 1 ? `${title}, part ${part + 1} of ${count}` : title,
     command: bin('ava'),

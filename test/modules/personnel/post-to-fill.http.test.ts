@@ -67,7 +67,7 @@ test('a unit with posts is not closed; merged into another, its posts stand ther
   const unit = named(labour)
   const since = deps.clock.today()
   const closing = act((tx) => closeUnit(tx, unit.id, {since, version: 1}))
-  t.like(await t.throwsAsync<Refusal>(closing), {told: {key: 'personnel.unit.notEmpty'}})
+  t.like(await t.throwsAsync<Refusal>(closing), {reason: {key: 'personnel.unit.notEmpty'}})
   await act((tx) => mergeUnit(tx, unit.id, {intoId: named(treasury).id, since, version: 1}))
   const row = await deps.db.selectFrom('position').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   t.is(row.unitId, named(treasury).id)

@@ -147,7 +147,7 @@ export async function tableIn<F extends string>(
 ): Promise<Table<F>> {
   const {mostRows = limits.rows} = form
   const sheets = await readSheets(bytes, {rows: Math.min(limits.rows, mostRows + rowsBeside)}).catch((error) => {
-    throw error.told?.key === 'sheet.tooManyRows' ? tooManyRows(mostRows) : error
+    throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(mostRows) : error
   })
   return readTable(sheets, form, {answers, today: clock.today()})
 }

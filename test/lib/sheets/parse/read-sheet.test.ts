@@ -17,23 +17,23 @@ test('a lower limit of rows holds for all sheets together', async (t) => {
     (await readSheets(bytes, {rows: 4})).map((sheet) => sheet.rows.length),
     [2, 0, 2],
   )
-  t.like(await t.throwsAsync(readSheets(bytes, {rows: 3})), {told: {key: 'sheet.tooManyRows', values: {rows: 3}}})
+  t.like(await t.throwsAsync(readSheets(bytes, {rows: 3})), {reason: {key: 'sheet.tooManyRows', values: {rows: 3}}})
 })
 
 test('what the thread refuses arrives as the same refusal', async (t) => {
   const error = await t.throwsAsync(readSheets(Buffer.from('%PDF-1.7\n')))
-  t.like(error, {kind: 'invalid', told: {key: 'sheet.otherKind', values: {kind: 'pdf'}}})
+  t.like(error, {kind: 'invalid', reason: {key: 'sheet.otherKind', values: {kind: 'pdf'}}})
 })
 
 test('a file over 64 MB is refused before it is copied anywhere', async (t) => {
   const error = await t.throwsAsync(readSheets(new Uint8Array(100 * 1024 * 1024)))
-  t.like(error, {kind: 'too-large', told: {key: 'sheet.fileTooLarge', values: {mb: 64}}})
+  t.like(error, {kind: 'too-large', reason: {key: 'sheet.fileTooLarge', values: {mb: 64}}})
 })
 
 test('a task that needs more memory than it may have is refused, and the next one runs', async (t) => {
   const greedy = 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0))'
   const module = new URL(`data:text/javascript,${encodeURIComponent(greedy)}`)
   const error = await t.throwsAsync(inWorker(module, null))
-  t.like(error, {kind: 'too-large', told: {key: 'sheet.memory'}})
+  t.like(error, {kind: 'too-large', reason: {key: 'sheet.memory'}})
   t.is((await readSheets(Buffer.from('a,b\n'))).length, 1)
 })
