@@ -159,7 +159,7 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: EngagementRead
     another: edits && row.control !== null ? `${base}/rows/new?like=${row.id}` : null,
     draft: edits && takesDrafts(engagement) ? `${path}/findings/new` : null,
     link: edits && free ? `${base}/findings?rowId=${row.id}` : null,
-    keep: edits && can(ability, 'edit', 'MatrixTemplate', engagement) ? button('edit', `${path}/library`) : null,
+    keep: edits && can(ability, 'edit', 'MatrixTemplate', engagement) ? button('keep', `${path}/library`) : null,
     removal: edits && unused ? button('removal', `${path}/removal`, {danger: true}) : null,
   }
 }
