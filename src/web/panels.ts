@@ -2,7 +2,10 @@
 import type {Caller, Deps} from '#core'
 import type {Lang} from '#thai'
 
-/** What a higher module adds to the page of a lower one's record: `view` is the partial that shows `model`. */
+/**
+ * What a higher module adds to the page of a lower one's record: `view` is the partial that shows `model`. Programs tell
+ * panels apart by `view`, so a partial that was released keeps its name.
+ */
 export type Panel = {view: string; model: object}
 
 /**

@@ -10,7 +10,7 @@ import {wishers} from './briefing.store.ts'
 
 export async function wishPanel({db}: Deps, accountId: string): Promise<Panel> {
   const [all, addresses] = await Promise.all([wishers(db), addressesOf(db, [accountId])])
-  return {view: 'briefing/_wish', model: {wanted: all.includes(accountId), hasAddress: addresses.size > 0}}
+  return {view: 'monday/_wish', model: {wanted: all.includes(accountId), hasAddress: addresses.size > 0}}
 }
 
 /** Runs each night; on a Monday it waits for seven o'clock, which is midnight in UTC. */

@@ -15,7 +15,7 @@ export const notifications: Module = {
   records: choices.record,
   tiles: async () => [{label: {key: 'notice.line.own'}, count: null, href: linesPath, tone: 'neutral', icon: 'link'}],
   panels: async (deps, _caller, {subject}) =>
-    subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notifications/_card', model: {}}] : [],
+    subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notice/_card', model: {}}] : [],
   listeners: (deps) => [noteChanges(deps)],
   jobs: {
     [lookJob]: lazy(async () => (await import('./notify.ts')).tellOfChanges),
