@@ -143,7 +143,6 @@ function rest(recorded: unknown): Promise<unknown> {
   return Promise.all([
     browser(inBrowser.filter((file) => !isQuick(file))),
     together('slow tests', importersOf('test/support/slow.ts', inNode), {TEST_SLOW: 'only'}),
-    script('description for programs', 'test/describe/run.ts', '--check'),
     script('package', 'test/package.ts'),
     mariadb(recorded),
   ])

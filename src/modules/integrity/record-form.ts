@@ -98,7 +98,7 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
           title: t(`${keyPrefix}.title`),
           above: of.above(row, t),
           lead: `${of.about(row, t)} · ${t(`${keyPrefix}.lead`)}`,
-          verb: t(`${keyPrefix}.verb`),
+          verb: t(`${keyPrefix}.submit`),
           action: `${of.address(row.id)}/${name}`,
           back: backOf(row, t),
           version: row.version,

@@ -1,5 +1,4 @@
 // The OpenAPI document is built from the routers, so a new route appears in it automatically.
-import {readFileSync} from 'node:fs'
 import {z} from 'zod'
 import {type Deps, langs} from '#core'
 import {type RefusalKind, statusOf} from '#lib'
@@ -11,16 +10,14 @@ import * as shapes from './shapes.ts'
 const about = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
 A change is a POST of the fields of its form, and is answered with the page it leads to.
 
-**Described:** every address with its path parameters, who is let in, and the refusals; the JSON of its page, and the
-fields that it takes, read from the declaration of its form or else from the types of the program. Where addresses share their code, \`anyOf\` names the shapes
-of them all. Operations tagged \`lists\` also have their query parameters, paging and the meaning of their fields.
+**Described:** every address with its path parameters, who is let in, and the refusals; the fields that a POST takes,
+from the declaration of its form; what all pages have in common. Operations tagged \`lists\` also have their query
+parameters, paging and the meaning of their fields.
 
-**Not described:** the query parameters of other addresses; what a text means (a day, an id); values given as \`{}\` or as
-a bare object, such as the panels of other departments; which fields of a form are required, their limits, files,
-fields whose names depend on the record, and those read without a schema (most of an official's file, and of a docket):
-\`x-form\` names the page that gives these, for this reader, as a \`Form\`. A GET
-with the response \`page\` is mostly a file or a redirect; a POST with the body \`form\` is mostly a mere button. Nor is it
-said which of the refusals an address can give, or which roles may use it. Names of schemas that end in a hash are not stable.`
+**Not described:** the other fields of a page's JSON; the query parameters of other addresses; which fields of a form are
+required and what their choices are, since that can depend on the record: \`x-form\` names the page that gives these, for
+this reader, as a \`Form\`. The same holds for all fields of a POST with the body \`form\`, such as the steps of a docket.
+Nor is it said which of the refusals an address can give, or which roles may use it.`
 
 const refusals: Record<RefusalKind, string> = {
   'bad-request': 'The request cannot be read.',
@@ -70,41 +67,31 @@ export async function allRoutes(deps: Deps): Promise<Route[]> {
   return [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(deps), false)]
 }
 
-/** Written by `npm run describe`. A line is `["GET /path", answer]`, `["POST /path", fields]` or `["name", schema]`. */
-export const typedFile = new URL('./typed.jsonl', import.meta.url)
-
 export async function describe(deps: Deps) {
   const routes = await allRoutes(deps)
-  const lines = readFileSync(typedFile, 'utf8').trimEnd().split('\n')
-  const typed = new Map<string, object>(lines.map((line) => JSON.parse(line)))
   const lists: Record<string, DescribedList> = {}
   for (const {api: programs} of deps.modules) Object.assign(lists, await programs?.lists?.())
   const paths: Record<string, Record<string, object>> = {}
   for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
     const list = route.method === 'GET' ? lists[route.path] : undefined
     const template = templateOf(route.path)
-    const operation = operationOf(
-      deps,
-      route,
-      list,
-      route.form?.takes?.() ?? typed.get(`${route.method} ${route.path}`),
-    )
+    const operation = operationOf(deps, route, list)
     paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
   }
   const info = {title: 'Mukda', version: '1', description: about}
-  const shared = Object.fromEntries([...typed].filter(([name]) => !name.includes(' ')))
   return {
     openapi: '3.1.0',
     info,
     servers: [{url: deps.config.publicUrl ?? '/'}],
     paths,
-    components: components(shared),
+    components: components(),
   }
 }
 
-function operationOf({modules}: Deps, route: Route, list: DescribedList | undefined, typed: object | undefined) {
+function operationOf({modules}: Deps, route: Route, list: DescribedList | undefined) {
   const {method, path, names, form, isPublic} = route
   const shownAt = form?.path
+  const fields = form?.takes?.()
   const changes = method === 'POST'
   const area = areaOf(modules, method, path)
   const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]
@@ -120,21 +107,20 @@ function operationOf({modules}: Deps, route: Route, list: DescribedList | undefi
       ref('parameters', 'lang'),
     ],
     ...(changes && {
-      requestBody: typed ? bodyOf({allOf: [ref('schemas', 'Sent'), typed]}) : ref('requestBodies', 'form'),
+      requestBody: fields ? bodyOf({allOf: [ref('schemas', 'Sent'), fields]}) : ref('requestBodies', 'form'),
     }),
     responses: {
-      ...answersOf(route, list, typed),
+      ...answersOf(route, list),
       ...Object.fromEntries(refused.map(([kind, status]) => [status, ref('responses', kind)])),
     },
   }
 }
 
-function answersOf({method, path}: Route, list: DescribedList | undefined, typed: object | undefined) {
+function answersOf({method, path}: Route, list: DescribedList | undefined) {
   if (list) return {200: {description: 'One page of the list.', content: json(schemaOf(shapes.list(list.item)))}}
   if (path === descriptionPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
   if (method === 'POST') return {'2XX': ref('responses', 'done')}
-  const page = typed ? {description: 'The page.', content: json(typed)} : ref('responses', 'page')
-  return {200: page, '3XX': ref('responses', 'elsewhere')}
+  return {200: ref('responses', 'page'), '3XX': ref('responses', 'elsewhere')}
 }
 
 function queryOf({query, place = 'after'}: DescribedList) {
@@ -145,7 +131,7 @@ function queryOf({query, place = 'after'}: DescribedList) {
   })
 }
 
-function components(shared: object) {
+function components() {
   const page = schemaOf(shapes.page)
   const refused = Object.entries(refusals).map(([kind, description]) => [
     kind,
@@ -162,7 +148,6 @@ function components(shared: object) {
       Form: schemaOf(shapes.form),
       Sent: schemaOf(shapes.sent),
       Refusal: schemaOf(shapes.refusal),
-      ...shared,
     },
     requestBodies: {form: bodyOf(ref('schemas', 'Sent'))},
     responses: {

@@ -76,7 +76,7 @@ async function showForm(ctx: Ctx, deps: Deps, of: ExportOf, formState: FormState
       title: t('export.title', {name}),
       above: [{label: t(of.title), href: back}],
       lead: t('export.lead', {most: mostDirect, days}),
-      verb: t('export.verb'),
+      verb: t('export.submit'),
       action: `${of.list}/export`,
       back,
       hidden: [

@@ -153,7 +153,7 @@ export function holidayPage({line, changes, may, formState, t, lang}: DayPage) {
     holiday: row,
     state: row.badge,
     what: t(`setting.holiday.${verb}.what`),
-    verb: t(`setting.holiday.${verb}.verb`),
+    verb: t(`setting.holiday.${verb}.submit`),
     action: `${list}/${line.day}/${verb}`,
     back: `${list}?year=${year}`,
     can: {change: may},

@@ -1,11 +1,11 @@
 // What follows from the declared fields of a form: its widgets, its first values, its input and its JSON schema.
-import {z} from 'zod'
+import type {z} from 'zod'
 import type {Translate} from '#core'
-import type {Problem} from '#lib'
-import {formatBaht, formatDay} from '#thai'
-import {readForm, withCrossChecks} from '#web/fields'
+import {invalid, type Problem} from '#lib'
+import {formatBaht, formatDay, isDay, type Lang} from '#thai'
+import {zodProblems} from '#web/fields'
 import type {State} from '../http/context.ts'
-import type {Field} from './field.ts'
+import type {Field, Widget} from './field.ts'
 import type {FieldDefinition, FormValues} from './form.ts'
 
 export type Fields = Record<string, Field>
@@ -13,75 +13,127 @@ export type Fields = Record<string, Field>
 /** The values of valid fields, as an action takes them. */
 export type Input<F extends Fields> = {[Name in keyof F]: z.output<F[Name]['schema']>}
 
+/** The same with the version that the form showed, for an action that compares it. */
+export type Versioned<F extends Fields> = Input<F> & {version: number}
+
 /** Fields as one record needs them. Null leaves a field out, and its value is then null whatever was sent. */
 export type Adapted<F extends Fields> = {
   [Name in keyof F]?: Field<Input<F>[Name]> | (null extends Input<F>[Name] ? null : never)
 }
 
+export type WidgetChanges<F extends Fields> = {[Name in keyof F]?: Partial<Widget> | null | undefined}
+
 /** The fields of one form for one record. */
 export type Present = Record<string, Field | null>
 
-export function widgetsOf(fields: Present, messages: string, t: Translate): FieldDefinition[] {
-  return Object.entries(fields).flatMap(([name, field]) => {
-    if (!field) return []
-    const {label = `${messages}.field.${name}`, help, options, ...rest} = field.widget
-    return {
+/** By the names under which they are sent: repeated rows stand for the fields of each row. */
+const flattened = (fields: Present): [string, Field][] =>
+  Object.entries(fields).flatMap(([name, field]): [string, Field][] => {
+    if (!field?.rows) return field ? [[name, field]] : []
+    const {keys, fieldsOf, nameOf} = field.rows
+    return keys.flatMap((key) =>
+      Object.entries(fieldsOf(key)).map(([part, each]): [string, Field] => [nameOf(part, key), each]),
+    )
+  })
+
+export function widgetsOf(fields: Present, messages: string, t: Translate, changes: WidgetChanges<Fields> = {}) {
+  const visible: FieldDefinition[] = []
+  const hidden: FieldDefinition[] = []
+  for (const [name, {widget}] of flattened(fields)) {
+    if (changes[name] === null) continue
+    const {label = `${messages}.field.${name}`, help, options, kind, ...rest} = {...widget, ...changes[name]}
+    const list = kind === 'hidden' ? hidden : visible
+    list.push({
       name,
+      kind: kind === 'hidden' ? 'text' : kind,
       label,
       ...rest,
       ...(help && {help: help === true ? `${messages}.help.${name}` : help}),
       ...(options && {options: typeof options === 'function' ? options(t) : options}),
-    }
-  })
+    })
+  }
+  return {visible, hidden}
 }
 
-/** Stored values as a person would type them. */
-export function typedValues(widgets: readonly FieldDefinition[], row: object): FormValues {
+/** Stored values as a person would type them. A text that is no stored value, as from a query, stays as it is. */
+export function typedValues(widgets: readonly FieldDefinition[], row: object, lang: Lang): FormValues {
   const stored = new Map<string, unknown>(Object.entries(row))
   const known = widgets.filter(({name}) => stored.has(name))
-  return Object.fromEntries(known.map(({name, kind}) => [name, typed(kind, stored.get(name))]))
+  return Object.fromEntries(known.map(({name, kind}) => [name, typed(kind, stored.get(name), lang)]))
 }
 
-function typed(kind: FieldDefinition['kind'], value: unknown): string | string[] {
+function typed(kind: FieldDefinition['kind'], value: unknown, lang: Lang): string | string[] {
   if (value === null || value === undefined) return ''
   if (Array.isArray(value)) return value.map(String)
-  if (kind === 'date') return formatDay(String(value), 'th', 'numeric')
-  if (kind === 'money') return formatBaht(Number(value))
+  if (kind === 'date' && isDay(String(value))) return formatDay(String(value), lang, 'numeric')
+  if (kind === 'money' && typeof value === 'number') return formatBaht(value)
   if (kind === 'checkbox') return value ? 'yes' : ''
   return String(value)
 }
 
-/**
- * @param check finds problems between the fields that could be read
- * @throws Refusal invalid, with all problems at once
- */
-export function readInput<T extends object>(
-  fields: Present,
-  {body, uploads}: Pick<State, 'body' | 'uploads'>,
-  check: (input: Partial<T>) => readonly Problem[],
-): T {
-  const shape: Record<string, z.ZodType> = {}
-  for (const [name, field] of Object.entries(fields)) {
-    const fixed = (value: unknown) => z.preprocess(() => value, field?.schema ?? z.null())
-    if (!field) shape[name] = fixed(null)
-    else if (field.widget.kind === 'file') shape[name] = fixed(uploads.filter((upload) => upload.field === name))
-    else shape[name] = field.schema
+type Sent = {body: Readonly<Record<string, unknown>>; uploads?: State['uploads']}
+
+/** `partial` lacks the fields that are wrong. `problemsWith` gives theirs, and more for the other fields. */
+export function readInput<T extends object>(fields: Present, {body, uploads = []}: Sent) {
+  const problems: Problem[] = []
+  function readField(name: string, {widget, schema}: Field): unknown {
+    const sent = Object.hasOwn(body, name) ? body[name] : undefined
+    const parsed = schema.safeParse(widget.kind === 'file' ? uploads.filter(({field}) => field === name) : sent)
+    const [first] = parsed.success ? [] : zodProblems(parsed.error)
+    if (first) problems.push({field: name, message: first.message})
+    return parsed.data
   }
-  return readForm(withCrossChecks(z.object(shape) as unknown as z.ZodType<T>, check), body)
+  const readRows = ({keys, fieldsOf, nameOf}: NonNullable<Field['rows']>) =>
+    keys.map((key) => {
+      const parts = Object.entries(fieldsOf(key)).map(([part, each]) => [part, readField(nameOf(part, key), each)])
+      return {...Object.fromEntries(parts), key}
+    })
+  const values = Object.entries(fields).map(([name, field]) => [
+    name,
+    field && (field.rows ? readRows(field.rows) : readField(name, field)),
+  ])
+  function problemsWith(more: readonly Problem[]): Problem[] {
+    const isFirstAtItsField = ({field}: Problem, at: number, all: Problem[]) =>
+      field === '' || all.findIndex((other) => other.field === field) === at
+    return [...problems, ...more].filter(isFirstAtItsField)
+  }
+  return {partial: Object.fromEntries(values) as Partial<T>, problemsWith}
 }
 
-const jsonTypes: Partial<Record<FieldDefinition['kind'], object>> = {
+/** Reads values by declared fields outside a form, as for a row of a workbook. @throws Refusal invalid */
+export function parseFields<F extends Fields>(fields: F, body: Sent['body']): Input<F> {
+  const {partial, problemsWith} = readInput<Input<F>>(fields, {body})
+  const problems = problemsWith([])
+  if (problems.length > 0) throw invalid(problems)
+  return partial as Input<F>
+}
+
+const jsonTypes: Partial<Record<Widget['kind'], object>> = {
   number: {type: ['string', 'number', 'null']},
+  money: {type: ['string', 'number', 'null']},
   checkbox: {type: ['string', 'boolean', 'null']},
   checkboxes: {type: ['string', 'array', 'null'], items: {type: 'string'}},
+  hidden: {},
   file: {contentMediaType: 'application/octet-stream'},
 }
 
+const jsonTypeOf = ({widget: {kind, max}}: Field) => ({
+  ...(jsonTypes[kind] ?? {type: ['string', 'null']}),
+  ...(max && {maxLength: max}),
+})
+
 /** What a program may send. Choices and required fields can depend on the record, so only the form's page names them. */
 export function jsonSchemaOf(fields: Fields): object {
-  const properties = Object.entries(fields).map(([name, {widget}]) => [
-    name,
-    {...(jsonTypes[widget.kind] ?? {type: ['string', 'null']}), ...(widget.max && {maxLength: widget.max})},
-  ])
-  return {type: 'object', properties: Object.fromEntries(properties)}
+  const single = Object.entries(fields).filter(([, {rows}]) => !rows)
+  const patterns = Object.values(fields).flatMap(({rows}) =>
+    Object.entries(rows?.fieldsOf('') ?? {}).map(([part, each]) => {
+      const around = String(rows?.nameOf(part, '\n')).split('\n')
+      return [`^${around.map((text) => text.replace(/[.[\]]/g, '\\$&')).join('.+')}$`, jsonTypeOf(each)]
+    }),
+  )
+  return {
+    type: 'object',
+    properties: Object.fromEntries(single.map(([name, field]) => [name, jsonTypeOf(field)])),
+    ...(patterns.length > 0 && {patternProperties: Object.fromEntries(patterns)}),
+  }
 }

@@ -6,13 +6,17 @@ import type {Upload} from '../http/context.ts'
 import type {FieldDefinition, Option} from './form.ts'
 
 /** The label is the message `<messages>.field.<name>` unless another is named; `help: true` is `<messages>.help.<name>`. */
-type Widget = Omit<FieldDefinition, 'name' | 'label' | 'help' | 'options'> & {
+export type Widget = Omit<FieldDefinition, 'name' | 'kind' | 'label' | 'help' | 'options'> & {
+  kind: FieldDefinition['kind'] | 'hidden'
   label?: string
   help?: string | true
   options?: readonly Option[] | ((t: Translate) => readonly Option[])
 }
 
-export type Field<T = unknown> = {widget: Widget; schema: z.ZodType<T>}
+export type Field<T = unknown> = {widget: Widget; schema: z.ZodType<T>; rows?: Rows<Record<string, Field>>}
+
+/** `fieldsOf` gives the fields of the row with that key, and `nameOf` the name under which one of them is sent. */
+type Rows<F> = {keys: readonly string[]; fieldsOf(key: string): F; nameOf(field: string, key: string): string}
 
 type Extras = Partial<Widget>
 
@@ -72,6 +76,20 @@ export const radios = <const V extends string, const E extends Extras>(
     extras,
   )
 
+/** The same in a drop-down list. */
+export const select = <const V extends string, const E extends Extras>(
+  values: readonly V[],
+  keyPrefix: string,
+  extras?: E,
+) => radios(values, keyPrefix, {...extras, kind: 'select'}) as Field<Value<V, E>>
+
+/** The id of a record, chosen among the options that the form's `widgets` gives. The action checks that it is one. */
+export const reference = <const E extends Extras>(extras?: E) =>
+  either({kind: 'select'}, parse.requiredText(26), parse.optionalText(26), extras)
+
+/** A value that the form carries along unseen. It comes from `values`, and is left out of the page when it is empty. */
+export const hidden = <T>(schema: z.ZodType<T>) => custom({kind: 'hidden'}, schema)
+
 /** Any number of the values, each labelled by the message `<keyPrefix>.<value>`. */
 export const checkboxes = <const V extends string>(values: readonly V[], keyPrefix: string, extras?: Extras) =>
   custom({kind: 'checkboxes', options: labelled(values, keyPrefix), ...extras}, parse.choices(values))
@@ -79,3 +97,19 @@ export const checkboxes = <const V extends string>(values: readonly V[], keyPref
 /** Its value is the list of uploads. Their kind and size are checked where they are stored. */
 export const files = (extras?: Extras) =>
   custom({kind: 'file', multiple: true, optional: true, ...extras}, z.custom<Upload[]>())
+
+/** One upload. */
+export function file<const E extends Extras>(extras?: E) {
+  const first = z.custom<Upload[]>().transform(([upload]) => upload ?? null)
+  const required = first.pipe(z.custom<Upload>((upload) => upload !== null, 'form.required'))
+  return either({kind: 'file'}, required, first, extras)
+}
+
+/**
+ * The same fields for each of several keys, as in the rows of a table. Its value lists the rows. Where the keys depend
+ * on the record, the form declares it with none and gives them in `adapt`.
+ */
+export const rows = <F extends Record<string, Field>>(rows: Rows<F>) => ({
+  ...hidden(z.custom<({[Name in keyof F]: z.output<F[Name]['schema']>} & {key: string})[]>()),
+  rows,
+})

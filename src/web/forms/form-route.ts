@@ -23,13 +23,13 @@ export type FormState = {
 export type Done = {location: string; flash?: Message; created?: true}
 
 export type FormRoute = {
-  /** Where the form is shown. */
-  path: string
+  /** Where the form is shown; a mere button has neither this nor `show`. */
+  path?: string
   /** Where the form is submitted, if that is another address. */
   action?: string
   /** The JSON schema of its fields, for the description for programs. */
   takes?(): object
-  show(ctx: Ctx, formState: FormState): Promise<void>
+  show?(ctx: Ctx, formState: FormState): Promise<void>
   /** Null when the answer was sent already: something shown once, which no address shows again. */
   submit(ctx: Ctx): Promise<Done | null>
 }
@@ -42,9 +42,10 @@ const forms = new WeakMap<Routes, Map<string, FormRoute>>()
 export const formSentTo = (router: Routes, action: string): FormRoute | undefined => forms.get(router)?.get(action)
 
 export function formRoute(router: Routes, route: FormRoute): void {
-  forms.getOrInsert(router, new Map()).set(route.action ?? route.path, route)
-  router.get(route.path, (ctx) => route.show(ctx as Ctx, fresh))
-  router.post(route.action ?? route.path, (ctx) => sendForm(ctx as Ctx, route))
+  const {path, show, action = String(path)} = route
+  forms.getOrInsert(router, new Map()).set(action, route)
+  if (path && show) router.get(path, (ctx) => show(ctx as Ctx, fresh))
+  router.post(action, (ctx) => sendForm(ctx as Ctx, route))
 }
 
 /** A POST whose form is on another page, or is only a button. */
@@ -55,7 +56,7 @@ export function actionRoute(router: Routes, path: string, submit: FormRoute['sub
 /** Refusals of no single field that the person can do something about in the form itself. */
 const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'busy'])
 
-async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Partial<Pick<FormRoute, 'show'>>) {
+async function sendForm(ctx: Ctx, {show, submit}: FormRoute) {
   try {
     if (ctx.state.unread) throw ctx.state.unread
     const after = await submit(ctx)

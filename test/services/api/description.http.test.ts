@@ -132,7 +132,6 @@ once("the example's pages answer, and its forms ask, as they are described", asy
     ...Object.entries(properties),
     ...[...anyOf, ...allOf, ...($ref ? [$defs[$ref.slice(8)]] : [])].flatMap(fieldsOf),
   ]
-  const advice = 'if a page or a form was changed: npm run describe'
   const wrong: unknown[] = []
   const named: boolean[] = []
   let pages = 0
@@ -152,10 +151,10 @@ once("the example's pages answer, and its forms ask, as they are described", asy
       wrong.push(...options.filter(({value}) => isRefused(value)).map(({value}) => [route, name, value]))
     }
   }
-  t.deepEqual(wrong, [], advice)
+  t.deepEqual(wrong, [])
   const described = named.filter(Boolean).length
   t.log(`${pages} pages; ${described} of ${named.length} fields`)
-  t.true(pages > 300 && described > 0.8 * named.length, advice)
+  t.true(pages > 300 && described > 0.8 * named.length)
 })
 
 once('no address is open to tokens until somebody has decided so', async (t) => {

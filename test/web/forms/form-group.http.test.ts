@@ -41,7 +41,7 @@ async function office(t: ExecutionContext) {
           values: () => ({process: 'เดิม', dueOn: '2027-01-05', copy: true}),
           version: () => 3,
           check: ({copy, dueOn}) => (copy && dueOn === null ? [problemAt('dueOn', 'form.required')] : []),
-          run: async (_tx, _record, input, version) => void runs.push({input, version}),
+          run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
         })
       },
     },

@@ -46,3 +46,6 @@ export const meetingCrumbs = (row: MeetingRow, t: Translate) => [
 ]
 
 export const isFirstShown = ({values}: FormState): boolean => values === null
+
+export const idIn = (value: unknown): string | null =>
+  typeof value === 'string' && idPattern.test(value) ? value : null

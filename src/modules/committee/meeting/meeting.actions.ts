@@ -4,8 +4,9 @@ import {leftUndecided} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
 import {addConfirmation} from '../agenda/confirmation-item.ts'
 import type {MeetingTable} from '../tables.ts'
+import type {MeetingInput, NewMeetingInput} from './meeting.fields.ts'
 import {lastNumber, lockedCommittee, meetingBefore, meetingNumbered, meetings} from './meeting.store.ts'
-import {isOver, type MeetingInput, meetingYearOf} from './meeting.ts'
+import {isOver, meetingYearOf} from './meeting.ts'
 
 const placed = ({heldOn, startsAt, place, electronic, controls}: MeetingInput) => ({
   heldOn,
@@ -23,7 +24,7 @@ export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 
  * confirmed and the items left undecided.
  * @returns its id
  */
-export async function planMeeting(tx: Tx, input: MeetingInput): Promise<string> {
+export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<string> {
   const committee = input.committeeId === null ? undefined : await lockedCommittee(tx.db, input.committeeId)
   if (!committee || !can(tx.ability, 'edit', 'Committee', committee))
     throw invalidField('committeeId', 'form.choiceRequired')
@@ -63,7 +64,7 @@ async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
 /**
  * Possible until the members are called. Afterwards the meeting can only be postponed or called off, and they are told.
  */
-export async function changeMeeting(tx: Tx, id: string, input: MeetingInput): Promise<void> {
+export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {version: number}): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = placeProblems(input)

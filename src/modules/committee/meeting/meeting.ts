@@ -1,7 +1,7 @@
 // A committee's meeting: its states, its forms, and the days set by law.
 import {z} from 'zod'
 import {addDays, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
-import {choice, choices, flag, optionalText, optionalWholeNumber, requiredText, thaiDate} from '#web/fields'
+import {requiredText} from '#web/fields'
 import type {KindVersion} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
 
@@ -39,49 +39,7 @@ export const hour = z
     return z.NEVER
   })
 
-export const meetingForm = z.object({
-  committeeId: optionalText(26),
-  recallOf: optionalText(26),
-  number: optionalWholeNumber(1, 999),
-  heldOn: thaiDate(),
-  startsAt: hour,
-  place: optionalText(240),
-  electronic: flag(),
-  controls: choices(electronicControls),
-  version,
-})
-export type MeetingInput = z.output<typeof meetingForm>
-
-export const noticeForm = z.object({
-  sentOn: thaiDate(),
-  letter: requiredText(120),
-  announcedBefore: flag(),
-  urgentReason: optionalText(2000),
-  recallStated: flag(),
-  version,
-})
-export type NoticeInput = z.output<typeof noticeForm>
-
-export const postponementForm = z.object({
-  heldOn: thaiDate(),
-  startsAt: hour,
-  place: optionalText(240),
-  reason: requiredText(2000),
-  letter: requiredText(120),
-  sentOn: thaiDate(),
-  urgentReason: optionalText(2000),
-  version,
-})
-export type PostponementInput = z.output<typeof postponementForm>
-
 export const answers = ['attends', 'cannot', 'substitute'] as const
-
-export const replyForm = z.object({
-  answer: choice(answers),
-  reason: optionalText(2000),
-  substitute: optionalText(240),
-})
-export type ReplyInput = z.output<typeof replyForm>
 
 export const reasonForm = z.object({reason: requiredText(2000), version})
 

@@ -1,4 +1,5 @@
 // Calling the members to a meeting, moving it to another day, and their answers.
+
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
 import {archiveIssued} from '#services/documents'
@@ -9,16 +10,9 @@ import type {MeetingTable} from '../tables.ts'
 import {agenda} from './agenda.paper.ts'
 import {invitation} from './invitation.paper.ts'
 import {placeProblems} from './meeting.actions.ts'
+import type {NoticeInput, PostponementInput, ReplyInput} from './meeting.fields.ts'
 import {committeeOf, dropReplies, lastNumber, meetings, replies, repliesOf, visibleMeeting} from './meeting.store.ts'
-import {
-  isOver,
-  lastNoticeDay,
-  meetingSubject,
-  meetingYearOf,
-  type NoticeInput,
-  type PostponementInput,
-  type ReplyInput,
-} from './meeting.ts'
+import {isOver, lastNoticeDay, meetingSubject, meetingYearOf} from './meeting.ts'
 import {seatsOn} from './seat.store.ts'
 
 /**

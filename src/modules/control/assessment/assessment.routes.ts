@@ -42,7 +42,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     fields: componentFields,
     values: (assessment) => assessment,
     version: ({version}) => version,
-    run: (tx, {id}, input, version) => act.writeComponents(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.writeComponents(tx, id, input, version),
   })
   form('copy', {path: `${one}/copy`, load: writable, run: (tx, {id}) => act.copyEarlier(tx, id)})
   const warning = async ({reportId}: AssessmentTable, t: Translate) => ({
@@ -53,7 +53,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     load: loadById(deps, assessments, 'submit'),
     lead: warning,
     version: ({version}) => version,
-    run: (tx, {id}, _, version) => act.submitAssessment(tx, deps, id, version),
+    run: (tx, {id}, _, {version}) => act.submitAssessment(tx, deps, id, version),
   })
   form('return', {
     path: `${one}/return`,
@@ -61,7 +61,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     lead: warning,
     fields: {returnedWords: field.textarea(2000, {rows: 3})},
     version: ({version}) => version,
-    run: (tx, {id}, input, version) => act.returnAssessment(tx, id, input.returnedWords, version),
+    run: (tx, {id}, input, {version}) => act.returnAssessment(tx, id, input.returnedWords, version),
   })
   rowRoutes(router, deps)
 }
@@ -112,7 +112,7 @@ const rowRoutes: DefinePages = (router, deps) => {
     values: ({row}) => row,
     version: ({row}) => row.version,
     check: checkRow,
-    run: (tx, {id, row}, input, version) => act.changeRow(tx, id, row.id, input, version),
+    run: (tx, {id, row}, input, {version}) => act.changeRow(tx, id, row.id, input, version),
     redirect,
   })
   form('removeRow', {
@@ -120,7 +120,7 @@ const rowRoutes: DefinePages = (router, deps) => {
     load: withRow,
     lead: ({row}) => ({risk: row.risk}),
     version: ({row}) => row.version,
-    run: (tx, {id, row}, _, version) => act.removeRow(tx, id, row.id, version),
+    run: (tx, {id, row}, _, {version}) => act.removeRow(tx, id, row.id, version),
     redirect,
   })
 }

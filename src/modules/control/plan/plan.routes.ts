@@ -59,7 +59,7 @@ export const planRoutes: DefinePages = (router, deps) => {
       load: editable,
       ...proposalForm,
       version: ({version}) => version,
-      run: (tx, {id}, input, version) => propose(tx, deps, id, input, version),
+      run: (tx, {id}, input, {version}) => propose(tx, deps, id, input, version),
       redirect: decisionPath,
     })
   }
@@ -68,7 +68,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     load: editable,
     fields: {reason: field.textarea(2000, {rows: 3})},
     version: ({version}) => version,
-    run: (tx, {id}, {reason}, version) => act.revisePlan(tx, id, reason, version),
+    run: (tx, {id}, {reason}, {version}) => act.revisePlan(tx, id, reason, version),
   })
   form('addRisk', {
     path: `${one}/risks/new`,
@@ -94,17 +94,17 @@ export const planRoutes: DefinePages = (router, deps) => {
     ...ofRisk,
     fields: riskFields,
     check: checkRisk,
-    run: (tx, {id, risk}, input, version) => act.changeRisk(tx, id, risk.id, input, version),
+    run: (tx, {id, risk}, input, {version}) => act.changeRisk(tx, id, risk.id, input, version),
   })
   form('removeRisk', {
     path: `${one}/risks/:risk/removal`,
     ...ofRisk,
-    run: (tx, {id, risk}, _, version) => act.removeRisk(tx, id, risk.id, version),
+    run: (tx, {id, risk}, _, {version}) => act.removeRisk(tx, id, risk.id, version),
   })
   form('result', {
     path: `${one}/risks/:risk/result`,
     ...ofRisk,
     fields: resultFields,
-    run: (tx, {id, risk}, input, version) => act.writeResult(tx, id, risk.id, input, version),
+    run: (tx, {id, risk}, input, {version}) => act.writeResult(tx, id, risk.id, input, version),
   })
 }

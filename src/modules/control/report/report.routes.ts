@@ -120,13 +120,13 @@ export const reportRoutes: DefinePages = (router, deps) => {
     adapt: async ({unitId, called}) => ({agencies: field.custom(await agencyBoxes(db, unitId, called), anyTicked)}),
     values: ({dueOn, called}) => ({dueOn, agencies: called.map(({unitId}) => unitId)}),
     version: ({version}) => version,
-    run: (tx, {id}, input, version) => act.changeCall(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.changeCall(tx, id, input, version),
   })
   form('withdraw', {
     path: `${one}/withdrawal`,
     load: editable,
     version: ({version}) => version,
-    run: (tx, {id}, _, version) => act.withdrawCall(tx, id, version),
+    run: (tx, {id}, _, {version}) => act.withdrawCall(tx, id, version),
     redirect: () => controlPath,
   })
   form('merge', {
@@ -142,14 +142,14 @@ export const reportRoutes: DefinePages = (router, deps) => {
     },
     values: mergeValues,
     version: ({version}) => version,
-    run: (tx, {id}, input, version) => act.mergeReport(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.mergeReport(tx, id, input, version),
   })
   form('propose', {
     path: `${one}/proposal`,
     load: editable,
     ...proposalForm,
     version: ({version}) => version,
-    run: (tx, {id}, input, version) => act.proposeReport(tx, deps, id, input, version),
+    run: (tx, {id}, input, {version}) => act.proposeReport(tx, deps, id, input, version),
     redirect: decisionPath,
   })
   form('send', {
@@ -162,6 +162,6 @@ export const reportRoutes: DefinePages = (router, deps) => {
       sentOn && signedOn && (sentOn < signedOn || sentOn > clock.today())
         ? [problemAt('sentOn', 'control.problem.sentOn', {day: signedOn})]
         : [],
-    run: (tx, {id}, input, version) => act.sendReport(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.sendReport(tx, id, input, version),
   })
 }

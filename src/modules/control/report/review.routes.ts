@@ -22,13 +22,13 @@ export const reviewRoutes: DefinePages = (router, deps) => {
     values: ({review}) => review ?? {},
     version: ({review}) => review?.version ?? 0,
     check: checkReview,
-    run: (tx, {id}, input, version) => writeReview(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => writeReview(tx, id, input, version),
   })
   form('sign', {
     path: `${reportPath(':id')}/review/signature`,
     load: withReview('sign'),
     lead: ({review}, t) => ({opinion: t(review ? `control.opinion.${review.opinion}` : 'layout.none')}),
     version: (report) => versionOfBoth(report, report.review),
-    run: (tx, {id}, _, version) => signReview(tx, deps, id, version),
+    run: (tx, {id}, _, {version}) => signReview(tx, deps, id, version),
   })
 }

@@ -53,7 +53,7 @@ export function stepPage<Case>(
 ) {
   if (formState.values === null && !step.offered(it)) throw conflict('counter.notNow')
   const say = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
-  const payload = {title: say('title'), lead: say('lead'), verb: say('verb')}
+  const payload = {title: say('title'), lead: say('lead'), verb: say('submit')}
   return formPage({...place, ...payload}, step.fields(it, t), formState, t, step.values(it))
 }
 

@@ -93,7 +93,7 @@ async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     title: t('desk.entry.title'),
     above: [{label: t('desk.title'), href: deskPath}],
     lead: t('desk.entry.lead'),
-    verb: t('desk.entry.verb'),
+    verb: t('desk.entry.submit'),
     action: entryPath,
     back: deskPath,
     hidden: [{name: 'mobile', value: mobile}],

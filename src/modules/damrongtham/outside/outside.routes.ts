@@ -178,7 +178,7 @@ async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
     title: t('outside.import.title'),
     above: outsideCrumbs(system, t),
     lead: t('outside.import.lead', {system}),
-    verb: t('outside.import.verb'),
+    verb: t('outside.import.submit'),
     action: systemPath(system, '/import'),
     back: systemPath(system),
   }

@@ -129,7 +129,7 @@ async function showCounter(ctx: Ctx, deps: Deps, formState: FormState): Promise<
     title: t('permission.receive.title'),
     above: [topCrumb(t), {label: manual.title, href: back}],
     lead: t('permission.receive.lead', {title: manual.title}),
-    verb: t('permission.receive.verb'),
+    verb: t('permission.receive.submit'),
     action: `${back}/request`,
     back,
   }

@@ -14,7 +14,7 @@ export const placeAt = (matter: MatterTable, area: string, action: string, t: Tr
   title: t(`${area}.title`),
   above: matterCrumbs(matter, t),
   lead: `${matter.title} · ${t(`${area}.lead`)}`,
-  verb: t(`${area}.verb`),
+  verb: t(`${area}.submit`),
   action,
   back: matterPath(matter.id),
   version: matter.version,

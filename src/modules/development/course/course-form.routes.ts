@@ -76,14 +76,14 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
       if (closed) throw conflict('development.problem.closed')
       return act.checkCourse(input, named)
     },
-    run: (tx, {id}, input, version) => act.correctCourse(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.correctCourse(tx, id, input, version),
   })
   form('cancellation', {
     path: `${one}/cancellation`,
     load: editable,
     fields: {reason: field.textarea(2000, {rows: 2})},
     version: ({version}) => version,
-    run: (tx, {id}, {reason}, version) => act.cancelCourse(tx, id, reason, version),
+    run: (tx, {id}, {reason}, {version}) => act.cancelCourse(tx, id, reason, version),
   })
   form('participants', {
     path: `${one}/participants`,

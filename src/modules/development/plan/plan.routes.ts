@@ -90,7 +90,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     values: ({fiscalYear}) => act.restOfYear(fiscalYear, deps.clock.today()),
     version: ({version}) => version,
     check: act.checkActivity,
-    run: (tx, {id}, input, version) => act.writeActivity(tx, id, null, input, version),
+    run: (tx, {id}, input, {version}) => act.writeActivity(tx, id, null, input, version),
   })
   form('edit', {
     path: `${one}/activities/:activity`,
@@ -99,7 +99,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     values: ({activity}) => activity,
     version: ({version}) => version,
     check: act.checkActivity,
-    run: (tx, {id, activity}, input, version) => act.writeActivity(tx, id, activity.id, input, version),
+    run: (tx, {id, activity}, input, {version}) => act.writeActivity(tx, id, activity.id, input, version),
   })
   form('follow', {
     path: `${one}/activities/:activity/follow-up`,
@@ -117,14 +117,14 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     values: ({activity}) => ({...activity, progress: activity.progress === 'done' ? 'done' : 'running'}),
     version: ({version}) => version,
     lead: ({activity}) => ({need: activity.need}),
-    run: (tx, {id, activity}, input, version) => act.followActivity(tx, id, activity.id, input, version),
+    run: (tx, {id, activity}, input, {version}) => act.followActivity(tx, id, activity.id, input, version),
   })
   form('paper', {
     path: `${one}/paper`,
     load: planTo('transcribe'),
     fields: {signedOn: field.date()},
     version: ({version}) => version,
-    run: (tx, {id}, {signedOn}, version) => act.agreeOnPaper(tx, id, signedOn, version),
+    run: (tx, {id}, {signedOn}, {version}) => act.agreeOnPaper(tx, id, signedOn, version),
   })
 }
 

@@ -35,7 +35,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
       plan ?? {aims: (await yearPlanOf(deps.db, {...year, fiscalYear: year.fiscalYear - 1}))?.aims},
     version: ({plan}) => plan?.version ?? 0,
     page: ({year}) => ({action: yearPath(year.fiscalYear, '/edit')}),
-    run: (tx, {year}, input, version) => planYear(tx, year, input, version),
+    run: (tx, {year}, input, {version}) => planYear(tx, year, input, version),
   })
   for (const [name, page] of Object.entries(papers))
     router.get(`${developmentPath}/${name}/print`, async (ctx) => {

@@ -46,7 +46,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
     },
     values: (row) => row,
     version: ({version}) => version,
-    run: (tx, {id}, input, version) => advise(tx, id, version, input),
+    run: (tx, {id}, input, {version}) => advise(tx, id, version, input),
     flash: saved,
   })
 }

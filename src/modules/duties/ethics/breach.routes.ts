@@ -68,7 +68,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
       fields: breachFields(deps),
       adapt: ({row, standards}) => ({standard: standardField(standards), ...(!row && {reason: null})}),
       values: ({row}) => row ?? {},
-      async run(tx, {row, of}, {reason, ...input}, version) {
+      async run(tx, {row, of}, {reason, ...input}, {version}) {
         if (!row) return breaches.add(tx, 'edit', {...input, ...of})
         const held = await breaches.lockForUpdate(tx, row.id, 'edit', version)
         return breaches.change(tx, held, {...input, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})

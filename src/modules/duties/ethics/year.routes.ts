@@ -58,7 +58,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     fields: responsibleFields,
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {duty}, input, version) => nameResponsible(tx, duty.id, version, input),
+    run: (tx, {duty}, input, {version}) => nameResponsible(tx, duty.id, version, input),
   })
   form('activity', {
     ...ofYear('activity'),
@@ -80,7 +80,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     adapt: (opened, {state}) => (flag().safeParse(state.body.remove).data ? unchecked : heldInYear(opened)),
     values: ({row}) => row,
     version: ({row}) => row.version,
-    run: (tx, {duty, row}, {remove, ...input}, version) =>
+    run: (tx, {duty, row}, {remove, ...input}, {version}) =>
       changeActivity(tx, duty.id, row.id, version, remove ? null : input),
   })
   form('sending', {

@@ -85,18 +85,18 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
       ...(opened.item.listed ? {title: null, demands: null} : {}),
     }),
     values: ({item}) => ({...item, demands: demandsOf(item).join('\n')}),
-    run: (tx, {item}, {title, demands, ...input}, version) =>
+    run: (tx, {item}, {title, demands, ...input}, {version}) =>
       changeItem(tx, item.id, version, {...input, title: title ?? item.title, demands: demands ?? []}),
   })
   answerRoute(router, deps)
   form('waiver', {
     ...ofItem(deps, 'waiver', 'edit'),
     fields: reasonFields({help: 'dutyItem.waiverHelp'}),
-    run: (tx, {item}, {reason}, version) => waiveItem(tx, item.id, version, reason),
+    run: (tx, {item}, {reason}, {version}) => waiveItem(tx, item.id, version, reason),
   })
   form('reopening', {
     ...ofItem(deps, 'reopening', 'answer'),
-    run: (tx, {item}, _, version) => reopenItem(tx, item.id, version),
+    run: (tx, {item}, _, {version}) => reopenItem(tx, item.id, version),
   })
 }
 

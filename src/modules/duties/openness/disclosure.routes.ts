@@ -186,7 +186,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     },
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {item}, input, version) => recordScore(tx, item.id, version, input),
+    run: (tx, {item}, input, {version}) => recordScore(tx, item.id, version, input),
   })
   router.get(disclosurePath(':id', 'editions/:edition'), async (context) => {
     const ctx = context as Ctx

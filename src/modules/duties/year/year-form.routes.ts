@@ -107,7 +107,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => wordsOf('reopening', t),
     fields: reasonFields(),
     version: ({duty}) => duty.version,
-    run: (tx, {duty}, {reason}, version) => reopenDuty(tx, duty.id, version, reason),
+    run: (tx, {duty}, {reason}, {version}) => reopenDuty(tx, duty.id, version, reason),
     flash: () => ({key: 'duty.said.reopened'}),
   })
 }

@@ -44,7 +44,7 @@ async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     title: t('intake.title'),
     above: [{label: t('docket.complaints'), href: complaintsPath}],
     lead: t('intake.lead'),
-    verb: t('intake.verb'),
+    verb: t('intake.submit'),
     action: entryPath,
     back: complaintsPath,
   }

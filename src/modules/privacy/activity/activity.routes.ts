@@ -64,7 +64,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
       action: `${activityPath(key)}/edit`,
       back: activityPath(key),
     }),
-    run: (tx, {key}, input, version) => keepActivity(tx, key, input, version),
+    run: (tx, {key}, input, {version}) => keepActivity(tx, key, input, version),
     redirect: activityPath,
     flash: saved,
   })

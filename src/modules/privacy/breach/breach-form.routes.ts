@@ -2,7 +2,7 @@ import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {bangkokDay, bangkokMinute} from '#thai'
-import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes, type Submission} from '#web'
 import {problemAt} from '#web/fields'
 import {saved} from '../privacy.ts'
 import * as act from './breach.actions.ts'
@@ -44,7 +44,7 @@ export function breachFormRoutes(router: Routes, deps: Deps): void {
   /** A program need not send a version: then the one counts that its input was checked against. */
   const versioned = <T>(action: (tx: Tx, deps: Deps, id: string, input: T, version: number) => Promise<void>) => ({
     version: (row: BreachTable) => row.version,
-    run: (tx: Tx, row: BreachTable, input: T, version: number) =>
+    run: (tx: Tx, row: BreachTable, input: T, {version}: Submission) =>
       action(tx, deps, row.id, input, version || row.version),
   })
 

@@ -144,7 +144,7 @@ function showLetterForm(ctx: Ctx, deps: Deps, formState: FormState): void {
     of('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()}),
   ]
   const say = (part: string) => t(`dataRequest.form.new.${part}`)
-  const texts = {title: say('title'), lead: say('lead'), verb: say('verb')}
+  const texts = {title: say('title'), lead: say('lead'), verb: say('submit')}
   const place = {...texts, above: above(t), action: requestPath('new'), back: requestsPath}
   const values = {receivedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
   show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)

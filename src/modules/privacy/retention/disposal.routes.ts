@@ -180,7 +180,7 @@ async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string
     title: t(`disposal.${step}.title`),
     above: [...crumbsTo('disposal', t), {label: listNumber(list), href: back}],
     lead: t(`disposal.${step}.lead`, {going, held, what: t(`retention.note.${list.kind}`)}),
-    verb: t(`disposal.${step}.verb`),
+    verb: t(`disposal.${step}.submit`),
     action: `${back}/${step}`,
     back,
     version: list.version,

@@ -64,7 +64,7 @@ export function holdRoutes(router: Routes, deps: Deps): void {
     fields: {releaseReason: field.textarea(2000, {rows: 3})},
     version: ({version}) => version,
     page: (_, t) => ({verb: t('hold.release.title')}),
-    run: (tx, {id}, {releaseReason}, version) => releaseHold(tx, id, releaseReason, version),
+    run: (tx, {id}, {releaseReason}, {version}) => releaseHold(tx, id, releaseReason, version),
   })
 }
 
@@ -120,7 +120,7 @@ async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState
     title: t(`hold.new.${scope}`),
     above: crumbsTo('hold', t),
     lead: t(`hold.keeps.${scope}`),
-    verb: t('hold.verb'),
+    verb: t('hold.submit'),
     action: newPath(scope),
     back: holdsPath,
   }

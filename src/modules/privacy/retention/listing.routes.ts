@@ -87,7 +87,7 @@ async function showRunOut(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
     title,
     above,
     lead,
-    verb: t('disposal.new.verb'),
+    verb: t('disposal.new.submit'),
     action: newDisposalPath(kind),
     back: retentionPath,
   }

@@ -53,7 +53,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
       title: t('retention.title', {kind: t(`retention.kind.${kind}`)}),
       lead: `${t('retention.changing')} ${leastInWords(t)}`,
     }),
-    async run(tx, {kind}, input, version) {
+    async run(tx, {kind}, input, {version}) {
       const unitId = await lockRetention(tx, deps)
       tx.require('edit', periodSubject, {unitId})
       const own = (await ownPeriods(tx.db)).find((each) => each.kind === kind)

@@ -50,7 +50,7 @@ async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const t = translatorFor(ctx)
   const today = deps.clock.today()
   const lead = t('traffic.lead', {days: await readSetting(deps.db, 'traffic.keptDays', today)})
-  const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficPath, back: '/'}
+  const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.submit'), action: trafficPath, back: '/'}
   const typed = formatDay(dayNow(deps.clock), 'th', 'numeric')
   show(ctx, deps, 'form', formPage(place, fields, formState, t, {fromDay: typed, toDay: typed}), formState.status)
 }

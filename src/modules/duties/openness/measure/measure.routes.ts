@@ -59,7 +59,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
     fields: resultFields,
     values: ({row}) => (row ? {...row, ...Object.fromEntries(resultParts.map((it) => [it, points(row[it])]))} : {}),
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {unitId, year}, input, version) => recordResult(tx, {...input, unitId, fiscalYear: year}, version),
+    run: (tx, {unitId, year}, input, {version}) => recordResult(tx, {...input, unitId, fiscalYear: year}, version),
     flash: () => ({key: 'measure.said.result'}),
   })
   formRoute(router, {

@@ -1,0 +1,56 @@
+// The fields of a meeting's forms.
+import {field, type Input, type Versioned} from '#web'
+import {optionalText} from '#web/fields'
+import {answers, electronicControls, hour} from './meeting.ts'
+
+const hourAndPlace = {
+  startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, hour),
+  place: field.text(240, {help: 'meeting.field.placeHelp', optional: true}),
+}
+
+const urgentReason = field.textarea(2000, {help: 'meeting.field.urgentReasonHelp', optional: true})
+
+export const meetingFields = {
+  number: field.integer(1, 999, {help: 'meeting.field.numberHelp', optional: true}),
+  heldOn: field.date(),
+  ...hourAndPlace,
+  electronic: field.checkbox({help: 'meeting.field.electronicHelp'}),
+  controls: field.checkboxes(electronicControls, 'meeting.control', {
+    help: 'meeting.field.controlsHelp',
+    optional: true,
+  }),
+}
+export type MeetingInput = Input<typeof meetingFields>
+
+export const newMeetingFields = {
+  committeeId: field.custom({kind: 'select', label: 'meeting.field.committee'}, optionalText(26)),
+  recallOf: field.hidden(optionalText(26)),
+  ...meetingFields,
+}
+export type NewMeetingInput = Input<typeof newMeetingFields>
+
+export const noticeFields = {
+  letter: field.text(120, {help: 'meeting.field.letterHelp'}),
+  sentOn: field.date(),
+  announcedBefore: field.checkbox(),
+  urgentReason,
+  recallStated: field.checkbox({help: 'meeting.field.recallStatedHelp'}),
+}
+export type NoticeInput = Versioned<typeof noticeFields>
+
+export const postponementFields = {
+  heldOn: field.date({label: 'meeting.field.postponedTo'}),
+  ...hourAndPlace,
+  reason: field.textarea(2000, {label: 'meeting.field.postponeReason'}),
+  letter: field.text(120, {label: 'meeting.field.postponeLetter'}),
+  sentOn: field.date({label: 'meeting.field.postponeSentOn'}),
+  urgentReason,
+}
+export type PostponementInput = Versioned<typeof postponementFields>
+
+export const replyFields = {
+  answer: field.radios(answers, 'meeting.answer'),
+  reason: field.textarea(2000, {help: 'meeting.field.reasonHelp', optional: true}),
+  substitute: field.text(240, {optional: true}),
+}
+export type ReplyInput = Input<typeof replyFields>

@@ -1,0 +1,91 @@
+// What a module declares of its forms. `formGroup` serves them.
+import type {Translate, Tx} from '#core'
+import type {Message, Problem} from '#lib'
+import type {Ctx} from '../http/context.ts'
+import type {Crumb, Page} from '../rendering/page.ts'
+import type {Adapted, Fields, Input, WidgetChanges} from './field-set.ts'
+import type {FormModel} from './form.ts'
+import type {FormPlace, formPage} from './form-page.ts'
+import type {FormState} from './form-route.ts'
+
+type Awaitable<T> = T | Promise<T>
+
+/** What the forms of one kind of record share. */
+export type Group<Base> = {
+  /** The prefix of its message keys. */
+  messages: string
+  /** The prefix of a form's messages `title`, `lead`, `submit` and `said`, if it is not `<messages>.form.<name>`. */
+  keyOf?(name: string): string
+  /** The key of the message after saving, if it is not `said` under that prefix. */
+  flashOf?(name: string): string
+  /** For the forms that have no `load` of their own. */
+  load?(ctx: Ctx): Awaitable<Base>
+  /** The pages above a form. */
+  above?(record: Base, t: Translate): Crumb[]
+  /** Where cancelling and saving lead, if not to the last page above. */
+  back?(record: Base): string
+}
+
+/** What a change is given beside its input. `version` is 0 if none was sent; `param` reads a part of the path. */
+export type Submission = {version: number; param(name: string): string; ctx: Ctx}
+
+/** What a form's own template is made from. `page` is the view model that the form would have without it. */
+export type ShownForm = {form: FormModel; state: FormState; page(): Promise<ReturnType<typeof formPage>>}
+
+/** A form has a `path`, and `postTo` if it is sent to another. A button on some other page has only `postTo`. */
+type Paths = {path: string; postTo?: string} | {path?: undefined; postTo: string}
+
+type Change<R, I, Result> =
+  | {
+      /** The change, in a transaction. It checks permission, state and version again, on the locked row. */
+      run(tx: Tx, record: R, input: I, submission: Submission): Promise<Result>
+    }
+  | {
+      /** In place of `run`, for a change that needs no transaction or opens its own, as after slow work on a file. */
+      handle(record: R, input: I, submission: Submission): Promise<Result>
+    }
+
+/** The steps are in the order in which they run. */
+type Steps<Loaded, F extends Fields, Result, R> = {
+  /** Runs first, for GET and POST alike. @throws Refusal not-found, forbidden */
+  load?(ctx: Ctx): Awaitable<Loaded>
+  /**
+   * Refuses to open the form while the record's state does not allow the change. It does not run for a refused POST,
+   * so that what was typed comes back. @throws Refusal conflict
+   */
+  requireOpen?(record: R, ctx: Ctx): Awaitable<unknown>
+  /** Every field that the form can have; none for a mere confirmation. */
+  fields?: F
+  /** The prefix of the fields' labels, if it is not the group's `messages`. */
+  messages?: string
+  /** Replaces the fields whose validation or presence depends on the record. */
+  adapt?(record: R, ctx: Ctx): Awaitable<Adapted<NoInfer<F>>>
+  /** Changes only how fields are shown, such as the choices that are read from the database. Null hides a field. */
+  widgets?(record: R, t: Translate, ctx: Ctx): Awaitable<WidgetChanges<NoInfer<F>>>
+  /** What the form shows at first, as it is stored: days as `YYYY-MM-DD`, money in satang. */
+  values?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
+  /** The version that the form shows. The change is given the one that comes back, and compares it under its lock. */
+  version?(record: R): Awaitable<number | undefined>
+  /** Values for the message `lead`. */
+  lead?(record: R, t: Translate, ctx: Ctx): Awaitable<Message['values']>
+  /** Replaces what the messages and `above` give. */
+  page?(record: R, t: Translate, ctx: Ctx): Awaitable<Partial<FormPlace>>
+  /** The template, if it is not `form`. */
+  view?: string
+  /** The view model, if it is not that of a plain form. */
+  model?(record: R, shown: ShownForm, ctx: Ctx): Awaitable<Page>
+  /** Rules over several fields. A field that is wrong in itself is undefined here. */
+  check?(input: Partial<Input<NoInfer<F>>>, record: R, ctx: Ctx): Awaitable<readonly Problem[]>
+  /** Where saving leads, if not back. */
+  redirect?(result: NoInfer<Result>, record: R, ctx: Ctx): string
+  /** The message shown there, or its key, if it is not the group's. Null for none. */
+  flash?: string | null | ((result: NoInfer<Result>, record: R) => Message | string | null)
+  /** A program is answered with 201. */
+  created?: true
+  /** Answers in place of the redirect, with a file or with what is shown only once. A repeated POST is redirected. */
+  respond?(result: NoInfer<Result>, record: R, ctx: Ctx): Awaitable<void>
+}
+
+export type Form<Loaded, F extends Fields, Result> = Paths &
+  Steps<Loaded, F, Result, NoInfer<Loaded>> &
+  Change<NoInfer<Loaded>, Input<NoInfer<F>>, Result>
