@@ -1,7 +1,7 @@
 // The decisions on one record, for its page, and the form that sends it up.
 
 import type {Reader, Translate} from '#core'
-import {type DecisionTable, decisionPath, decisionsOf, type RouteTemplate} from '#services/approvals'
+import {type DecisionTable, decisionPath, decisionsOf, proposalFor, type RouteTemplate} from '#services/approvals'
 import {type Crumb, type FormState, formPage} from '#web'
 
 export type ApprovalRef = {
@@ -66,3 +66,13 @@ export function proposalForm({name, back, above, routes}: Proposed, formState: F
     {route: routes[0]?.id ?? ''},
   )
 }
+
+/** The part of a form that proposes one of the audit unit's documents. `nameOf` names it in the title. */
+export const auditProposal = <R>(routes: readonly RouteTemplate[], nameOf: (record: R, t: Translate) => string) => ({
+  ...proposalFor(routes, 'audit.propose', {help: 'audit.propose.noteHelp'}),
+  page: (record: R, t: Translate) => ({
+    title: t('audit.propose.title', {name: nameOf(record, t)}),
+    lead: t('audit.propose.lead'),
+    verb: t('audit.propose.submit'),
+  }),
+})

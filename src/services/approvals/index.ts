@@ -30,6 +30,7 @@ export {
   text,
 } from './paper.ts'
 export {memo} from './print.page.ts'
+export {proposalFor} from './proposal-form.ts'
 export {type Names, postOf, signatureLines} from './signature.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
 export {type Signer, signersOf} from './signers.ts'

@@ -4,7 +4,7 @@ import {can, type Translate} from '#core'
 import {type Message, newId} from '#lib'
 import {acceptedSheets, limitsMessage} from '#lib/sheets'
 import {isOfExtraColumn, message, openQuestions, type Question, type Reading} from '#lib/tables'
-import {type Ctx, type FieldDefinition, type FormState, formModel, translatorFor} from '#web'
+import {type Ctx, type FieldDefinition, type FormState, field, formModel, translatorFor} from '#web'
 import {markOf, optionsOf} from '../answer/answer.ts'
 import {type Sent, sentPath} from './sent.ts'
 
@@ -13,6 +13,14 @@ export function tableField(label: string, mostRows?: number): FieldDefinition {
   const {key: help, values = {}} = limitsMessage(mostRows)
   const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
   return {name: 'file', kind: 'file', label, help, values, limits, accept: acceptedSheets}
+}
+
+/** The field `file` of a form that takes a table. Its value is null when none was chosen. */
+export function tableUpload(label: string, mostRows?: number) {
+  const {key: help, values = {}} = limitsMessage(mostRows)
+  const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
+  const {schema} = field.file({optional: true})
+  return field.custom({kind: 'file', label, help, values, limits, accept: acceptedSheets}, schema)
 }
 
 export const fieldName = ({id}: Question): string => `a-${markOf(id).slice(0, 12)}`
