@@ -17,7 +17,7 @@ export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
     name: reading.t('compliance.result.list.file', {day: deps.clock.today()}),
     rows: workbookRows(reading, (from, limit) => listResults(deps.db, visible, params, {from, limit})),
     count: await countResults(deps.db, visible, params, Number.MAX_SAFE_INTEGER),
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'compliance.results.exported',
       subject: 'Check',
       subjectId: 'all',

@@ -35,7 +35,7 @@ export const exportJob =
       const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
       const until = new Date(Date.parse(tx.now) + days * 86_400_000).toISOString()
       await keepFile(tx, file, until)
-      tx.record(sheet.told(count))
+      tx.record(sheet.eventOf(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
       const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, said: message, rows: count}
       await conclude(tx, result)

@@ -1,20 +1,8 @@
 import {z} from 'zod'
-import {type Deps, transact} from '#core'
+import type {Deps} from '#core'
 import {planJob} from '#services/jobs'
 import {readSetting} from '#services/settings'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formPage,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, parseFields, queryOf, type Routes} from '#web'
 import type {ExportPayload} from './export-job.ts'
 import {mediaTypes, mostDirect, type SheetForm, type SheetOf} from './sheet.ts'
 import {takeSheet} from './take-sheet.ts'
@@ -33,11 +21,7 @@ type ExportOf = {
 /** The routes of an export: the file at once or, when there are too many rows, a page that has it made by a job. */
 export function exportRoutes(router: Routes, deps: Deps, of: ExportOf): void {
   for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx as Ctx, deps, of, form))
-  formRoute(router, {
-    path: `${of.list}/export`,
-    show: (ctx, formState) => showForm(ctx, deps, of, formState),
-    submit: (ctx) => plan(ctx, deps, of),
-  })
+  jobForm(router, deps, of)
 }
 
 async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportOf, form: SheetForm): Promise<void> {
@@ -57,50 +41,31 @@ async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportOf, form: S
 
 const mostAddress = 4000
 
-/** `list` is the query of the list as it was shown. */
-const asked = ([first, ...others]: ExportOf['forms']) =>
-  z.object({
-    form: z.enum([first, ...others]).catch(first),
-    list: z.string().max(mostAddress).catch(''),
-  })
-
-async function showForm(ctx: Ctx, deps: Deps, of: ExportOf, formState: FormState): Promise<void> {
-  const {caller, lang} = ctx.state
-  const {form, list} = asked(of.forms).parse(formState.values ?? queryOf(ctx))
-  const {name} = await of.sheetOf(deps, caller, {query: queryOf({querystring: list}), lang})
-  const days = await readSetting(deps.db, 'exports.keptDays', deps.clock.today())
-  const t = translatorFor(ctx)
-  const back = list === '' ? of.list : `${of.list}?${list}`
-  const model = formPage(
-    {
-      title: t('export.title', {name}),
-      above: [{label: t(of.title), href: back}],
-      lead: t('export.lead', {most: mostDirect, days}),
-      verb: t('export.submit'),
-      action: `${of.list}/export`,
-      back,
-      hidden: [
-        {name: 'form', value: form},
-        {name: 'list', value: list},
-      ],
+/** The page that has a long list written by a job. Its field `list` is the query of the list as it was shown. */
+function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}: ExportOf): void {
+  const fields = {
+    form: field.hidden(z.enum(forms).catch(forms[0])),
+    list: field.hidden(z.string().max(mostAddress).catch('')),
+  }
+  formGroup(router, deps, {messages: 'export', keyOf: () => 'export'})('plan', {
+    path: `${list}/export`,
+    // Whoever may not export learns it here, not from a failed job.
+    async load(ctx) {
+      const {caller, lang, body} = ctx.state
+      const chosen = parseFields(fields, ctx.method === 'POST' ? body : queryOf(ctx))
+      const payload: ExportPayload = {query: queryOf({querystring: chosen.list}), form: chosen.form, lang}
+      return {chosen, payload, name: (await sheetOf(deps, caller, payload)).name}
     },
-    [],
-    formState,
-    t,
-  )
-  show(ctx, deps, 'form', model, formState.status)
-}
-
-async function plan(ctx: Ctx, deps: Deps, {forms, job, sheetOf}: ExportOf): Promise<Done> {
-  const {lang} = ctx.state
-  const caller = callerOf(ctx)
-  const {form, list} = readForm(asked(forms), ctx.state.body)
-  const payload: ExportPayload = {query: queryOf({querystring: list}), form, lang}
-  // whoever may not export learns it here, not from a failed job
-  await sheetOf(deps, caller, payload)
-  const location = await transact(deps, caller, async ({db, actor}) => {
-    const id = await planJob(db, {kind: job, payload, accountId: actor.accountId})
-    return `/jobs/${id}`
+    fields,
+    lead: async () => ({most: mostDirect, days: await readSetting(deps.db, 'exports.keptDays', deps.clock.today())}),
+    page({chosen, name}, t) {
+      const back = chosen.list === '' ? list : `${list}?${chosen.list}`
+      const hidden = Object.entries(chosen).map(([name, value]) => ({name, value}))
+      return {title: t('export.title', {name}), above: [{label: t(title), href: back}], back, hidden}
+    },
+    run: ({db, actor}, {payload}) => planJob(db, {kind: job, payload, accountId: actor.accountId}),
+    redirect: (id) => `/jobs/${id}`,
+    flash: 'export.planned',
+    created: true,
   })
-  return {location, flash: {key: 'export.planned'}, created: true}
 }

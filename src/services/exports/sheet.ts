@@ -17,18 +17,18 @@ export type Sheet = {
   headings: readonly string[]
   widths?: readonly (number | undefined)[]
   wrap?: boolean
-  rows: AsyncIterable<readonly WrittenCell[]>
+  rows: Iterable<readonly WrittenCell[]> | AsyncIterable<readonly WrittenCell[]>
   /** The number of rows, where it is known before they are read. */
   count: number | null
   /** The event recorded when somebody exports this many rows. */
-  told(count: number): Parameters<Tx['record']>[0]
+  eventOf(count: number): Parameters<Tx['record']>[0]
 }
 
 /** `query`: the query of the list as it was shown. */
 export type SheetQuery = {query: Record<string, string>; lang: Lang}
 
 /** The rows this caller may export now. @throws Refusal forbidden */
-export type SheetOf = (deps: Deps, caller: Caller, asked: SheetQuery) => Promise<Sheet>
+export type SheetOf = (deps: Deps, caller: Caller, query: SheetQuery) => Promise<Sheet>
 
 export const mediaTypes: Record<SheetForm, string> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',

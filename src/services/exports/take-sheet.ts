@@ -1,4 +1,5 @@
 import {type Caller, type Deps, transact} from '#core'
+import {type Ctx, sendWorkbook} from '#web'
 import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
 
 /** The whole file, recorded in the trail; null, and nothing recorded, when it has more than `most` rows. */
@@ -21,6 +22,12 @@ export async function takeSheet(
   }
   const bytes = Buffer.concat(await Array.fromAsync(piecesOf({...sheet, rows: rows()}, form)))
   if (more) return null
-  await transact(deps, caller, async (tx) => tx.record(sheet.told(count)))
+  await transact(deps, caller, async (tx) => tx.record(sheet.eventOf(count)))
   return {count, bytes}
+}
+
+/** Sends the whole list as a workbook, and records that in the trail. */
+export async function sendSheet(ctx: Ctx, deps: Deps, sheet: Sheet): Promise<void> {
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
+  if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
 }

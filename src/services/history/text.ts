@@ -47,7 +47,9 @@ export function eventText(type: string, t: Translate): string {
   if (known().types.has(type)) return t(`event.${type}`)
   const [, noun = '', verb = ''] = type.split('.')
   const named = typeof (known().areas[noun] as Tree | undefined)?.one === 'string'
-  return named && everyday.includes(verb) ? t(`trail.everyday.${verb}`, {what: t(`${noun}.one`)}) : t('event.other')
+  return named && [...everyday, 'exported'].includes(verb)
+    ? t(`trail.everyday.${verb}`, {what: t(`${noun}.one`)})
+    : t('event.other')
 }
 
 /** A field that is stored encrypted: its name says so, or it always is. */

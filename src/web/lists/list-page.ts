@@ -1,14 +1,16 @@
 // A page with one list (view `list`): each row has a name, which leads to its page, and a cell for each column.
 import type {Translate} from '#core'
+import type {Crumb} from '../rendering/page.ts'
 
 type Badge = {tone: string; label: string}
-type Named = {href: string; name: string; under?: string | null}
+export type Named = {href: string; name: string; under?: string | null}
 
 /** `label` is a message key. `of` returns the content of a row's cell, or null if there is none yet. */
-type Column<Item> = {label: string; of: (item: Item) => string | Badge | null; as?: 'nowrap' | 'number'}
+export type Column<Item> = {label: string; of: (item: Item) => string | Badge | null; as?: 'nowrap' | 'number'}
 
-type Place = {
+export type ListPlace = {
   title: string
+  crumbs?: Crumb[]
   lead?: string
   /** The path of the form for a new record, if the reader may add one. */
   add?: string | null
@@ -21,7 +23,7 @@ type Place = {
 const nothing = {lead: null, add: null, addLabel: null, tabs: null, tabsLabel: null, next: null, pager: null}
 
 /** `head` is the message key of the first column's heading. Items keep their own fields, for the JSON answer. */
-export const listPage = <P extends Place, Item extends Named>(
+export const listPage = <P extends ListPlace, Item extends Named>(
   place: P,
   head: string,
   items: readonly Item[],

@@ -29,7 +29,12 @@ function listOf(length: Length): Module {
       headings: ['ชื่อ', 'เลข'],
       rows: rows(),
       count: length.counted === false ? null : length.rows,
-      told: (count) => ({type: 'personnel.official.exported', subject: 'Unit', subjectId: 'u', after: {rows: count}}),
+      eventOf: (count) => ({
+        type: 'personnel.official.exported',
+        subject: 'Unit',
+        subjectId: 'u',
+        after: {rows: count},
+      }),
     }
   }
   return {

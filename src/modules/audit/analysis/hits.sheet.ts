@@ -58,7 +58,7 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
     widths: [8, ...columns.map(({field}) => (field === 'party' || field === 'description' ? 36 : 16)), 36],
     rows: rows(),
     count: result.rowCount,
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'audit.analysis.exported',
       subject: 'Ledger',
       subjectId: ledger.id,

@@ -132,7 +132,7 @@ async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
     unitId: unit.id,
     after: {rows: count, ...filter},
   })
-  const taken = await takeSheet(deps, caller, {...sheet, told: eventOf}, {form: 'xlsx'})
+  const taken = await takeSheet(deps, caller, {...sheet, eventOf}, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = taken?.bytes
 }

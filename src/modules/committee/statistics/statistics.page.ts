@@ -178,7 +178,7 @@ export function statisticsSheet(read: StatisticsRead, reader: PageReader): Sheet
     widths: [30, 50, 24, 12],
     rows: written(),
     count: rows.length,
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'committee.committee.statistics-exported',
       subject: 'Committee',
       subjectId: read.committee.id,

@@ -220,7 +220,7 @@ async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
     widths: columns.map((field) => (field === 'title' || field === 'what' ? 50 : 20)),
     rows: rows(),
     count: await countWaiting(deps.db, caller.ability, outside),
-    told: (count: number) => ({
+    eventOf: (count: number) => ({
       type: 'damrongtham.outside.exported',
       subject: 'Unit',
       subjectId: unitId,

@@ -129,7 +129,7 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
     wrap: true,
     rows: rows(),
     count: listed.length,
-    told: (count: number) => ({...exported, subjectId: unitId, unitId, after: {rows: count}}),
+    eventOf: (count: number) => ({...exported, subjectId: unitId, unitId, after: {rows: count}}),
   }
   sendWorkbook(ctx, sheet.name, (await takeSheet(deps, caller, sheet, {form: 'xlsx'}))?.bytes ?? new Uint8Array())
 }

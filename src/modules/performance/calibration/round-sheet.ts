@@ -14,9 +14,9 @@ import {roundName, roundSubject} from '../round/round.ts'
 export const sheetOfRound = (
   round: AppraisalRoundTable | null,
   {title, list, t, more = {}}: {title: string; list: string; t: Translate; more?: object},
-): Pick<Sheet, 'name' | 'told'> => ({
+): Pick<Sheet, 'name' | 'eventOf'> => ({
   name: round ? `${title} ${roundName(round, {t})}` : title,
-  told: (count) => ({
+  eventOf: (count) => ({
     type: 'performance.appraisals.exported',
     subject: roundSubject,
     subjectId: round?.id ?? 'none',

@@ -39,7 +39,7 @@ export function coverageSheet(read: CoverageRead, unitId: string, {t, year, name
     widths: [6, 60, 12, 14, 40, 60, 12],
     rows: rows(),
     count: null,
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'performance.agreements.exported',
       subject: 'Unit',
       subjectId: unitId,

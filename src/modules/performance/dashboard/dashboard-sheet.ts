@@ -38,7 +38,7 @@ export function dashboardSheet(scored: readonly ScoredAgreement[], unitId: strin
     widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20],
     rows: rows(),
     count: scored.reduce((sum, {measured}) => sum + measured.length, 0),
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'performance.agreements.exported',
       subject: 'Unit',
       subjectId: unitId,

@@ -25,7 +25,7 @@ export function establishmentSheet({items}: Table, unitId: string, {t}: Locale):
     headings: head.map((name) => t(`establishment.head.${name}`)),
     rows: rows(),
     count: null,
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'personnel.position.exported',
       subject: 'Unit',
       subjectId: unitId,

@@ -41,7 +41,7 @@ export function positionsSheet(
     ],
     rows: rows(),
     count: null,
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'personnel.position.exported',
       subject: 'Unit',
       subjectId: unitId,

@@ -54,7 +54,7 @@ export function retirementSheet(
     ],
     rows: rows(),
     count: null,
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'personnel.official.exported',
       subject: 'Unit',
       subjectId: unitId,

@@ -80,7 +80,7 @@ async function sendLines(ctx: Ctx, deps: Deps): Promise<null> {
     widths: [12, 10, 30, 30, 18, 8, 45, 8],
     rows: rows(),
     count,
-    told: (lines) => ({
+    eventOf: (lines) => ({
       type: 'privacy.traffic.exported',
       subject: logSubject,
       subjectId: log.id,

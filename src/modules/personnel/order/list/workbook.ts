@@ -46,7 +46,7 @@ export function ordersSheet({db}: Deps, ability: Ability, filter: OrderFilter, u
     headings: columns.map((column) => t(`order.${column}`)),
     rows: rows(),
     count: null,
-    told: (count) => ({
+    eventOf: (count) => ({
       type: 'personnel.order.exported',
       subject: 'Unit',
       subjectId: unitId,

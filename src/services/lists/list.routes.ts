@@ -1,0 +1,39 @@
+import type {Deps} from '#core'
+import {type Sheet, sendSheet} from '#services/exports'
+import {
+  type Ctx,
+  type Filtered,
+  type FiltersPlace,
+  filtersPage,
+  isFetched,
+  type Page,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
+
+type Awaitable<T> = T | Promise<T>
+
+/** Each function refuses whoever may not have what it gives. @throws Refusal not-found, forbidden */
+export type List = {
+  path: string
+  /** The template, if it is not `list`. */
+  view?: string
+  page(ctx: Ctx): Awaitable<Page>
+  /** Served at `<path>/filters`. */
+  filters?(ctx: Ctx): Awaitable<Omit<FiltersPlace, 'action' | 'fetched'> & {filters: readonly Filtered[]}>
+  /** Served at `<path>/export.xlsx`. A list that can be too long to send at once has `exportRoutes` instead. */
+  sheet?(ctx: Ctx): Awaitable<Sheet>
+}
+
+/** Add it before `<path>/:id`, which would match its other paths too. */
+export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', page, filters, sheet}: List): void {
+  router.get(path, async (ctx) => show(ctx, deps, view, await page(ctx)))
+  if (filters)
+    router.get(`${path}/filters`, async (ctx) => {
+      const {filters: fields, ...place} = await filters(ctx)
+      const model = filtersPage({...place, action: path, fetched: isFetched(ctx)}, fields, translatorFor(ctx))
+      show(ctx, deps, 'filters', model)
+    })
+  if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSheet(ctx, deps, await sheet(ctx)))
+}

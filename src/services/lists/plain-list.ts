@@ -1,0 +1,105 @@
+// A list that needs no template of its own: page and workbook both follow from its columns.
+import type {Ability, Deps, Translate} from '#core'
+import {notFound} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
+import {formatDay, type Lang} from '#thai'
+import {
+  type Column,
+  type Crumb,
+  type Ctx,
+  type ListPlace,
+  listPage,
+  type Named,
+  type PageReader,
+  pagerOf,
+  queryOf,
+  readerOf,
+  rowsBefore,
+  withQuery,
+} from '#web'
+import type {List} from './list.routes.ts'
+
+/** `isDay`: `of` gives a stored day, which the page writes out and the workbook keeps as a date. */
+type PlainColumn<Item> = Column<Item> & {isDay?: true}
+
+type PlainList<Item extends Named> = {
+  path: string
+  /** The prefix of its messages `many` (the title), `one` (over the names) and `none` (when it is empty). */
+  messages: string
+  /** For all others the list does not exist. */
+  allows(ability: Ability): boolean
+  /** What the reader may see. A list with `perPage` reads only those of `range`. */
+  items(reader: PageReader, range: {offset: number; limit: number}, ctx: Ctx): Promise<Item[]>
+  /** The message over the names, if it is not `one`. */
+  head?: string
+  columns: readonly PlainColumn<NoInfer<Item>>[]
+  perPage?: number
+  /** The pages above it. */
+  above?(t: Translate): Crumb[]
+  /** The button for a new record, with the key of its label. */
+  add?: {path: string; label: string; allows(ability: Ability): boolean}
+  /** Adds to what the messages give, or replaces it: a lead, tabs. */
+  place?(reader: PageReader, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPlace>
+  /** Offers the list as a workbook. Each download is this event in the trail. */
+  exportEvent?: {type: string; subject: string}
+}
+
+const everything = {offset: 0, limit: Number.MAX_SAFE_INTEGER}
+
+const onPage = <Item>(column: PlainColumn<Item>, lang: Lang): Column<Item> =>
+  column.isDay
+    ? {...column, of: (item) => (column.of(item) ? formatDay(String(column.of(item)), lang, 'short') : null)}
+    : column
+
+function inSheet<Item>({of, isDay}: PlainColumn<Item>, item: Item): WrittenCell {
+  const value = of(item)
+  if (typeof value !== 'string') return value?.label ?? null
+  return isDay ? {date: value} : value
+}
+
+export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>): List {
+  const {path, messages, head = `${messages}.one`, columns, perPage, add, exportEvent} = list
+
+  function allowedReader(ctx: Ctx): PageReader {
+    if (!list.allows(ctx.state.caller.ability)) throw notFound()
+    return readerOf(ctx, deps)
+  }
+
+  async function page(ctx: Ctx) {
+    const reader = allowedReader(ctx)
+    const {ability, lang, t} = reader
+    const offset = rowsBefore(ctx)
+    const found = await list.items(reader, perPage ? {offset, limit: perPage + 1} : everything, ctx)
+    const items = found.slice(0, perPage)
+    const at = (end: string, from: number | null) => withQuery(path + end, {...queryOf(ctx), from})
+    const next = found.length > items.length ? at('', offset + items.length) : null
+    const title = t(`${messages}.many`)
+    const place = {
+      title,
+      crumbs: [...(list.above?.(t) ?? []), {label: title, href: null}],
+      empty: {why: t(`${messages}.none`), todo: null, action: null},
+      ...(add && {add: add.allows(ability) ? add.path : null, addLabel: t(add.label)}),
+      ...(perPage && {next, pager: pagerOf(offset > 0 ? at('', null) : null, next)}),
+      ...(exportEvent && items.length > 0 && {export: {href: at('/export.xlsx', null)}}),
+      ...list.place?.(reader, items, ctx),
+    }
+    const shown = columns.map((column) => onPage(column, lang))
+    return listPage(place, head, items, shown, t)
+  }
+
+  async function sheet(ctx: Ctx, event: NonNullable<typeof exportEvent>) {
+    const reader = allowedReader(ctx)
+    const items = await list.items(reader, everything, ctx)
+    const name = reader.t(`${messages}.many`)
+    return {
+      name,
+      sheet: name,
+      headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
+      rows: items.map((item) => [item.name, ...columns.map((column) => inSheet(column, item))]),
+      count: items.length,
+      eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
+    }
+  }
+
+  return {path, page, ...(exportEvent && {sheet: (ctx: Ctx) => sheet(ctx, exportEvent)})}
+}

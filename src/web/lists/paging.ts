@@ -1,0 +1,19 @@
+// The addresses of a list's pages, and the links between them (partial `list/pager`).
+
+type Query = Readonly<Record<string, string | number | null | undefined>> | readonly (readonly [string, string])[]
+
+/** The path with those of the query's parameters that have a value. */
+export function withQuery(path: string, query: Query): string {
+  const pairs = Array.isArray(query) ? query : Object.entries(query)
+  const filled = pairs.flatMap(([name, value]): [string, string][] =>
+    (value ?? '') === '' ? [] : [[name, `${value}`]],
+  )
+  return filled.length === 0 ? path : `${path}?${new URLSearchParams(filled)}`
+}
+
+/** `first` is null on the first page, `next` on the last. */
+export const pagerOf = (first: string | null, next: string | null) => ({
+  more: first !== null || next !== null,
+  first,
+  next,
+})
