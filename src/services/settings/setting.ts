@@ -34,6 +34,7 @@ export const knownSettings = {
   'records.gifts': {kind: 'day', default: ''},
   'records.centre': {kind: 'day', default: ''},
   'records.development': {kind: 'day', default: ''},
+  'records.ethics': {kind: 'day', default: ''},
   'records.privacy': {kind: 'day', default: ''},
   'files.megabytes': {kind: 'number', default: 25, min: 1, max: 60},
   'imports.keptDays': {kind: 'number', default: 30, min: 1, max: 365},

@@ -7,6 +7,7 @@ import {yearFacts} from '#modules/duties/office-year.store.ts'
 import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties.ts'
+import {recordsBegin} from '../../support/live.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 
@@ -22,6 +23,7 @@ const breach = {
 async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
   const {deps, nobody, agency} = all
+  await recordsBegin(deps, 'records.ethics', '2025-10-01')
   const duty = await all.year('ethics', 2569)
   const at = `/duties/ethics/years/${duty.id}`
   await all.hr.postJson(`${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})

@@ -2,12 +2,14 @@
 import {deletedOfYear} from '#services/disposal'
 import type {DocumentTemplate} from '#services/documents'
 import type {Block, LivePage} from '#services/live-pages'
+import {unrecordedOf} from '#services/settings'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {dutyById, dutyOfYear} from '../duty.store.ts'
 import {dutyPath} from '../duty.ts'
 import {drawLive, sheetOf} from '../evidence/live.ts'
 import {activitiesOf, adviceForAll, casesBetween, ethicsYearOf} from './ethics.store.ts'
 import {measures, questionSubject, standardsOn} from './ethics.ts'
+import {ethicsRecordSource} from './records-begin.store.ts'
 
 type EthicsReportRequest = Parameters<LivePage>[0]
 
@@ -24,11 +26,14 @@ async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) 
     t(`duty.activityKind.${kind}`),
     ...[staff, citizens].map((count) => count.toLocaleString('en')),
   ])
-  const blocks: Block[] = [
+  const period = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
+  // These pages do not use `counting`, which would also hide what is true of a year without records.
+  const unrecorded = await unrecordedOf(db, ethicsRecordSource, period, t)
+  const blocks = (withoutActivities: string): Block[] => [
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},
-    {heading: t('ethics.activities'), ...(rows.length > 0 ? {table: {head, rows}} : {text: t('ethics.none')})},
+    {heading: t('ethics.activities'), ...(rows.length > 0 ? {table: {head, rows}} : {text: withoutActivities})},
   ]
-  return {year, blocks}
+  return {year, unrecorded, blocks}
 }
 
 export const ethicsCode: LivePage = async (context) => {
@@ -41,7 +46,7 @@ export const ethicsCode: LivePage = async (context) => {
   return [
     {heading: t('ethics.standards'), text: t('ethics.standardsOf', citation)},
     ...standards.map((standard, at) => ({text: `(${at + 1}) ${standard}`})),
-    ...found.blocks,
+    ...found.blocks(found.unrecorded?.text ?? t('ethics.none')),
     {heading: t('advice.many'), text: t('ethics.whereToAsk', {responsible: found.year.responsible})},
     ...advice.map(({forAll}) => ({text: String(forAll)})),
   ]
@@ -53,14 +58,19 @@ export const ethicsReport: LivePage = async (context) => {
   if (!found) return null
   const cases = await casesBetween(db, provinceId, fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear))
   const deleted = await deletedOfYear(db, questionSubject, provinceId, fiscalYear)
+  const asked = deleted + cases.asked.length
   const answered = deleted + cases.asked.filter(({answeredOn}) => answeredOn).length
+  const {unrecorded} = found
+  const none = t(unrecorded?.isWhole ? 'setting.records.missing' : 'ethics.none')
+  const advice = unrecorded?.isWhole && asked === 0 ? none : t('ethics.adviceCount', {asked, answered})
   const rows = measures.map((measure) => [
     t(`misconduct.measure.${measure}`),
-    String(cases.found.filter((each) => each.measure === measure).length || t('ethics.none')),
+    String(cases.found.filter((each) => each.measure === measure).length || none),
   ])
   return [
-    ...found.blocks,
-    {heading: t('advice.many'), text: t('ethics.adviceCount', {asked: deleted + cases.asked.length, answered})},
+    ...(unrecorded ? [{text: unrecorded.text}] : []),
+    ...found.blocks(none),
+    {heading: t('advice.many'), text: advice},
     {heading: t('misconduct.many'), table: {head: [t('misconduct.field.measure'), t('ethics.cases')], rows}},
     {heading: t('duty.field.remarks'), text: found.year.remarks ?? t('ethics.none')},
   ]
