@@ -1,0 +1,28 @@
+// A file may have `rowsBeside` more rows than its table, but the refusal names the limit that the form announces.
+import test from 'ava'
+import {translator} from '#core'
+import {clockOn, type Refusal} from '#lib'
+import {inWorker, rowsBeside} from '#lib/sheets'
+import {mostLedgerRows} from '#modules/audit/ledger/ledger.ts'
+import {ledgerForm} from '#modules/audit/ledger/ledger-form.ts'
+import {tableIn} from '#services/imports'
+
+const today = '2027-01-15'
+const csvOver = (mostRows: number) => new TextEncoder().encode('1,500\n'.repeat(mostRows + rowsBeside + 1))
+
+function messageOf({reason}: Refusal): string {
+  return translator('en')(reason.key, reason.values)
+}
+
+test('a file with far too many rows is refused with the limit of its table', async (t) => {
+  const form = {...ledgerForm('payments'), mostRows: 100}
+  const refusal = await t.throwsAsync<Refusal>(tableIn({clock: clockOn(today)}, csvOver(100), form, {}))
+  t.regex(messageOf(refusal), /more than 100 rows/)
+})
+
+test('a ledger with far too many rows is refused with the limit of ledgers', async (t) => {
+  const worker = new URL(import.meta.resolve('#modules/audit/ledger/read-rows.worker.ts'))
+  const task = {bytes: csvOver(mostLedgerRows), kind: 'payments', answers: {}, today}
+  const refusal = await t.throwsAsync<Refusal>(inWorker(worker, task))
+  t.regex(messageOf(refusal), /more than 500,000 rows/)
+})
