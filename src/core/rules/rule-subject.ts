@@ -1,6 +1,6 @@
 // How a module gives its records to the rules.
 import type {Expression} from 'kysely'
-import type {Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
+import type {Ability, Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
 import type {Day} from '#thai'
 import type {Facts, Subject} from './subject.ts'
 
@@ -24,6 +24,8 @@ export type RuleSubject = {
   ): Promise<RuleRecord[]>
   /** The path of the page on which a fact can be corrected. */
   mend(subjectId: string, fact: string): string
+  /** Whether to offer that page to a reader; the page checks for itself. Left out: the action `correct` on `record`. */
+  mayMend?(ability: Ability, record: {id: string; unitId: string | null}): boolean
   /** The role that is responsible for these records, and may change the settings of their rules. */
   keeper?: Role
   /**

@@ -66,11 +66,15 @@ function panelLine(reading: Reading, row: ResultRow, own: readonly string[]) {
   const rule = reading.catalogue.rules.get(row.ruleId)
   const open = rule !== undefined && pressing.includes(row.outcome)
   const {instrument, clause} = rule && open ? citationOf(rule, reading) : {instrument: null, clause: null}
+  const mend = open ? mendOf(reading, rule, row).mend : null
+  // Subjects with `mayMend` are corrected by the buttons of their own page, where a link to that page adds nothing.
+  const leadsToThisPage =
+    own.includes(row.subject) && reading.judged.get(row.subject)?.mayMend && mend?.href === item.record.href
   return {
     ...item,
     of: own.includes(row.subject) ? null : row.label,
     said: item.sentence ?? item.rule.title,
     citation: clause === null ? instrument : `${instrument} ${clause}`,
-    mend: open ? mendOf(reading, rule, row).mend : null,
+    mend: leadsToThisPage ? null : mend,
   }
 }

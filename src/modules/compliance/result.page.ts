@@ -142,7 +142,8 @@ export function mendOf(reading: Reading, rule: Rule, row: ResultRow) {
   const subject = judged.get(row.subject)
   if (!subject) return {mend: null, ask: null}
   const fact = seesValues(reading, rule, row) ? firstOpen(rule, evaluationOf(row)) : null
-  const may = can(ability, 'correct', subject.record, {id: row.subjectId, unitId: row.unitId})
+  const record = {id: row.subjectId, unitId: row.unitId}
+  const may = subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
   if (may && fact)
     return {mend: {label: t('compliance.result.mend'), href: subject.mend(row.subjectId, fact)}, ask: null}
   const whom = subject.keeper ? t(`role.${subject.keeper}`) : null

@@ -1,4 +1,5 @@
 // The report and the plan as facts for the rules.
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {planPath, planSubject, reportPath, reportSubject} from './control.ts'
@@ -35,6 +36,7 @@ export const reportRuleSubject: RuleSubject = {
       },
     })),
   mend: reportPath,
+  mayMend: (ability, record) => can(ability, 'edit', reportSubject, record),
 }
 
 export const planRuleSubject: RuleSubject = {
@@ -69,4 +71,5 @@ export const planRuleSubject: RuleSubject = {
     }))
   },
   mend: planPath,
+  mayMend: (ability, record) => can(ability, 'edit', planSubject, record),
 }

@@ -1,5 +1,6 @@
 // The office in a fiscal year as the rules see it: the year of ethics and that of openness each tell their part.
 
+import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {lazy} from '#lib'
 import {dutyPath, dutySubject, itemSubject} from './duty.ts'
@@ -37,6 +38,8 @@ export const yearRuleSubject: RuleSubject = {
   record: dutySubject,
   keeper: 'hr-head',
   mend: dutyPath,
+  // The years of ethics and of openness have the same keepers.
+  mayMend: (ability, record) => can(ability, 'edit', dutySubject, {...record, kind: 'ethics'}),
   facts: lazy(async () => (await import('./office-year.store.ts')).yearFacts),
   touchedBy: {
     hears: [dutySubject, itemSubject, 'GiftPolicy'],

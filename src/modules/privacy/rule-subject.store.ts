@@ -1,6 +1,6 @@
 // Requests and breaches as facts for the rules.
 
-import {anyTable, type Reader, type RowOf} from '#core'
+import {anyTable, can, type Reader, type RowOf} from '#core'
 import type {RuleSubject, Subject, Term} from '#core/rules'
 import {codeOf} from '#lib'
 import {bangkokDay} from '#thai'
@@ -46,6 +46,7 @@ export const requestRuleSubject: RuleSubject = {
       facts: {receivedOn, answeredOn},
     })),
   mend: requestPath,
+  mayMend: (ability, record) => can(ability, 'answer', requestSubject, record),
 }
 
 const instant = {from: 'fact', type: 'instant'} as const
@@ -114,4 +115,5 @@ export const breachRuleSubject: RuleSubject = {
       },
     })),
   mend: breachPath,
+  mayMend: (ability, record) => can(ability, 'edit', breachSubject, record),
 }

@@ -1,4 +1,5 @@
 // The facts about committees that the rules look at, read for many committees at once.
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
@@ -99,4 +100,5 @@ export const committeeRuleSubject: RuleSubject = {
     }))
   },
   mend: (id) => `${committeePath(id)}#seats`,
+  mayMend: (ability, record) => can(ability, 'edit', 'Committee', record),
 }

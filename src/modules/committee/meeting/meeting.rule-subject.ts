@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {kindOn} from '../committee/committee-kind.ts'
 import {electronicControls, meetingPath, meetingSubject} from './meeting.ts'
@@ -64,5 +65,6 @@ export const meetingRuleSubject: RuleSubject = {
     })
   },
   mend: meetingPath,
+  mayMend: (ability, record) => can(ability, 'edit', meetingSubject, record),
   touchedBy: {hears: [meetingSubject, 'Minutes'], ids: meetingsTouched},
 }

@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {recalledOf} from '../room/sitting.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
@@ -40,4 +41,5 @@ export const resolutionRuleSubject: RuleSubject = {
     }))
   },
   mend: resolutionPath,
+  mayMend: (ability, record) => can(ability, 'edit', resolutionSubject, record),
 }

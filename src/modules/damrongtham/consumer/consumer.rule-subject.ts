@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeIds, disputesJudged, meetingsOf} from './consumer.store.ts'
@@ -56,6 +57,7 @@ export const disputeRuleSubject: RuleSubject = {
       }))
   },
   mend: matterPath,
+  mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
   touchedBy: {
     hears: [matterSubject],
     ids: async (db, events) =>

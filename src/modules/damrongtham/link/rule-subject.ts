@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {judgedLinks} from './link.store.ts'
 import {linkPath, linkSubject} from './link.ts'
@@ -8,6 +9,8 @@ export const linkRuleSubject: RuleSubject = {
   record: linkSubject,
   keeper: 'centre-head',
   mend: linkPath,
+  // Nobody reads the results of a hidden link.
+  mayMend: (ability, record) => can(ability, 'edit', linkSubject, {...record, hidden: 0}),
   facts: async ({db}, which) =>
     (await judgedLinks(db, which)).map((link) => ({
       id: link.id,

@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
@@ -55,4 +56,5 @@ export const requestRuleSubject: RuleSubject = {
       })
   },
   mend: requestPath,
+  mayMend: (ability, record) => can(ability, 'edit', requestSubject, record),
 }

@@ -1,5 +1,6 @@
 // The rules on answering and routing a complaint hold for the centre's matters too.
 
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
 import {readSetting} from '#services/settings'
@@ -13,6 +14,7 @@ export const mattersRuleSubject: RuleSubject = {
   record: matterSubject,
   keeper: 'centre-head',
   mend: matterPath,
+  mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
   async facts({db, clock}, which) {
     const forHr = await readSetting(db, 'centre.hrTopics', clock.today())
     return (await mattersToJudge(db, which)).map((matter) => ({

@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
@@ -41,6 +42,7 @@ export const pmqaRuleSubject: RuleSubject = {
     }))
   },
   mend: dutyPath,
+  mayMend: (ability, record) => can(ability, 'edit', dutySubject, {...record, kind: 'pmqa'}),
   touchedBy: {
     hears: [itemSubject],
     ids: async (db, events) => (await store()).yearsOfItems(db, [...new Set(events.map(({subjectId}) => subjectId))]),

@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {Fact, RuleSubject, Subject} from '#core/rules'
 import {standingGifts} from './gift.store.ts'
 import {countsFrom, giftName, giftPath, giftSubject} from './gift.ts'
@@ -41,6 +42,7 @@ export const giftsRuleSubject: RuleSubject = {
   keeper: 'hr-head',
   secret: true,
   mend: giftPath,
+  mayMend: (ability, record) => can(ability, 'settle', giftSubject, record),
   async facts({db}, which, on) {
     const all = standingGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
     const some =

@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
 import {ownInterests, standingPostChanges} from './interest.store.ts'
@@ -15,6 +16,7 @@ export const postChangesRuleSubject: RuleSubject = {
   keeper: 'hr-head',
   secret: true,
   mend: postChangePath,
+  mayMend: (ability, record) => can(ability, 'declare', postChangeSubject, record),
   within: (db, {subject, id}) =>
     subject === 'Order' ? standingPostChanges(db).clearSelect().select('id').where('orderId', '=', id) : null,
   touchedBy: {

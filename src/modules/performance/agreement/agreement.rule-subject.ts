@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
@@ -35,4 +36,5 @@ export const agreementRuleSubject: RuleSubject = {
     })
   },
   mend: (id) => `${agreementPath(id)}#indicators`,
+  mayMend: (ability, record) => can(ability, 'draft', agreementSubject, record),
 }

@@ -1,3 +1,4 @@
+import {can} from '#core'
 import type {Facts, RuleSubject} from '#core/rules'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {gradeOf} from '../../appraisal/score.ts'
@@ -44,5 +45,6 @@ export const appraisalRuleSubject: RuleSubject = {
     }))
   },
   mend: (id) => `/appraisals/${id}`,
+  mayMend: (ability, record) => can(ability, 'edit', 'Appraisal', record),
   touchedBy: {hears: ['Appraisal', 'AppraisalRound'], ids: appraisalsTouched},
 }
