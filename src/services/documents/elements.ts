@@ -87,3 +87,7 @@ export const elementsIn = ({children}: DocumentElement): DocumentElement[] =>
 
 export const textOf = (node: DocumentNode): string =>
   typeof node === 'string' ? node : node.children.map(textOf).join('')
+
+/** Whether it holds a mark of secrecy. */
+export const isMarked = (node: DocumentNode): boolean =>
+  typeof node !== 'string' && (hasClass(node, 'secrecy') || node.children.some(isMarked))

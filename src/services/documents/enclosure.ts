@@ -1,15 +1,12 @@
 // Documents as files that leave the program.
 import type {Deps, Reader} from '#core'
-import {type DocumentElement, type DocumentNode, hasClass} from './elements.ts'
+import {type DocumentElement, isMarked} from './elements.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {readSheet, written} from './sheet-html.ts'
 import {type DocumentPage, emptyLayout} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
 
 export type Enclosure = {title: string; main: DocumentElement}
-
-const isMarked = (node: DocumentNode): boolean =>
-  typeof node !== 'string' && (hasClass(node, 'secrecy') || node.children.some(isMarked))
 
 /** Whether it bears a mark of secrecy. */
 export const isSecret = ({main}: Enclosure): boolean => isMarked(main)

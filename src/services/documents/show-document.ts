@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
 import {withThaiDigits} from './digits.ts'
-import type {DocumentElement} from './elements.ts'
+import {type DocumentElement, isMarked} from './elements.ts'
 import {withLabels} from './labels.ts'
 import {readSheet, withSheet} from './sheet-html.ts'
 
@@ -27,6 +27,8 @@ export async function showDocument<Model extends DocumentPage>(
   await sendPaper(ctx, deps, view, model, {notes})
 }
 
+const secretTitle = 'เอกสารลับ'
+
 /** A note shown beside a document, never within it. */
 export type Note = {text: string; href: string | null}
 
@@ -41,7 +43,11 @@ export async function sendPaper(
   const {as, digits} = queryOf(ctx)
   const thai = digits === 'thai'
   const filled = {...model, layout: layoutModel(ctx, deps), sheet: {...toolsOf(ctx, thai), notes: kept.notes}}
-  const page = deps.render(view, filled, ctx.state.lang)
+  const rendered = deps.render(view, filled, ctx.state.lang)
+  // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
+  const isSecret = kept.main ? isMarked(kept.main) : rendered.includes('class="secrecy"')
+  const title = isSecret ? secretTitle : model.title
+  const page = isSecret ? rendered.replace(/<title>.* · /, `<title>${title} · `) : rendered
   // A document is always Thai, even when the page around it is not.
   const isThai = ctx.state.lang === 'th'
   const drawn = () => kept.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))
@@ -52,8 +58,8 @@ export async function sendPaper(
     return
   }
   const {wordFile} = await import('./word/word.ts')
-  const file = await wordFile(thai ? withThaiDigits(drawn()) : drawn(), model.title)
-  ctx.attachment(fileName(model.title), {fallback: 'paper.docx'})
+  const file = await wordFile(thai ? withThaiDigits(drawn()) : drawn(), title)
+  ctx.attachment(fileName(title), {fallback: 'paper.docx'})
   ctx.type = wordType
   ctx.body = file
 }

@@ -237,6 +237,22 @@ test('a matter about the governor goes to ป.ป.ช. under a number, and nobod
     t.false((await governor.get(page)).text.includes(link.id), page)
 })
 
+test('the subject of a secret letter stands neither in the name of its file nor in the title of its window', async (t) => {
+  const {enter, take, propose, sign, officer, chief} = await office(t)
+  const matter = await enter({named: ['governor']})
+  await take(matter, 'sorting', ours)
+  const link = await propose(matter, {outside: 'กระทรวงมหาดไทย'})
+  async function names() {
+    const {text} = await officer.get(`${link.address}/print`)
+    const {headers} = await officer.get(`${link.address}/print?as=word`)
+    const file = decodeURIComponent(headers.get('content-disposition')?.split("''")[1] ?? '')
+    return [/<title>(.*?) ·/.exec(text)?.[1], file]
+  }
+  t.deepEqual(await names(), ['เอกสารลับ', 'เอกสารลับ.docx'])
+  await sign(chief, link)
+  t.deepEqual(await names(), ['เอกสารลับ', 'เอกสารลับ.docx'])
+})
+
 test('the letter of a matter about the Chief passes him, his stand-in and the front office', async (t) => {
   const {enter, take, as, standIn, propose, sign, officer, chief, governor, statuses} = await office(t)
   const acting = await standIn('head-of-office')
