@@ -8,6 +8,7 @@ import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
 import {ethicsPath} from './ethics/ethics.ts'
+import {ethicsRecordSource} from './ethics/records-begin.store.ts'
 import {completionsOf} from './item/completion.ts'
 import {yearRuleSubject} from './office-year.ts'
 import {openness} from './openness/index.ts'
@@ -23,6 +24,12 @@ export const openDuty = lazy(async () => (await import('./year/year.actions.ts')
 const itemTasks = lazy(async () => (await import('./tasks.ts')).itemTasks)
 const adviceTasks = lazy(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
 const breachPanel = lazy(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
+
+const ethicsPage = (name: 'ethicsCode' | 'ethicsReport') =>
+  Object.assign(
+    lazy(async () => (await import('./ethics/report.ts'))[name]),
+    {alsoCounts: ethicsRecordSource},
+  )
 
 export const duties: Module = {
   name: 'duties',
@@ -64,8 +71,8 @@ export const duties: Module = {
   panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
   livePages: {
     ...openness.livePages,
-    'ethics-code': lazy(async () => (await import('./ethics/report.ts')).ethicsCode),
-    'ethics-report': lazy(async () => (await import('./ethics/report.ts')).ethicsReport),
+    'ethics-code': ethicsPage('ethicsCode'),
+    'ethics-report': ethicsPage('ethicsReport'),
     'pmqa-score': lazy(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
   completions: ethicsCompletions,

@@ -15,7 +15,11 @@ export type LivePageRequest = {deps: Deps; db: Reader; provinceId: string; fisca
  * and what was issued to all, never a person's data or a secret. Null where there is nothing to report for that year
  * yet. Its title is the message `live.<name>`.
  */
-export type LivePage = ((context: LivePageRequest) => Promise<Block[] | null>) & {counts?: RecordSource}
+export type LivePage = ((context: LivePageRequest) => Promise<Block[] | null>) & {
+  counts?: RecordSource
+  /** In place of `counts`, for a page that also states what is true without records, and so writes its own note. */
+  alsoCounts?: RecordSource
+}
 
 /** Wraps a page that counts records: for a year before they begin, it shows a note in place of its figures. */
 export const counting = (counts: RecordSource, page: LivePage): LivePage =>

@@ -41,13 +41,25 @@ test.serial('what was published of a time before the records no longer says that
   const deps = await upgraded(await releasedDatabase(t, 2))
   const nobody = await serve(t, deps)
   const published: Record<string, string> = {}
-  for (const {href} of (await nobody.getJson('/open/2569')).json().items)
+  const hrefs: string[] = (await nobody.getJson('/open/2569')).json().items.map(({href}: {href: string}) => href)
+  for (const href of hrefs)
     for (const part of (await nobody.getJson(href)).json().parts) published[part.title] = JSON.stringify(part.blocks)
   t.regex(published.รายงานผลการบริหารทรัพยากรบุคคล ?? '', /จึงไม่ทราบจำนวน/)
   t.notRegex(published.รายงานผลการบริหารทรัพยากรบุคคล ?? '', /"0"/)
   for (const title of ['สถิติเรื่องร้องเรียนการทุจริตและประพฤติมิชอบ', 'รายงานการรับของขวัญและของกำนัล']) {
     t.regex(published[title] ?? '', /เริ่มบันทึก/)
     t.notRegex(published[title] ?? '', /"ไม่มี"|ไม่มีรายงาน/)
+  }
+
+  await recordsBegin(deps, 'records.ethics', '2026-10-01')
+  const ethics = []
+  for (const href of hrefs)
+    for (const part of (await nobody.getJson(href)).json().parts)
+      if (part.title.includes('จริยธรรม') && part.blocks.length > 0) ethics.push(JSON.stringify(part.blocks))
+  t.true(ethics.length > 0)
+  for (const blocks of ethics) {
+    t.regex(blocks, /จึงไม่ทราบจำนวน.*กลุ่มงานบริหารทรัพยากรบุคคล/)
+    t.notRegex(blocks, /"ไม่มี"/)
   }
 
   await recordsBegin(deps, 'records.complaints', '2025-07-01')

@@ -54,14 +54,21 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 
 const thai = translator('th')
 const unknownForNone = (cell: string) => (cell === thai('tally.none') ? thai('setting.records.missing') : cell)
-const doubted = ({table, ...block}: Block): Block =>
-  table ? {...block, table: {...table, rows: table.rows.map((row) => row.map(unknownForNone))}} : block
+const doubted = ({text, table, ...block}: Block): Block => ({
+  ...block,
+  ...(text && {text: unknownForNone(text)}),
+  ...(table && {table: {...table, rows: table.rows.map((row) => row.map(unknownForNone))}}),
+})
 
 /** An edition may have been published with figures for a time that turns out not to be recorded. */
 async function withinRecords(deps: Deps, content: Part[]): Promise<Part[]> {
   const today = {db: deps.db, on: deps.clock.today(), t: thai}
   for (const part of content) {
-    const counts = livePagesOf(deps).get(part.name)?.counts
+    const {counts, alsoCounts} = livePagesOf(deps).get(part.name) ?? {}
+    if (alsoCounts) {
+      const [note] = await asFarAsRecorded({...today, fiscalYear: part.fiscalYear}, alsoCounts, [])
+      if (note && !part.blocks.some(({text}) => text === note.text)) part.blocks = [note, ...part.blocks.map(doubted)]
+    }
     if (!counts) continue
     const blocks = await asFarAsRecorded({...today, fiscalYear: part.fiscalYear}, counts, part.blocks)
     const wasWarned = blocks[0]?.text === part.blocks[0]?.text
