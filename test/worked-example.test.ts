@@ -14,10 +14,10 @@ const shown = [...guide.matchAll(/^`([^`\n]+)`[^`]*?(?:`[^`\n]+`[^`]*?)?:\n\n```
 onceOf(test)('the new kind of record that the guide shows works as it stands there', (t) => {
   const files = shown.filter(({path}) => path.includes('lesson'))
   t.is(files.length, 4)
-  t.true(
-    guide.slice(guide.indexOf('## A new kind of record'), guide.indexOf('## What a test costs')).split('\n').length <
-      200,
-  )
+  // The messages count twice, for English; the module's index gets two lines.
+  const counted = [...files, ...files.filter(({path}) => path.endsWith('.json'))]
+  const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 2
+  t.true(lines <= 110, `${lines} lines`)
   const copy = mkdtempSync(join(tmpdir(), 'mukda-example-'))
   t.teardown(() => rmSync(copy, {recursive: true, force: true}))
   for (const folder of ['src', 'views', 'migrations', 'rules', 'test/support', 'package.json'])
@@ -40,12 +40,17 @@ onceOf(test)('the new kind of record that the guide shows works as it stands the
     env: {...process.env, NODE_ENV: 'test', NODE_COMPILE_CACHE: ''},
   })
   t.deepEqual(JSON.parse(walked), {
-    strangers: [404, 403],
+    strangers: [404, 403, 404],
     refused: 422,
     added: 303,
     changed: 303,
     late: 409,
     page: true,
+    exported: [
+      ['บทเรียน', 'วันที่'],
+      ['ดูใบเสร็จก่อนเสมอ', {date: '2026-12-01'}],
+    ],
+    pages: [50, 1, '1 ธ.ค. 2569', {more: true, first: '/audit/quality/lessons', next: null}],
     history: [
       ['แก้ไขบทเรียน', 'เรื่อง: ดูใบเสร็จก่อน → ดูใบเสร็จก่อนเสมอ'],
       ['เพิ่มบทเรียน', 'เรื่อง: null → ดูใบเสร็จก่อน', 'รายละเอียด: null → ทุกครั้ง', 'วันที่: null → 1 ธันวาคม พ.ศ. 2569'],

@@ -1,5 +1,6 @@
 // Run by test/worked-example.test.ts in a copy of the program with one entity more: uses its pages and prints what it saw.
 import {auditOffice} from './audit-office.ts'
+import {parseSheet} from './sheet.ts'
 
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close), is() {}}
@@ -23,6 +24,13 @@ const history = await Promise.all(
     return [what, ...changes.map(({label, before, after}: Record<string, string>) => `${label}: ${before} → ${after}`)]
   }),
 )
-process.stdout.write(JSON.stringify({strangers, refused, added, changed, late, page, history}))
+const file = await fetch(`${auditor.client.url}${at}/export.xlsx`, {headers: {cookie: auditor.client.cookie ?? ''}})
+const exported = (await parseSheet(new Uint8Array(await file.arrayBuffer()))).rows.map(({cells}) => cells)
+strangers.push((await governor.client.get(`${at}/export.xlsx`)).status)
+for (let more = 0; more < 50; more += 1) await auditor.client.post(`${at}/new`, lesson)
+const first = (await auditor.client.getJson(at)).json()
+const last = (await auditor.client.getJson(first.next)).json()
+const pages = [first.items.length, last.items.length, last.items[0].cells[0].text, last.pager]
+process.stdout.write(JSON.stringify({strangers, refused, added, changed, late, page, history, exported, pages}))
 for (const close of closing.reverse()) await close()
 process.exit()
