@@ -1,14 +1,17 @@
+// Discarding a draft deletes it; the trail keeps the reason. Papers that are approved or waiting for a decision cannot
+// be discarded.
 import {assertUnchanged, type Tx} from '#core'
 import {conflict} from '#lib'
 import {withdrawReturned} from '#services/approvals'
 import {charters} from './charter/audit-charter.store.ts'
-import type {DraftDiscard} from './draft-discard.ts'
 import {longTermPlanFor} from './long-term-plan/long-term-audit-plan.actions.ts'
 import {deleteItemsOf, longTermPlans} from './long-term-plan/long-term-audit-plan.store.ts'
 import {itemsOf as longTermItemsOf} from './long-term-plan/long-term-item.store.ts'
 import {draftOf} from './plan/annual-audit-plan.actions.ts'
 import {deleteEdition, editionsOfPlans, plans} from './plan/annual-audit-plan.store.ts'
 import {itemsOf} from './plan/plan-item.store.ts'
+
+export type DraftDiscard = {reason: string; version: number}
 
 /**
  * The history of a deleted record can no longer be reached, so the unit's history says that it existed and why it was

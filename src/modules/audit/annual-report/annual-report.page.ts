@@ -2,7 +2,7 @@ import {can, canSome, type Translate} from '#core'
 import {stateBadge as decisionBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {type FieldDefinition, type FormState, formPage, listPage, type Panel} from '#web'
+import {listPage, type Panel} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
@@ -17,7 +17,7 @@ import {
   typedParts,
 } from './annual-report.ts'
 
-const nameOf = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) => t('annualReport.ofYear', {year})
+export const nameOf = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) => t('annualReport.ofYear', {year})
 
 const badgeOf = ({state}: AnnualAuditReportTable, t: Translate) => ({
   tone: reportTones[state],
@@ -138,58 +138,5 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
     panels,
     history: history.events,
     allHistory: history.all,
-  }
-}
-
-export const newReportForm = (years: readonly number[], formState: FormState, t: Translate) =>
-  formPage(
-    {
-      title: t('annualReport.new.title'),
-      lead: t('annualReport.new.lead'),
-      verb: t('annualReport.new.submit'),
-      above: aboveReports(t),
-      action: annualReportsPath,
-      back: annualReportsPath,
-    },
-    [
-      {
-        name: 'year',
-        kind: 'select',
-        label: 'audit.fiscalYear',
-        options: years.map((year) => ({value: String(year), label: t('audit.year', {year})})),
-      },
-    ],
-    formState,
-    t,
-  )
-
-export function annualReportForm(row: AnnualAuditReportTable, formState: FormState, t: Translate) {
-  const path = annualReportPath(row.id)
-  const fields = typedParts.map(
-    (part): FieldDefinition => ({
-      name: part,
-      kind: 'textarea',
-      label: `annualReport.part.${part}`,
-      optional: true,
-      max: 8000,
-      rows: 5,
-    }),
-  )
-  const theirs = formState.detail.theirs as AnnualAuditReportTable | undefined
-  const labels = {title: t('annualReport.edit.title'), lead: nameOf(row, t), verb: t('annualReport.edit.submit')}
-  const above = [...aboveReports(t), {label: nameOf(row, t), href: path}]
-  return {
-    ...formPage(
-      {...labels, above, action: `${path}/edit`, back: path, version: row.version},
-      fields,
-      formState,
-      t,
-      Object.fromEntries(typedParts.map((part) => [part, row[part] ?? ''])),
-    ),
-    theirs: theirs
-      ? typedParts.flatMap((part) =>
-          theirs[part] === null ? [] : [{label: t(`annualReport.part.${part}`), text: theirs[part]}],
-        )
-      : null,
   }
 }

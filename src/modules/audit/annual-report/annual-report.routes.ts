@@ -1,59 +1,79 @@
-import {can, canSome, type Deps, transact} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {decisionPath, proposal} from '#services/approvals'
+import {canSome, type Deps} from '#core'
+import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  panelsOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import {ownAuditUnit} from '../own-unit.ts'
-import {approvalRefs, proposalForm} from '../paper-refs.ts'
+import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
+import {loadOwnUnit} from '../load-own-unit.ts'
+import {approvalRefs, auditProposal} from '../paper-refs.ts'
 import {readerOf} from '../reader.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
+import {fiscalYear} from '../universe/auditable.ts'
 import {beginAnnualReport, proposeAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
-import {
-  aboveReports,
-  annualReportForm,
-  annualReportPage,
-  annualReportsPage,
-  newReportForm,
-} from './annual-report.page.ts'
+import {textFields} from './annual-report.fields.ts'
+import {aboveReports, annualReportPage, annualReportsPage, nameOf} from './annual-report.page.ts'
 import {annualReportPaper, annualReportSheet} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
-import {annualReportPath, annualReportsPath, annualReportText, type Figures, newAnnualReport} from './annual-report.ts'
+import {annualReportPath, annualReportsPath, type Figures, typedParts} from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 const one = `${annualReportsPath}/:id`
 
+const group = {messages: 'annualReport', keyOf: (name: string) => `annualReport.${name}`}
+
 export function annualReportRoutes(router: Routes, deps: Deps): void {
   router.get(annualReportsPath, (ctx) => showReports(ctx as Ctx, deps))
-  formRoute(router, {
+  formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('new', {
     path: `${annualReportsPath}/new`,
-    action: annualReportsPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: annualReportsPath,
+    load: loadOwnUnit(deps, 'draft', 'AnnualAuditReport'),
+    fields: {year: field.custom({kind: 'select', label: 'audit.fiscalYear'}, fiscalYear())},
+    async widgets(_, t, ctx) {
+      const now = fiscalYearOf(deps.clock.today())
+      const reports = await visibleAnnualReports(deps.db, ctx.state.caller.ability)
+      const years = [now, now - 1, now - 2, now - 3].filter((year) => !reports.some((row) => row.fiscalYear === year))
+      return {year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))}}
+    },
+    run: (tx, unitId, {year}) => beginAnnualReport(tx, unitId, year),
+    redirect: annualReportPath,
+    flash: 'annualReport.said.begun',
+    created: true,
   })
   router.get(one, (ctx) => showReport(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${one}/edit`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => submitText(ctx, deps),
+  router.get(`${one}/print`, async (ctx) => {
+    const {id} = await loadById(deps, annualReports, 'read')(ctx as Ctx)
+    await showIssued(ctx as Ctx, deps, annualReportSheet, id)
   })
-  formRoute(router, {
+  const form = formGroup<AnnualAuditReportTable>(router, deps, {
+    ...group,
+    above: (row, t) => [...aboveReports(t), {label: nameOf(row, t), href: annualReportPath(row.id)}],
+  })
+  form('edit', {
+    path: `${one}/edit`,
+    load: loadById(deps, annualReports, 'draft'),
+    requireOpen({state}) {
+      if (state !== 'draft') throw conflict('annualReport.problem.notADraft')
+    },
+    fields: textFields,
+    values: (row) => row,
+    version: (row) => row.version,
+    page: (row, t) => ({lead: nameOf(row, t)}),
+    view: 'audit/finding/form',
+    async model(_, {page, state}, ctx) {
+      const t = translatorFor(ctx)
+      const theirs = state.detail.theirs as AnnualAuditReportTable | undefined
+      const parts = theirs && typedParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
+      return {...(await page()), theirs: parts?.filter(({text}) => text !== null) ?? null}
+    },
+    run: (tx, {id}, input, {version}) => writeAnnualReport(tx, id, {...input, version}),
+    flash: 'audit.said.edited',
+  })
+  form('proposal', {
     path: `${one}/proposal`,
-    show: (ctx, formState) => showProposal(ctx, deps, formState),
-    submit: (ctx) => submitProposal(ctx, deps),
+    load: loadById(deps, annualReports, 'propose'),
+    ...auditProposal(annualReportPaper.routes, nameOf),
+    run: (tx, {id}, input) => proposeAnnualReport(tx, deps, id, input),
+    flash: 'audit.said.proposed',
   })
 }
 
@@ -64,35 +84,11 @@ async function showReports(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', annualReportsPage(rows, readerOf(ctx, deps)))
 }
 
-async function reportOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditReportTable> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await annualReports.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'draft', 'AnnualAuditReport')) throw forbidden()
-  const now = fiscalYearOf(deps.clock.today())
-  const there = new Set((await visibleAnnualReports(deps.db, ability)).map(({fiscalYear}) => fiscalYear))
-  const years = [now, now - 1, now - 2, now - 3].filter((year) => !there.has(year))
-  show(ctx, deps, 'form', newReportForm(years, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AnnualAuditReport')
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    annualReportPath(await beginAnnualReport(tx, unit.id, readForm(newAnnualReport, ctx.state.body).year)),
-  )
-  return {location, flash: {key: 'annualReport.said.begun'}, created: true}
-}
-
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await reportOf(ctx, deps)
+  const row = await loadById(deps, annualReports, 'read')(ctx)
   const {id, unitId, fiscalYear} = row
-  const read = {
+  const data = {
     row,
     figures: row.figures
       ? (JSON.parse(row.figures) as Figures)
@@ -101,51 +97,5 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await panelsOf(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
     history: await timelineFor(deps, caller, 'AnnualAuditReport', id, lang),
   }
-  show(ctx, deps, 'audit/annual-report/show', annualReportPage(read, readerOf(ctx, deps)))
-}
-
-async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await reportOf(ctx, deps)
-  await showIssued(ctx, deps, annualReportSheet, id)
-}
-
-/** Opens only while the report can be changed, but a refused form is always shown again with what was typed. */
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await reportOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'draft', 'AnnualAuditReport', row)) throw forbidden()
-  if (formState.values === null && row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
-  show(ctx, deps, 'audit/finding/form', annualReportForm(row, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await reportOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await writeAnnualReport(tx, id, readForm(annualReportText, ctx.state.body))
-    return annualReportPath(id)
-  })
-  return {location, flash: {key: 'audit.said.edited'}}
-}
-
-async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await reportOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'propose', 'AnnualAuditReport', row)) throw forbidden()
-  const t = translatorFor(ctx)
-  const back = annualReportPath(row.id)
-  const name = t('annualReport.ofYear', {year: row.fiscalYear})
-  const above = [...aboveReports(t), {label: name, href: back}]
-  show(
-    ctx,
-    deps,
-    'form',
-    proposalForm({name, back, above, routes: annualReportPaper.routes}, formState, t),
-    formState.status,
-  )
-}
-
-async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await reportOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionPath(await proposeAnnualReport(tx, deps, id, readForm(proposal, ctx.state.body))),
-  )
-  return {location, flash: {key: 'audit.said.proposed'}}
+  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, readerOf(ctx, deps)))
 }

@@ -1,9 +1,6 @@
-// The audit unit's annual report: its forms, and the figures taken from the records.
-import {z} from 'zod'
+// The audit unit's annual report: its parts, and the figures taken from the records.
 import type {Day} from '#thai'
-import {optionalText} from '#web/fields'
 import type {AnnualAuditReportTable} from '../tables.ts'
-import {fiscalYear} from '../universe/auditable.ts'
 
 export const annualReportMatter = 'annual-audit-report'
 
@@ -25,22 +22,6 @@ export const typedParts = ['overview', ...lawParts] as const
 
 export const missingOf = (row: Pick<AnnualAuditReportTable, (typeof lawParts)[number]>) =>
   lawParts.filter((part) => (row[part] ?? '') === '')
-
-const version = z.coerce.number().int().catch(0)
-const text = () => optionalText(8000)
-
-export const newAnnualReport = z.object({year: fiscalYear()})
-export const annualReportText = z.object({
-  overview: text(),
-  significantRisks: text(),
-  fraudRisk: text(),
-  complaintSystem: text(),
-  financialControl: text(),
-  lawsuits: text(),
-  version,
-})
-
-export type AnnualReportText = z.output<typeof annualReportText>
 
 export type Counted = {label: string; count: number}
 

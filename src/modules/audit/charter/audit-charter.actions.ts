@@ -3,8 +3,9 @@ import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
+import type {CharterReview, Publication} from './audit-charter.fields.ts'
 import {charters, chartersOf, reviews, supersedeCharters} from './audit-charter.store.ts'
-import {type CharterReview, charterMatter, type Publication} from './audit-charter.ts'
+import {charterMatter} from './audit-charter.ts'
 
 /**
  * Creates the next edition as a draft that starts with the given text.

@@ -2,15 +2,15 @@ import {type Action, can, canSome, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {type FieldDefinition, type FormState, formPage, listPage, type Panel} from '#web'
+import {type FieldDefinition, listPage, type Panel} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {PageReader} from '../reader.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
-import {charterPath, chartersPath, reviewResults} from './audit-charter.ts'
+import {charterPath, chartersPath} from './audit-charter.ts'
 
-const nameOf = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
+export const nameOf = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
 
 const badgeOf = ({state}: AuditCharterTable, t: Translate) => ({
   tone: stateTones[state],
@@ -63,7 +63,7 @@ export function charterPage(
 ) {
   const path = charterPath(row.id)
   const may = (action: Action<'AuditCharter'>) => can(ability, action, 'AuditCharter', row)
-  const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
+  const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   const approved = row.state === 'approved'
   return {
     title: nameOf(row, t),
@@ -102,54 +102,6 @@ export function charterPage(
     history: history.events,
     allHistory: history.all,
   }
-}
-
-/** The form of a new or an existing charter. */
-export function charterForm(
-  key: 'new' | 'edit' | 'publication' | 'review',
-  row: AuditCharterTable | null,
-  text: string,
-  formState: FormState,
-  t: Translate,
-) {
-  const back = row ? charterPath(row.id) : chartersPath
-  const above = [
-    {label: t('audit.charter.one'), href: chartersPath},
-    ...(row ? [{label: nameOf(row, t), href: back}] : []),
-  ]
-  const labels = {
-    title: t(`audit.charter.${key}.title`),
-    lead: t(`audit.charter.${key}.lead`),
-    verb: t(`audit.charter.${key}.submit`),
-  }
-  const action = key === 'publication' || key === 'review' ? `${back}/${key}` : back
-  const version = row ? {version: row.version} : {}
-  return formPage({...labels, above, action, back, ...version}, fieldsOf(key, t), formState, t, {text})
-}
-
-function fieldsOf(key: string, t: Translate): FieldDefinition[] {
-  if (key === 'publication') return publicationFields
-  if (key === 'review')
-    return [
-      {name: 'reviewedOn', kind: 'date', label: 'audit.charter.reviewedOn'},
-      {
-        name: 'result',
-        kind: 'radios',
-        label: 'audit.charter.review.result',
-        options: reviewResults.map((value) => ({value, label: t(`audit.charter.result.${value}`)})),
-      },
-      {name: 'note', kind: 'textarea', label: 'audit.charter.review.note', optional: true, max: 4000},
-    ]
-  return [
-    {
-      name: 'text',
-      kind: 'textarea',
-      label: 'audit.charter.text',
-      help: 'audit.charter.textHelp',
-      max: 60_000,
-      rows: 24,
-    },
-  ]
 }
 
 /** The day and letter by which something was sent to the agencies. */

@@ -4,12 +4,12 @@ import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
+import type {LongTermPlanInput} from './long-term-audit-plan.fields.ts'
 import {lockedLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
   inForceFrom,
   inTheWay,
   itemYears,
-  type LongTermPlanInput,
   longTermMatter,
   type Span,
   whyNotProposed,

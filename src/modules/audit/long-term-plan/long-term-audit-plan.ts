@@ -1,9 +1,6 @@
 // The long-term audit plan: what is audited in which of three to five fiscal years. The governor decides on each
 // edition.
-import {z} from 'zod'
 import type {Message} from '#lib'
-import {choice, choices, optionalText, requiredText, wholeNumber} from '#web/fields'
-import {auditKinds} from '../audit-kind.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 
 export const longTermMatter = 'long-term-audit-plan'
@@ -14,45 +11,9 @@ export const itemPath = (planId: string, id: string): string => `${longTermPlanP
 
 export type Span = Pick<LongTermAuditPlanTable, 'fromYear' | 'toYear'>
 
-const fewestYears = 3
-const mostYears = 5
-
 /** The fiscal years of a plan (Buddhist Era). */
 export const yearsOf = ({fromYear, toYear}: Span): number[] =>
   Array.from({length: toYear - fromYear + 1}, (_, at) => fromYear + at)
-
-const version = z.coerce.number().int().catch(0)
-
-/** A year of the Buddhist Era. Years of another era are refused with an explanation. */
-const fiscalYear = () =>
-  wholeNumber(0, 9999).refine((year) => year >= 2500 && year <= 2700, 'audit.longTerm.problem.year')
-
-const spans = ({fromYear, toYear}: Span): boolean => {
-  const years = toYear - fromYear + 1
-  return years >= fewestYears && years <= mostYears
-}
-
-export const longTermPlanInput = z
-  .object({fromYear: fiscalYear(), toYear: fiscalYear(), strategy: requiredText(20_000), version})
-  .refine(spans, {path: ['toYear'], message: 'audit.longTerm.problem.span'})
-
-export type LongTermPlanInput = Omit<z.output<typeof longTermPlanInput>, 'version'>
-
-/** The form of an item in a plan for these years. */
-export const longTermItemInput = (years: readonly number[]) =>
-  z.object({
-    what: requiredText(255),
-    agencyId: requiredText(26),
-    auditableId: optionalText(26),
-    kind: choice(auditKinds),
-    years: choices(years.map(String))
-      .refine((chosen) => chosen.length > 0, {message: 'form.tooFew', params: {min: 1}})
-      .transform((chosen) => [...new Set(chosen)].map(Number).sort((a, b) => a - b)),
-    why: optionalText(2000),
-    version,
-  })
-
-export type LongTermItemInput = Omit<z.output<ReturnType<typeof longTermItemInput>>, 'version'>
 
 export const itemYears = ({years}: {years: string}): number[] => JSON.parse(years) as number[]
 

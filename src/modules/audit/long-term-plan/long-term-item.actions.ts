@@ -5,7 +5,8 @@ import type {LongTermAuditPlanTable} from '../tables.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems} from '../universe/subject-choice.ts'
 import {longTermPlanFor} from './long-term-audit-plan.actions.ts'
-import {type LongTermItemInput, yearsOf} from './long-term-audit-plan.ts'
+import type {LongTermItemInput} from './long-term-audit-plan.fields.ts'
+import {yearsOf} from './long-term-audit-plan.ts'
 import {items, itemsOf} from './long-term-item.store.ts'
 
 /**

@@ -1,85 +1,96 @@
-import {can, type Deps, type Tx, transact} from '#core'
-import {forbidden, notFound} from '#lib'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {agencies} from '../agencies.ts'
+import {z} from 'zod'
+import type {Deps, Translate} from '#core'
+import {idPattern, notFound} from '#lib'
+import {type Ctx, confirmButton, field, loadById, type Routes, type ShownForm, translatorFor} from '#web'
+import {agencies, agencyOptions} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
-import {readWithSubject} from '../universe/subject-choice.routes.ts'
-import {subjectField} from '../universe/subject-choice.ts'
-import {longTermItemInput, longTermPlanPath, longTermPlansPath, yearsOf} from './long-term-audit-plan.ts'
-import {longTermItemForm} from './long-term-form.page.ts'
+import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
+import {agencyProblems, filledFrom, subjectField} from '../universe/subject-choice.ts'
+import {itemFields, yearsField} from './long-term-audit-plan.fields.ts'
+import {longTermForms, requireDraft} from './long-term-audit-plan.routes.ts'
+import {longTermPlans} from './long-term-audit-plan.store.ts'
+import {itemPath, itemYears, longTermPlansPath, yearsOf} from './long-term-audit-plan.ts'
 import {addLongTermItem, changeLongTermItem, removeLongTermItem} from './long-term-item.actions.ts'
-import {itemsOf} from './long-term-item.store.ts'
-import {longTermDraftOf, longTermPlanOf} from './long-term-plan-of.routes.ts'
+import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
 import {subjectsFor} from './long-term-subjects.store.ts'
 
 const items = `${longTermPlansPath}/:id/items`
 
+/** `item` is null for a new one. `auditable` is the one that a submitted form names. */
+type PlanWithItem = LongTermAuditPlanTable & {item: LongTermItem | null; auditable: AuditableRow | undefined}
+
 /** The items of a long-term plan, which can be changed while it is a draft. */
 export function longTermItemRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = longTermForms(router, deps)
+  const itemForm = {
+    load: (ctx: Ctx) => loadItem(ctx, deps),
+    requireOpen: requireDraft,
+    fields: itemFields,
+    adapt(plan: PlanWithItem, ctx: Ctx) {
+      const body = filledFrom(plan.auditable, ctx.state.body)
+      const filled = (name: 'what' | 'agencyId') =>
+        field.parsedBy(
+          itemFields[name],
+          z.preprocess(() => body[name], itemFields[name].schema),
+        )
+      return {what: filled('what'), agencyId: filled('agencyId'), years: yearsField(yearsOf(plan).map(String))}
+    },
+    widgets: (plan: PlanWithItem, t: Translate, ctx: Ctx) => itemChoices(deps, plan, t, ctx),
+    view: 'audit/long-term-plan/item',
+    model: itemPage,
+    check: ({agencyId}: {agencyId?: string}, {auditable}: PlanWithItem) => agencyProblems(auditable, agencyId),
+  }
+  form('itemNew', {
     path: `${items}/new`,
-    action: items,
-    show: (ctx, formState) => showItem(ctx, deps, formState, null),
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.longTerm.said.itemAdded', async (tx, plan) => {
-        const {version: _, ...input} = await readWithSubject(tx, longTermItemInput(yearsOf(plan)), ctx.state.body)
-        await addLongTermItem(tx, plan.id, input)
-      }),
+    postTo: items,
+    ...itemForm,
+    run: (tx, {id}, input) => addLongTermItem(tx, id, input),
+    flash: 'audit.longTerm.said.itemAdded',
   })
-  formRoute(router, {
+  form('itemEdit', {
     path: `${items}/:item/edit`,
-    action: `${items}/:item`,
-    show: (ctx, formState) => showItem(ctx, deps, formState, String(ctx.params.item)),
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.said.edited', async (tx, plan) =>
-        changeLongTermItem(
-          tx,
-          plan.id,
-          String(ctx.params.item),
-          await readWithSubject(tx, longTermItemInput(yearsOf(plan)), ctx.state.body),
-        ),
-      ),
+    postTo: `${items}/:item`,
+    ...itemForm,
+    values: ({item}) => item && {...item, years: itemYears(item)},
+    version: ({item}) => item?.version,
+    run: (tx, {id}, input, {version, param}) => changeLongTermItem(tx, id, param('item'), {...input, version}),
+    flash: 'audit.said.edited',
   })
-  actionRoute(router, `${items}/:item/removal`, (ctx) =>
-    change(ctx, deps, 'audit.longTerm.said.itemRemoved', (tx, plan) =>
-      removeLongTermItem(tx, plan.id, String(ctx.params.item)),
-    ),
-  )
+  form('itemRemove', {
+    postTo: `${items}/:item/removal`,
+    run: (tx, {id}, _, {param}) => removeLongTermItem(tx, id, param('item')),
+    flash: 'audit.longTerm.said.itemRemoved',
+  })
 }
 
-async function showItem(ctx: Ctx, deps: Deps, formState: FormState, id: string | null): Promise<void> {
-  const plan = await longTermDraftOf(ctx, deps, 'draft', formState)
-  const item = id === null ? null : (await itemsOf(deps.db, plan.id)).find((each) => each.id === id)
+async function loadItem(ctx: Ctx, deps: Deps): Promise<PlanWithItem> {
+  const plan = await loadById(deps, longTermPlans, 'draft')(ctx)
+  const item = ctx.params.item ? (await itemsOf(deps.db, plan.id)).find(({id}) => id === ctx.params.item) : null
   if (item === undefined) throw notFound()
-  const offered = await agencies(deps.db, ctx.state.caller.ability)
-  const things = await subjectsFor(deps.db, plan, item ? [item] : [])
-  const subject = subjectField(things, [item?.auditableId, formState.values?.auditableId], offered)
-  const page = longTermItemForm({plan, item, agencies: offered, subject}, formState, translatorFor(ctx))
-  show(ctx, deps, 'audit/long-term-plan/item', page, formState.status)
+  const id = String(ctx.state.body.auditableId ?? '')
+  const auditable = idPattern.test(id) ? await visibleAuditable(deps.db, ctx.state.caller.ability, id) : undefined
+  return {...plan, item, auditable}
 }
 
-/** Changes the plan named by the address and returns to its page. */
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  flashKey: string,
-  act: (tx: Tx, plan: LongTermAuditPlanTable) => Promise<void>,
-): Promise<Done> {
-  const plan = await longTermPlanOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan', plan)) throw forbidden()
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, plan)
-    return longTermPlanPath(plan.id)
-  })
-  return {location, flash: {key: flashKey}}
+async function itemChoices({db}: Deps, {item, ...plan}: PlanWithItem, t: Translate, {state}: Ctx) {
+  const all = await agencies(db, state.caller.ability)
+  const auditables = await subjectsFor(db, plan, item ? [item] : [])
+  const subject = subjectField(auditables, [item?.auditableId, state.body.auditableId], all)
+  const others = all.filter(({id}) => id !== plan.unitId)
+  const options = agencyOptions(others, item?.agencyId).map((option) =>
+    item?.agencyClosedOn && option.value === item.agencyId
+      ? {...option, label: t('audit.longTerm.item.agencyClosed', {name: option.label})}
+      : option,
+  )
+  return {auditableId: {...subject, help: 'audit.longTerm.item.subjectHelp'}, agencyId: {options}}
+}
+
+async function itemPage({id, item}: PlanWithItem, {page}: ShownForm, ctx: Ctx) {
+  const t = translatorFor(ctx)
+  const button = item && {
+    action: `${itemPath(id, item.id)}/removal`,
+    label: t('audit.longTerm.item.remove'),
+    what: t('audit.longTerm.item.removeWhat', {what: item.what}),
+  }
+  return {...(await page()), removal: button && confirmButton({...button, danger: true}, t)}
 }
