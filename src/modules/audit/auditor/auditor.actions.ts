@@ -2,6 +2,7 @@ import {type Action, can, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Day} from '#thai'
 import {agenciesById} from '../agencies.ts'
+import type {Duty, Training} from './auditor.fields.ts'
 import {
   type AuditorRow,
   acknowledgements,
@@ -11,7 +12,7 @@ import {
   trainings,
   visibleAuditor,
 } from './auditor.store.ts'
-import {type DutyKind, hoursOf, minutesOf} from './auditor.ts'
+import {hoursOf, minutesOf} from './auditor.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
 async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promise<AuditorRow> {
@@ -20,8 +21,6 @@ async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promis
   tx.require(action, 'Auditor', row)
   return row
 }
-
-type Duty = {kind: DutyKind; what: string; agencyId: string | null; fromDay: Day; toDay: Day | null}
 
 /**
  * Records a duty that an auditor has besides auditing.
@@ -44,11 +43,7 @@ export async function finishDuty(tx: Tx, id: string, dutyId: string, end: {toDay
 }
 
 /** @throws Refusal invalid at `heldOn`: in the future */
-export async function recordTraining(
-  tx: Tx,
-  id: string,
-  {topic, heldOn, hours}: {topic: string; heldOn: Day; hours: number},
-): Promise<void> {
+export async function recordTraining(tx: Tx, id: string, {topic, heldOn, hours}: Training): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'train')
   if (heldOn > tx.today) throw invalidField('heldOn', 'audit.problem.notYet')
   const row = {officialId: id, topic, heldOn, minutes: minutesOf(hours)}

@@ -1,21 +1,8 @@
-import {type Action, can, canSome, type Deps, transact} from '#core'
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  panelsOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, panelsOf, type Routes, show} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {readerOf} from '../reader.ts'
 import {standings} from '../standing.ts'
@@ -27,6 +14,7 @@ import {
   recordTraining,
   removeTraining,
 } from './auditor.actions.ts'
+import {checkPeriod, dutyFields, trainingFields} from './auditor.fields.ts'
 import {auditorPage, auditorsPage} from './auditor.page.ts'
 import {
   type AuditorRow,
@@ -36,56 +24,82 @@ import {
   visibleAuditor,
   visibleAuditors,
 } from './auditor.store.ts'
-import {auditorPath, auditorsPath, dutyEnd, newConfirmation, newDuty, newTraining} from './auditor.ts'
-import {confirmationForm, dutyEndForm, dutyForm, trainingForm} from './auditor-form.page.ts'
-
-/** Runs a change on the record named by the address. */
-const change = changing(auditorOf, auditorPath)
+import {auditorPath, auditorsPath} from './auditor.ts'
 
 const one = `${auditorsPath}/:id`
 
+const group = {messages: 'audit', keyOf: (name: string) => `audit.${name}`}
+const listCrumb = (t: Translate) => ({label: t('audit.auditors.title'), href: auditorsPath})
+
 /** The independence of the audit unit and of each of its auditors. */
 export function auditorRoutes(router: Routes, deps: Deps): void {
+  const auditorFor = (action: Action<'Auditor'>) => async (ctx: Ctx) => {
+    const row = await auditorOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
+    return row
+  }
+  const form = formGroup<AuditorRow>(router, deps, {
+    ...group,
+    load: (ctx) => auditorOf(ctx, deps),
+    above: (row, t) => [listCrumb(t), {label: fullName(row), href: auditorPath(row.id)}],
+  })
   router.get(auditorsPath, (ctx) => showAuditors(ctx as Ctx, deps))
   router.get(one, (ctx) => showAuditor(ctx as Ctx, deps))
-  formRoute(router, {
+  form('dutyForm', {
     path: `${one}/duties/new`,
-    action: `${one}/duties`,
-    show: async (ctx, formState) => {
-      const form = dutyForm(agencyOptions(await agencies(deps.db, ctx.state.caller.ability)))
-      await showForm(ctx, deps, {action: 'record', resource: 'duties', form}, formState)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.said.dutyRecorded', (tx, id) => recordDuty(tx, id, readForm(newDuty, ctx.state.body))),
+    postTo: `${one}/duties`,
+    load: auditorFor('record'),
+    fields: dutyFields,
+    widgets: async (_, __, {state}) => ({
+      agencyId: {options: agencyOptions(await agencies(deps.db, state.caller.ability))},
+    }),
+    check: checkPeriod,
+    run: (tx, {id}, input) => recordDuty(tx, id, input),
+    flash: 'audit.said.dutyRecorded',
   })
-  formRoute(router, {
+  form('dutyEnd', {
     path: `${one}/duties/:duty/end`,
-    show: (ctx, formState) => showDutyEnd(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.said.dutyEnded', (tx, id) =>
-        finishDuty(tx, id, String(ctx.params.duty), readForm(dutyEnd, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const row = await auditorFor('record')(ctx)
+      const duty = (await recordsOf(deps.db, [row.id])).duties.find(({id}) => id === ctx.params.duty)
+      if (!duty) throw notFound()
+      return {...row, duty}
+    },
+    fields: {toDay: field.date({label: 'audit.duty.lastDay'})},
+    version: ({duty}) => duty.version,
+    page: ({duty}, t) => ({lead: `${duty.what} · ${t('audit.dutyEnd.lead')}`}),
+    run: (tx, {id, duty}, {toDay}, {version}) => finishDuty(tx, id, duty.id, {toDay, version}),
+    flash: 'audit.said.dutyEnded',
   })
-  formRoute(router, {
+  form('trainingForm', {
     path: `${one}/trainings/new`,
-    action: `${one}/trainings`,
-    show: (ctx, formState) =>
-      showForm(ctx, deps, {action: 'train', resource: 'trainings', form: trainingForm}, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.said.trainingRecorded', (tx, id) =>
-        recordTraining(tx, id, readForm(newTraining, ctx.state.body)),
-      ),
+    postTo: `${one}/trainings`,
+    load: auditorFor('train'),
+    fields: trainingFields,
+    run: (tx, {id}, input) => recordTraining(tx, id, input),
+    flash: 'audit.said.trainingRecorded',
   })
-  actionRoute(router, `${one}/trainings/:training/removal`, (ctx) =>
-    change(ctx, deps, 'audit.said.trainingRemoved', (tx, id) => removeTraining(tx, id, String(ctx.params.training))),
-  )
-  actionRoute(router, `${one}/acknowledgement`, (ctx) =>
-    change(ctx, deps, 'audit.said.acknowledged', (tx, id) => acknowledgeEthics(tx, id)),
-  )
-  formRoute(router, {
+  form('removeTraining', {
+    postTo: `${one}/trainings/:training/removal`,
+    run: (tx, {id}, _, {param}) => removeTraining(tx, id, param('training')),
+    flash: 'audit.said.trainingRemoved',
+  })
+  form('acknowledge', {
+    postTo: `${one}/acknowledgement`,
+    run: (tx, {id}) => acknowledgeEthics(tx, id),
+    flash: 'audit.said.acknowledged',
+  })
+  formGroup(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('confirmation', {
     path: '/audit/units/:id/confirmation',
-    show: (ctx, formState) => showConfirmation(ctx, deps, formState),
-    submit: (ctx) => submitConfirmation(ctx, deps),
+    async load({state, params}: Ctx) {
+      const unit = (await auditUnits(deps.db)).find(({id}) => id === params.id)
+      if (!unit || !can(state.caller.ability, 'read', 'AuditUnit', unit)) throw notFound()
+      if (!can(state.caller.ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
+      return unit
+    },
+    fields: {limits: field.textarea(2000, {label: 'audit.unit.limits', help: 'audit.unit.limitsHelp', optional: true})},
+    run: (tx, {id}, input) => confirmIndependence(tx, id, input),
+    flash: 'audit.said.confirmed',
   })
 }
 
@@ -118,52 +132,12 @@ async function showAuditor(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await auditorOf(ctx, deps)
   const records = await recordsOf(deps.db, [row.id])
-  const read = {
+  const data = {
     row,
     records,
     standing: standings([row.id], records, deps.clock.today()).get(row.id),
     panels: await panelsOf(deps, caller, {subject: 'Auditor', id: row.id}, lang),
     history: await timelineFor(deps, caller, 'Auditor', row.id, lang),
   }
-  show(ctx, deps, 'audit/auditor/show', auditorPage(read, readerOf(ctx, deps)))
-}
-
-type NewForm = {action: Action<'Auditor'>; resource: string; form: typeof trainingForm}
-
-/** Forms are shown only to those who may submit them. */
-async function showForm(ctx: Ctx, deps: Deps, {action, resource, form}: NewForm, formState: FormState): Promise<void> {
-  const row = await auditorOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
-  const back = auditorPath(row.id)
-  const place = {action: `${back}/${resource}`, back, whose: fullName(row)}
-  show(ctx, deps, 'form', form(place, formState, translatorFor(ctx)), formState.status)
-}
-
-async function showDutyEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await auditorOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'record', 'Auditor', row)) throw forbidden()
-  const {duties} = await recordsOf(deps.db, [row.id])
-  const duty = duties.find(({id}) => id === ctx.params.duty)
-  if (!duty) throw notFound()
-  const back = auditorPath(row.id)
-  const place = {action: `${back}/duties/${duty.id}/end`, back, whose: fullName(row), version: duty.version}
-  const page = dutyEndForm(place, formState, translatorFor(ctx))
-  show(ctx, deps, 'form', {...page, lead: `${duty.what} · ${page.lead}`}, formState.status)
-}
-
-async function showConfirmation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  const unit = (await auditUnits(deps.db)).find(({id}) => id === ctx.params.id)
-  if (!unit || !can(ability, 'read', 'AuditUnit', unit)) throw notFound()
-  if (!can(ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
-  const place = {action: `/audit/units/${unit.id}/confirmation`, back: auditorsPath, whose: null}
-  show(ctx, deps, 'form', confirmationForm(place, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitConfirmation(ctx: Ctx, deps: Deps): Promise<Done> {
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await confirmIndependence(tx, String(ctx.params.id), readForm(newConfirmation, ctx.state.body))
-    return auditorsPath
-  })
-  return {location, flash: {key: 'audit.said.confirmed'}}
+  show(ctx, deps, 'audit/auditor/show', auditorPage(data, readerOf(ctx, deps)))
 }

@@ -5,6 +5,7 @@ import {agencies} from '../agencies.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import {approvedItem} from '../plan/annual-audit-plan.store.ts'
 import {requireTeam} from '../team/team.ts'
+import type {Agreement, Planned, SpecialEngagement} from './engagement.fields.ts'
 import {
   engagementSteps,
   engagements,
@@ -13,7 +14,7 @@ import {
   objectives,
   objectivesOf,
 } from './engagement.store.ts'
-import {isOver, type SpecialEngagement} from './engagement.ts'
+import {isOver} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -87,14 +88,10 @@ export async function openSpecial(tx: Tx, unitId: string, input: SpecialEngageme
   return open(tx, {...input, fiscalYear: fiscalYearOf(tx.today), unitId, provinceId: unit.provinceId})
 }
 
-type Planned = {scope: string | null; criteria: string | null; risks: string | null; version: number}
-
 export async function planEngagement(tx: Tx, id: string, {version, ...input}: Planned): Promise<void> {
   const row = await engagementOfTeam(tx, id, version)
   await engagements.change(tx, row, input, 'planned')
 }
-
-type Agreement = {askedBy: string; askedOn: string; scope: string; version: number}
 
 /** For consulting: who asked for it, and the agreed scope. */
 export async function agreeAdvice(tx: Tx, id: string, {version, ...input}: Agreement): Promise<void> {

@@ -1,23 +1,10 @@
-import {type Action, batched, can, canSome, type Deps, type Tx, transact} from '#core'
+import {type Action, batched, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  panelsOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import {agencies} from '../agencies.ts'
+import {type Ctx, field, formGroup, panelsOf, type Routes, show} from '#web'
+import {agencies, agencyOptions} from '../agencies.ts'
 import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
-import {ownAuditUnit} from '../own-unit.ts'
+import {loadOwnUnit} from '../load-own-unit.ts'
 import {readerOf} from '../reader.ts'
 import {
   addObjective,
@@ -30,99 +17,135 @@ import {
   planEngagement,
   removeObjective,
 } from './engagement.actions.ts'
+import {agreementFields, planFields, specialFields} from './engagement.fields.ts'
 import {engagementPage} from './engagement.page.ts'
-import {objectivesOf, visibleEngagement, visibleOrDestroyed} from './engagement.store.ts'
-import {
-  engagementAgreement,
-  engagementAnswer,
-  engagementConclusion,
-  engagementObjective,
-  engagementPath,
-  engagementPlan,
-  engagementsPath,
-  objectiveConclusion,
-  specialEngagement,
-} from './engagement.ts'
-import {
-  agreementForm,
-  answerForm,
-  conclusionForm,
-  objectiveConclusionForm,
-  objectiveForm,
-  ownForm,
-  planForm,
-  specialForm,
-} from './engagement-form.page.ts'
+import {type EngagementRow, objectivesOf, visibleEngagement, visibleOrDestroyed} from './engagement.store.ts'
+import {engagementPath, engagementsPath} from './engagement.ts'
 import {engagementListRoutes} from './engagement-list.routes.ts'
 import {papersIn, readEngagementFile} from './read-engagement.ts'
-import type {EngagementTable} from './tables.ts'
-
-/** Runs a change on the record named by the address. */
-export const changeEngagement = changing(engagementOf, engagementPath)
+import type {EngagementObjectiveTable} from './tables.ts'
 
 const one = `${engagementsPath}/:id`
 
-export function engagementRoutes(router: Routes, deps: Deps): void {
-  engagementListRoutes(router, deps)
-  formRoute(router, {
-    path: `${engagementsPath}/new`,
-    action: engagementsPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
-  })
-  actionRoute(router, `${engagementsPath}/planned/:item`, (ctx) => submitPlanned(ctx, deps))
-  router.get(one, (ctx) => showEngagement(ctx as Ctx, deps))
-  const form = (
-    place: string,
-    action: Action<'Engagement'>,
-    of: Form,
-    act: Act,
-    flashKey = 'audit.said.edited',
-    post = place,
-  ) =>
-    formRoute(router, {
-      path: `${one}${place}`,
-      action: `${one}${post}`,
-      show: (ctx, formState) => showOwnForm(ctx, deps, action, of, formState),
-      submit: (ctx) => changeEngagement(ctx, deps, flashKey, (tx, id) => act(tx, id, ctx)),
-    })
-  form('/plan', 'work', planForm, (tx, id, ctx) => planEngagement(tx, id, readForm(engagementPlan, ctx.state.body)))
-  form('/conclusion', 'work', conclusionForm, (tx, id, ctx) =>
-    concludeEngagement(tx, id, readForm(engagementConclusion, ctx.state.body)),
-  )
-  form('/agreement', 'work', agreementForm, (tx, id, ctx) =>
-    agreeAdvice(tx, id, readForm(engagementAgreement, ctx.state.body)),
-  )
-  form('/answer', 'work', answerForm, (tx, id, ctx) => giveAdvice(tx, id, readForm(engagementAnswer, ctx.state.body)))
-  form(
-    '/objectives/new',
-    'work',
-    () => objectiveForm(null),
-    (tx, id, ctx) => addObjective(tx, id, readForm(engagementObjective, ctx.state.body)),
-    'engagement.said.objectiveAdded',
-    '/objectives',
-  )
-  const objective = (place: string, of: typeof objectiveConclusionForm, act: Act) =>
-    formRoute(router, {
-      path: `${one}/objectives/:objective/${place}`,
-      show: (ctx, formState) => showObjectiveForm(ctx, deps, of, formState),
-      submit: (ctx) => changeEngagement(ctx, deps, 'audit.said.edited', (tx, id) => act(tx, id, ctx)),
-    })
-  objective('edit', objectiveForm, (tx, id, ctx) =>
-    changeObjective(tx, id, String(ctx.params.objective), readForm(engagementObjective, ctx.state.body)),
-  )
-  objective('conclusion', objectiveConclusionForm, (tx, id, ctx) =>
-    changeObjective(tx, id, String(ctx.params.objective), readForm(objectiveConclusion, ctx.state.body)),
-  )
-  actionRoute(router, `${one}/objectives/:objective/removal`, (ctx) =>
-    changeEngagement(ctx, deps, 'engagement.said.objectiveRemoved', (tx, id) =>
-      removeObjective(tx, id, String(ctx.params.objective)),
-    ),
-  )
+const listCrumb = (t: Translate) => ({label: t('engagement.many'), href: engagementsPath})
+
+export const engagementCrumbs = ({id, title}: EngagementRow, t: Translate) => [
+  listCrumb(t),
+  {label: title, href: engagementPath(id)},
+]
+
+/** A `load` for those who may do this with the engagement. */
+export const loadEngagement = (deps: Deps, action: Action<'Engagement'>) => async (ctx: Ctx) => {
+  const engagement = await engagementOf(ctx, deps)
+  if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
+  return engagement
 }
 
-type Act = (tx: Tx, id: string, ctx: Ctx) => Promise<unknown>
-type Form = (of: EngagementTable) => Parameters<typeof ownForm>[1]
+export function engagementRoutes(router: Routes, deps: Deps): void {
+  engagementListRoutes(router, deps)
+  openingRoutes(router, deps)
+  router.get(one, (ctx) => showEngagement(ctx as Ctx, deps))
+  const load = loadEngagement(deps, 'work')
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'engagement',
+    flashOf: () => 'audit.said.edited',
+    load,
+    above: engagementCrumbs,
+  })
+  const ofEngagement = {values: (row: EngagementRow) => row, version: (row: EngagementRow) => row.version}
+  form('plan', {
+    path: `${one}/plan`,
+    ...ofEngagement,
+    fields: planFields,
+    run: (tx, {id}, input, {version}) => planEngagement(tx, id, {...input, version}),
+  })
+  form('conclusion', {
+    path: `${one}/conclusion`,
+    ...ofEngagement,
+    fields: {conclusion: field.textarea(8000, {label: 'engagement.conclusion', rows: 5})},
+    run: (tx, {id}, input, {version}) => concludeEngagement(tx, id, {...input, version}),
+  })
+  form('agreement', {
+    path: `${one}/agreement`,
+    ...ofEngagement,
+    fields: agreementFields,
+    run: (tx, {id}, input, {version}) => agreeAdvice(tx, id, {...input, version}),
+  })
+  form('answer', {
+    path: `${one}/answer`,
+    ...ofEngagement,
+    // programs may send more than the page lets one type
+    fields: {answer: field.textarea(20_000, {label: 'engagement.advice.answer', max: 8000, rows: 10})},
+    run: (tx, {id}, input, {version}) => giveAdvice(tx, id, {...input, version}),
+  })
+
+  const objectiveFields = {objective: field.textarea(2000, {label: 'engagement.objective.one', rows: 3})}
+  const ofObjective = {
+    async load(ctx: Ctx) {
+      const engagement = await load(ctx)
+      const objective = (await objectivesOf(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
+      if (!objective) throw notFound()
+      return {...engagement, objective}
+    },
+    values: ({objective}: {objective: EngagementObjectiveTable}) => objective,
+    version: ({objective}: {objective: EngagementObjectiveTable}) => objective.version,
+  }
+  form('objective', {
+    path: `${one}/objectives/new`,
+    postTo: `${one}/objectives`,
+    fields: objectiveFields,
+    version: () => 0,
+    run: (tx, {id}, input) => addObjective(tx, id, input),
+    flash: 'engagement.said.objectiveAdded',
+  })
+  form('objectiveEdit', {
+    path: `${one}/objectives/:objective/edit`,
+    ...ofObjective,
+    fields: objectiveFields,
+    run: (tx, {id, objective}, input, {version}) => changeObjective(tx, id, objective.id, {...input, version}),
+  })
+  form('objectiveConclusion', {
+    path: `${one}/objectives/:objective/conclusion`,
+    ...ofObjective,
+    fields: {conclusion: field.textarea(4000, {label: 'engagement.objective.conclusion', rows: 5})},
+    run: (tx, {id, objective}, input, {version}) => changeObjective(tx, id, objective.id, {...input, version}),
+  })
+  form('objectiveRemoval', {
+    postTo: `${one}/objectives/:objective/removal`,
+    run: (tx, {id}, _, {param}) => removeObjective(tx, id, param('objective')),
+    flash: 'engagement.said.objectiveRemoved',
+  })
+}
+
+function openingRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<string>(router, deps, {
+    messages: 'engagement',
+    flashOf: () => 'engagement.said.opened',
+    above: (_, t) => [listCrumb(t)],
+  })
+  form('special', {
+    path: `${engagementsPath}/new`,
+    postTo: engagementsPath,
+    load: loadOwnUnit(deps, 'lead', 'Engagement'),
+    fields: specialFields,
+    widgets: async (_, __, {state}) => ({
+      agencyId: {options: agencyOptions(await agencies(deps.db, state.caller.ability))},
+    }),
+    run: (tx, unitId, input) => openSpecial(tx, unitId, input),
+    redirect: engagementPath,
+    created: true,
+  })
+  form('planned', {
+    postTo: `${engagementsPath}/planned/:item`,
+    load({params: {item = ''}}: Ctx) {
+      if (!idPattern.test(item)) throw notFound()
+      return item
+    },
+    run: (tx, item) => openPlanned(tx, item),
+    redirect: engagementPath,
+    created: true,
+  })
+}
 
 /** The engagement named by the address, if this reader may see it. */
 export async function engagementOf(ctx: Ctx, deps: Deps) {
@@ -150,54 +173,6 @@ async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
     timelineFor(deps, caller, 'Engagement', engagement.id, lang, 8),
   ])
   const inPlan = engagement.planItemId === null ? null : engagement.inPlan !== null
-  const read = {engagement, inPlan, file, panels, papers: papersIn(file), history}
-  show(ctx, deps, 'audit/engagement/show', engagementPage(read, reader))
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
-  show(
-    ctx,
-    deps,
-    'form',
-    specialForm(await agencies(deps.db, ability), formState, translatorFor(ctx)),
-    formState.status,
-  )
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'lead', 'Engagement')
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    engagementPath(await openSpecial(tx, unit.id, readForm(specialEngagement, ctx.state.body))),
-  )
-  return {location, flash: {key: 'engagement.said.opened'}, created: true}
-}
-
-async function submitPlanned(ctx: Ctx, deps: Deps): Promise<Done> {
-  const item = String(ctx.params.item)
-  if (!idPattern.test(item)) throw notFound()
-  const location = await transact(deps, callerOf(ctx), async (tx) => engagementPath(await openPlanned(tx, item)))
-  return {location, flash: {key: 'engagement.said.opened'}, created: true}
-}
-
-/** Forms are shown only to those who may submit them. */
-export async function showOwnForm(
-  ctx: Ctx,
-  deps: Deps,
-  action: Action<'Engagement'>,
-  of: Form,
-  formState: FormState,
-): Promise<void> {
-  const engagement = await engagementOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
-  show(ctx, deps, 'form', ownForm(engagement, of(engagement), formState, translatorFor(ctx)), formState.status)
-}
-
-async function showObjectiveForm(ctx: Ctx, deps: Deps, of: typeof objectiveConclusionForm, formState: FormState) {
-  const engagement = await engagementOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  const objective = (await objectivesOf(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
-  if (!objective) throw notFound()
-  show(ctx, deps, 'form', ownForm(engagement, of(objective), formState, translatorFor(ctx)), formState.status)
+  const data = {engagement, inPlan, file, panels, papers: papersIn(file), history}
+  show(ctx, deps, 'audit/engagement/show', engagementPage(data, reader))
 }

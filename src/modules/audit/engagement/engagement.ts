@@ -1,8 +1,5 @@
-// An audit or consulting engagement: its states in order, how it gets from one to the next, and its forms.
-import {z} from 'zod'
+// An audit or consulting engagement: its states in order, and how it gets from one to the next.
 import type {Message} from '#lib'
-import {choice, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
-import {auditKinds} from '../audit-kind.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 export const engagementsPath = '/audit/engagements'
@@ -64,44 +61,3 @@ export function hasReached(engagement: Pick<EngagementTable, 'kind' | 'state'>, 
 
 /** What still prevents the next state, and where to put it right. */
 export type Block = {message: Message; href: string}
-
-const version = z.coerce.number().int().catch(0)
-
-/** Outside the plan: who ordered it, and why. */
-export const specialEngagement = z.object({
-  title: requiredText(240),
-  agencyId: requiredText(26),
-  kind: choice(auditKinds),
-  specialReason: requiredText(2000),
-  specialLetter: optionalText(120),
-  personDays: wholeNumber(1, 2000),
-})
-
-export type SpecialEngagement = z.output<typeof specialEngagement>
-
-/** The plan for the work itself. */
-export const engagementPlan = z.object({
-  scope: optionalText(8000),
-  criteria: optionalText(8000),
-  risks: optionalText(8000),
-  version,
-})
-
-export const engagementObjective = z.object({objective: requiredText(2000), version})
-export const objectiveConclusion = z.object({conclusion: requiredText(4000), version})
-export const engagementConclusion = z.object({conclusion: requiredText(8000), version})
-/** For consulting: who asked for it, and what was agreed. */
-export const engagementAgreement = z.object({
-  askedBy: requiredText(200),
-  askedOn: thaiDate(),
-  scope: requiredText(8000),
-  version,
-})
-
-export const engagementAnswer = z.object({answer: requiredText(20000), version})
-export const cancellation = z.object({reason: requiredText(4000), version})
-
-/** The day a state is entered and, if a letter is sent with it, its number. */
-export const stepTaken = z.object({onDay: thaiDate(), version})
-export const noticeIssued = stepTaken.extend({letter: requiredText(120)})
-export const draftIssued = noticeIssued.extend({responseDueOn: thaiDate()})

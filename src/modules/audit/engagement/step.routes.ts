@@ -4,19 +4,11 @@
 import type {Deps} from '#core'
 import {showIssued} from '#services/documents'
 import {addDays} from '#thai'
-import {type Ctx, formRoute, type Routes} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes} from '#web'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
-import {changeEngagement, engagementOf, showOwnForm} from './engagement.routes.ts'
-import {cancellation, draftIssued, engagementsPath, noticeIssued, stepTaken} from './engagement.ts'
-import {
-  cancellationForm,
-  closureForm,
-  draftReportForm,
-  fieldworkEndForm,
-  noticeForm,
-  startForm,
-} from './engagement-form.page.ts'
+import {engagementCrumbs, engagementOf, loadEngagement} from './engagement.routes.ts'
+import type {EngagementRow} from './engagement.store.ts'
+import {engagementsPath} from './engagement.ts'
 import {noticeLetter} from './notice.page.ts'
 import {
   cancelEngagement,
@@ -32,58 +24,68 @@ const one = `${engagementsPath}/:id`
 /** How many days an agency has to answer, unless the letter names another date. The setting that rule IA-18 checks. */
 const usualAnswerDays = 30
 
+const dayOf = (step: string) => field.date({label: `engagement.form.${step}.day`})
+const letter = field.text(120, {label: 'engagement.form.letter'})
+
 export function stepRoutes(router: Routes, deps: Deps): void {
-  const today = () => deps.clock.today()
-  const step = (place: string, form: Parameters<typeof showOwnForm>[3], flashKey: string, act: Act) =>
-    formRoute(router, {
-      path: `${one}${place}`,
-      show: (ctx, formState) => showOwnForm(ctx, deps, 'lead', form, formState),
-      submit: (ctx) => changeEngagement(ctx, deps, flashKey, (tx, id) => act(tx, id, ctx)),
-    })
-  step(
-    '/notice',
-    () => noticeForm(today()),
-    'engagement.said.notified',
-    async (tx, id, ctx) => {
-      await issueNotice(tx, deps, id, readForm(noticeIssued, ctx.state.body))
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'engagement',
+    load: loadEngagement(deps, 'lead'),
+    above: engagementCrumbs,
+  })
+  const step = {
+    values() {
+      const onDay = deps.clock.today()
+      return {onDay, responseDueOn: addDays(onDay, usualAnswerDays)}
+    },
+    version: (row: EngagementRow) => row.version,
+  }
+  form('notice', {
+    path: `${one}/notice`,
+    ...step,
+    fields: {onDay: dayOf('notice'), letter},
+    async run(tx, {id}, input, {version}) {
+      await issueNotice(tx, deps, id, {...input, version})
       // a programme that was signed before the notice takes effect with it
       await approveWhereFree(tx, {id})
     },
-  )
-  step(
-    '/start',
-    () => startForm(today()),
-    'engagement.said.started',
-    (tx, id, ctx) => startFieldwork(tx, id, readForm(stepTaken, ctx.state.body)),
-  )
-  step(
-    '/fieldwork-end',
-    () => fieldworkEndForm(today()),
-    'engagement.said.fieldworkEnded',
-    (tx, id, ctx) => endFieldwork(tx, id, readForm(stepTaken, ctx.state.body)),
-  )
-  step(
-    '/draft-report',
-    () => draftReportForm(today(), addDays(today(), usualAnswerDays)),
-    'engagement.said.draftIssued',
-    (tx, id, ctx) => issueDraft(tx, deps, id, readForm(draftIssued, ctx.state.body)),
-  )
-  step(
-    '/closure',
-    () => closureForm(today()),
-    'engagement.said.closed',
-    (tx, id, ctx) => closeEngagement(tx, id, readForm(stepTaken, ctx.state.body)),
-  )
-  step(
-    '/cancellation',
-    () => cancellationForm,
-    'engagement.said.cancelled',
-    (tx, id, ctx) => cancelEngagement(tx, id, readForm(cancellation, ctx.state.body)),
-  )
+    flash: 'engagement.said.notified',
+  })
+  for (const [name, path, action, flash] of [
+    ['start', 'start', startFieldwork, 'engagement.said.started'],
+    ['fieldworkEnd', 'fieldwork-end', endFieldwork, 'engagement.said.fieldworkEnded'],
+    ['closure', 'closure', closeEngagement, 'engagement.said.closed'],
+  ] as const)
+    form(name, {
+      path: `${one}/${path}`,
+      ...step,
+      fields: {onDay: dayOf(name)},
+      run: (tx, {id}, {onDay}, {version}) => action(tx, id, {onDay, version}),
+      flash,
+    })
+  form('draftReport', {
+    path: `${one}/draft-report`,
+    ...step,
+    fields: {
+      onDay: dayOf('draftReport'),
+      letter,
+      responseDueOn: field.date({
+        label: 'engagement.form.draftReport.due',
+        help: 'engagement.form.draftReport.dueHelp',
+      }),
+    },
+    run: (tx, {id}, input, {version}) => issueDraft(tx, deps, id, {...input, version}),
+    flash: 'engagement.said.draftIssued',
+  })
+  form('cancellation', {
+    path: `${one}/cancellation`,
+    ...step,
+    fields: {reason: field.textarea(4000, {label: 'engagement.form.cancellation.reason'})},
+    run: (tx, {id}, {reason}, {version}) => cancelEngagement(tx, id, {reason, version}),
+    flash: 'engagement.said.cancelled',
+  })
   router.get(`${one}/notice/print`, (ctx) => showNotice(ctx as Ctx, deps))
 }
-
-type Act = (tx: Parameters<Parameters<typeof changeEngagement>[3]>[0], id: string, ctx: Ctx) => Promise<unknown>
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {id} = await engagementOf(ctx, deps)

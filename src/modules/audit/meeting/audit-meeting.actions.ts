@@ -1,8 +1,8 @@
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
+import type {MeetingInput} from './audit-meeting.fields.ts'
 import {meetings} from './audit-meeting.store.ts'
-import type {MeetingInput} from './audit-meeting.ts'
 
 /** @throws Refusal invalid at `heldOn`: in the future */
 function assertHeld(tx: Tx, {heldOn}: Pick<MeetingInput, 'heldOn'>): void {

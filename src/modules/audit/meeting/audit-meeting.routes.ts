@@ -1,62 +1,85 @@
-import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {can, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, show} from '#web'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {above, assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
 import {changeMeeting, recordMeeting, removeMeeting} from './audit-meeting.actions.ts'
-import {meetingPage, meetingsPage} from './audit-meeting.page.ts'
+import {meetingFields} from './audit-meeting.fields.ts'
+import {meetingsPage} from './audit-meeting.page.ts'
 import {meetingSheet} from './audit-meeting.paper.ts'
 import {meetingOf, meetingsOf} from './audit-meeting.store.ts'
-import {meetingForm, meetingsPath} from './audit-meeting.ts'
-
-/** Runs a change on the record named by the address. */
-const change = changing(engagementOf, meetingsPath, 'programme.meeting.said.')
+import {meetingsPath} from './audit-meeting.ts'
 
 const base = `${engagementsPath}/:id/meetings`
 const one = `${base}/:meeting`
 
 /** Opening and closing meetings of an engagement, with their minutes. */
 export function meetingRoutes(router: Routes, deps: Deps): void {
-  router.get(base, (ctx) => showMeetings(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${base}/new`,
-    action: base,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'recorded', (tx, id) => recordMeeting(tx, id, readForm(meetingForm, ctx.state.body))),
+  async function load(ctx: Ctx) {
+    const engagement = await engagementOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
+    return engagement
+  }
+  /** The forms are shown only to the team, and only until the engagement is over. */
+  async function fileOfTeam(engagement: EngagementRow, ctx: Ctx) {
+    const file = await readEngagementFile(deps.db, engagement, deps.clock.today())
+    assertWorks({engagement, file}, engagementReaderOf(ctx, deps))
+    return file
+  }
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'programme.meeting',
+    keyOf: (name) => `programme.meeting.${name}`,
+    load,
+    above: (row, t) => [...above(row, t), {label: t('programme.meeting.many'), href: meetingsPath(row.id)}],
   })
-  formRoute(router, {
+  router.get(base, (ctx) => showMeetings(ctx as Ctx, deps))
+  form('new', {
+    path: `${base}/new`,
+    postTo: base,
+    fields: meetingFields,
+    async values(engagement, ctx) {
+      const {small} = await fileOfTeam(engagement, ctx)
+      // an audit has one opening meeting, so the next one is most likely the closing meeting
+      return {kind: small.meeting.some(({more}) => more === 'opening') ? 'closing' : 'opening'}
+    },
+    version: () => 0,
+    page: (_, t) => ({lead: t('programme.meeting.lead')}),
+    run: (tx, {id}, input, {version}) => recordMeeting(tx, id, {...input, version}),
+    flash: 'programme.meeting.said.recorded',
+  })
+  form('edit', {
     path: `${one}/edit`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'changed', (tx, id) =>
-        changeMeeting(tx, id, String(ctx.params.meeting), readForm(meetingForm, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const engagement = await load(ctx)
+      const meeting = await meetingOf(deps.db, engagement.id, String(ctx.params.meeting))
+      if (!meeting) throw notFound()
+      return {...engagement, meeting}
+    },
+    fields: meetingFields,
+    async values(row, ctx) {
+      await fileOfTeam(row, ctx)
+      return row.meeting
+    },
+    version: ({meeting}) => meeting.version,
+    page: (_, t) => ({lead: t('programme.meeting.lead')}),
+    run: (tx, {id, meeting}, input, {version}) => changeMeeting(tx, id, meeting.id, {...input, version}),
+    flash: 'programme.meeting.said.changed',
   })
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  actionRoute(router, `${one}/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (tx, id) => removeMeeting(tx, id, String(ctx.params.meeting))),
-  )
+  form('remove', {
+    postTo: `${one}/removal`,
+    run: (tx, {id}, _, {param}) => removeMeeting(tx, id, param('meeting')),
+    flash: 'programme.meeting.said.removed',
+  })
 }
 
 async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await fileOf(ctx, deps)
-  const rows = await meetingsOf(deps.db, read.engagement.id)
-  show(ctx, deps, 'audit/meeting/index', meetingsPage(read, rows, engagementReaderOf(ctx, deps)))
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const read = await fileOf(ctx, deps)
-  assertWorks(read, engagementReaderOf(ctx, deps))
-  const {engagement, file} = read
-  const {meeting} = ctx.params
-  const row = meeting ? await meetingOf(deps.db, engagement.id, meeting) : null
-  if (row === undefined) throw notFound()
-  // an audit has one opening meeting, so the next one is most likely the closing meeting
-  const kind = file.small.meeting.some(({more}) => more === 'opening') ? 'closing' : 'opening'
-  show(ctx, deps, 'form', meetingPage({engagement, row, kind}, formState, translatorFor(ctx)), formState.status)
+  const data = await fileOf(ctx, deps)
+  const rows = await meetingsOf(deps.db, data.engagement.id)
+  show(ctx, deps, 'audit/meeting/index', meetingsPage(data, rows, engagementReaderOf(ctx, deps)))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {agencies} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
 import {kin} from './auditor-kin.store.ts'
-import type {relations} from './auditor-kin.ts'
+import type {NewKin} from './team.fields.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
 async function auditorFor(tx: Tx, officialId: string, action: Action<'AuditorKin'>): Promise<AuditorRow> {
@@ -13,8 +13,6 @@ async function auditorFor(tx: Tx, officialId: string, action: Action<'AuditorKin
   tx.require(action, 'AuditorKin', {officialId, unitId: row.unitId})
   return row
 }
-
-type NewKin = {relation: (typeof relations)[number]; name: string; agencyId: string; post: string | null}
 
 /** Records a relative of an auditor who works at an agency. @throws Refusal invalid at `agencyId` */
 export async function recordKin(tx: Tx, officialId: string, input: NewKin): Promise<void> {

@@ -1,35 +1,50 @@
-import {type Action, can, type Deps, recordSeen, type Tx, transact} from '#core'
+import {type Action, can, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
-import {agencies} from '../agencies.ts'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {agencies, agencyOptions} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
 import {auditorsPath} from '../auditor/auditor.ts'
 import {readerOf} from '../reader.ts'
 import {endKin, noteKinViewed, recordKin} from './auditor-kin.actions.ts'
-import {kinEndForm, kinPage, newKinForm} from './auditor-kin.page.ts'
+import {auditorCrumbs, kinPage} from './auditor-kin.page.ts'
 import {kinOf} from './auditor-kin.store.ts'
-import {kinEnd, kinPath, newKin} from './auditor-kin.ts'
+import {kinPath} from './auditor-kin.ts'
+import {kinFields} from './team.fields.ts'
 
 const kin = `${auditorsPath}/:id/kin`
 
 /** The relatives of an auditor, shown to him and to the head of his unit. */
 export function auditorKinRoutes(router: Routes, deps: Deps): void {
-  router.get(kin, (ctx) => showKin(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${kin}/new`,
-    action: kin,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'team.said.kinRecorded', (tx, id) => recordKin(tx, id, readForm(newKin, ctx.state.body))),
+  const form = formGroup<AuditorRow>(router, deps, {
+    messages: 'team',
+    load: (ctx) => auditorOf(ctx, deps, 'edit'),
+    above: (row, t) => [...auditorCrumbs(row, t), {label: t('team.kinPage.title'), href: kinPath(row.id)}],
   })
-  formRoute(router, {
+  router.get(kin, (ctx) => showKin(ctx as Ctx, deps))
+  form('kin', {
+    path: `${kin}/new`,
+    postTo: kin,
+    fields: kinFields,
+    widgets: async (_, __, {state}) => ({
+      agencyId: {options: agencyOptions(await agencies(deps.db, state.caller.ability))},
+    }),
+    version: () => 0,
+    run: (tx, {id}, input) => recordKin(tx, id, input),
+    flash: 'team.said.kinRecorded',
+  })
+  form('kinEnd', {
     path: `${kin}/:kin/end`,
-    show: (ctx, formState) => showEnd(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'team.said.kinEnded', (tx, id) =>
-        endKin(tx, id, String(ctx.params.kin), readForm(kinEnd, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const row = await auditorOf(ctx, deps, 'edit')
+      const relative = (await kinOf(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
+      if (!relative) throw notFound()
+      return {...row, relative}
+    },
+    fields: {endedOn: field.date({label: 'team.field.kinLastDay'})},
+    values: () => ({endedOn: deps.clock.today()}),
+    version: ({relative}) => relative.version,
+    run: (tx, {id, relative}, {endedOn}, {version}) => endKin(tx, id, relative.id, {endedOn, version}),
+    flash: 'team.said.kinEnded',
   })
 }
 
@@ -51,31 +66,4 @@ async function showKin(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   if (caller.actor.officialId !== row.id) await recordSeen(deps, caller, (tx) => noteKinViewed(tx, row.id))
   show(ctx, deps, 'audit/auditor/kin', kinPage(row, await kinOf(deps.db, row.id), readerOf(ctx, deps)))
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await auditorOf(ctx, deps, 'edit')
-  const all = await agencies(deps.db, ctx.state.caller.ability)
-  show(ctx, deps, 'form', newKinForm(row, all, formState, translatorFor(ctx)), formState.status)
-}
-
-async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await auditorOf(ctx, deps, 'edit')
-  const one = (await kinOf(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
-  if (!one) throw notFound()
-  show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), formState, translatorFor(ctx)), formState.status)
-}
-
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  flashKey: string,
-  act: (tx: Tx, id: string) => Promise<void>,
-): Promise<Done> {
-  const row = await auditorOf(ctx, deps, 'edit')
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, row.id)
-    return kinPath(row.id)
-  })
-  return {location, flash: {key: flashKey}}
 }

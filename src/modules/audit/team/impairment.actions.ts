@@ -7,6 +7,7 @@ import {engagementFor} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {impairments, impairmentsOf} from './impairment.store.ts'
 import {type Impairment, keyOf} from './impairment.ts'
+import type {Disclosure} from './team.fields.ts'
 
 /**
  * Declares an impairment of the auditor's own objectivity. Nobody can do this for him.
@@ -43,8 +44,6 @@ export async function endImpairment(
   await impairments.change(tx, impairment, {endedOn, endReason}, 'ended', more)
   engagements.tell(tx, row, 'impairment-ended', {after: {auditor: tx.actor.name, toDay: endedOn}})
 }
-
-type Disclosure = {safeguard: string; disclosureLetter: string; disclosedOn: Day; version: number}
 
 /**
  * Records that the chief auditor disclosed his own impairment to the governor, and how the work is safeguarded.

@@ -9,12 +9,11 @@ import {engagementFor} from '../engagement/engagement.actions.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import type {EngagementMemberTable} from '../engagement/tables.ts'
 import {impairmentsOf} from './impairment.store.ts'
+import type {NewMember, NewPeer} from './team.fields.ts'
 import {members, membersOf, officialOfAccount, peers, peersOf} from './team.store.ts'
 import {isOn, isOnFrom, type memberRoles, overlaps} from './team.ts'
 
 type MemberRole = (typeof memberRoles)[number]
-
-type NewMember = {officialId: string; role: MemberRole; fromDay: Day}
 
 /**
  * Adds an auditor of the unit to the team from a day on.
@@ -86,8 +85,6 @@ const namesOf = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<st
     tx.db,
     some.map(({officialId}) => officialId),
   )
-
-type NewPeer = {accountName: string; office: string; fromDay: Day; toDay: Day | null}
 
 const role = 'peer-reviewer'
 

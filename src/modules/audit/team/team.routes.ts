@@ -1,21 +1,12 @@
-import {type Action, can, type Deps, type Subject, type Tx, transact} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {fullName} from '#thai'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
-import {engagementOf} from '../engagement/engagement.routes.ts'
+import {engagementCrumbs, engagementOf, loadEngagement} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {readerOf} from '../reader.ts'
@@ -25,175 +16,169 @@ import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
 import {assignMember, changeLead, endPeer, namePeer, removeMember} from './team.actions.ts'
+import {disclosureFields, memberFields, peerFields} from './team.fields.ts'
 import {sayLeftOpen, teamPage} from './team.page.ts'
-import {
-  declarationEnd,
-  leadChange,
-  memberRemoval,
-  newDeclaration,
-  newDisclosure,
-  newMember,
-  newPeer,
-  peerEnd,
-  teamPath,
-} from './team.ts'
-import {
-  declarationEndForm,
-  declarationForm,
-  disclosureForm,
-  memberForm,
-  peerEndForm,
-  peerForm,
-  removalForm,
-  type TeamForm,
-  teamForm,
-} from './team-form.page.ts'
+import {membersOf, peersOf} from './team.store.ts'
+import {teamPath} from './team.ts'
 
 const team = `${engagementsPath}/:id/team`
 
 export function teamRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const load = loadEngagement(deps, 'lead')
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'team',
+    load,
+    above: (row, t) => [...engagementCrumbs(row, t), {label: t('team.title'), href: teamPath(row.id)}],
+  })
   router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
-  const form = (place: string, post: string, flashKey: string, of: Form, act: Act) =>
-    formRoute(router, {
-      path: `${team}${place}`,
-      action: `${team}${post}`,
-      show: (ctx, formState) => showForm(ctx, deps, of, formState),
-      submit: (ctx) => changeTeam(ctx, deps, flashKey, act),
-    })
-  form('/members/new', '/members', 'team.said.assigned', newMemberForm, (tx, id, ctx) =>
-    assignMember(tx, id, readForm(newMember, ctx.state.body)),
-  )
-  actionRoute(router, `${team}/members/:member/lead`, (ctx) =>
-    changeTeam(ctx, deps, 'team.said.leadChanged', (tx, id) =>
-      changeLead(tx, id, String(ctx.params.member), readForm(leadChange, ctx.state.body)),
-    ),
-  )
-  const removal = '/members/:member/removal'
-  form(removal, removal, 'team.said.removed', memberRemovalForm, (tx, id, ctx) =>
-    removeMember(tx, id, String(ctx.params.member), readForm(memberRemoval, ctx.state.body)),
-  )
-  form('/impairments/new', '/impairments', 'team.said.declared', ownDeclarationForm, (tx, id, ctx) =>
-    declareImpairment(tx, id, readForm(newDeclaration, ctx.state.body)),
-  )
-  const end = '/impairments/:impairment/end'
-  form(end, end, 'team.said.ended', ownEndForm, (tx, id, ctx) =>
-    endImpairment(tx, id, String(ctx.params.impairment), readForm(declarationEnd, ctx.state.body)),
-  )
-  const disclosure = '/impairments/:impairment/disclosure'
-  form(disclosure, disclosure, 'team.said.disclosed', ownDisclosureForm, (tx, id, ctx) =>
-    discloseImpairment(tx, id, String(ctx.params.impairment), readForm(newDisclosure, ctx.state.body)),
-  )
-  router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx as Ctx, deps))
-  form(
-    '/peers/new',
-    '/peers',
-    'team.said.peerNamed',
-    async (context) => {
-      allowed(context, 'lead', 'Engagement', context.engagement)
-      return peerForm(context.today)
+  form('member', {
+    path: `${team}/members/new`,
+    postTo: `${team}/members`,
+    fields: memberFields,
+    widgets: async (row, t, ctx) => ({officialId: {options: await auditorOptions(ctx, deps, row, t)}}),
+    values: () => ({role: 'member', fromDay: clock.today()}),
+    version: () => 0,
+    run: (tx, {id}, input) => assignMember(tx, id, input),
+    flash: 'team.said.assigned',
+  })
+  form('lead', {
+    postTo: `${team}/members/:member/lead`,
+    run: (tx, {id}, _, {version, param}) => changeLead(tx, id, param('member'), {version}),
+    flash: 'team.said.leadChanged',
+  })
+  form('removal', {
+    path: `${team}/members/:member/removal`,
+    async load(ctx: Ctx) {
+      const engagement = await load(ctx)
+      const member = (await membersOf(db, engagement.id)).find(({id}) => id === ctx.params.member)
+      if (!member) throw notFound()
+      return {...engagement, member}
     },
-    (tx, id, ctx) => namePeer(tx, id, readForm(newPeer, ctx.state.body)),
-  )
-  const peer = '/peers/:peer/end'
-  form(peer, peer, 'team.said.peerEnded', endOfPeerForm, (tx, id, ctx) =>
-    endPeer(tx, id, String(ctx.params.peer), readForm(peerEnd, ctx.state.body)),
-  )
+    fields: {
+      toDay: field.date({label: 'team.field.lastDay'}),
+      reason: field.textarea(2000, {help: 'team.field.reasonHelp'}),
+    },
+    values: () => ({toDay: clock.today()}),
+    version: ({member}) => member.version,
+    async page({member, ...engagement}, t, ctx) {
+      const data = await readTeam(db, ctx.state.caller.ability, engagement, clock.today())
+      const name = data.file.small.member.find(({id}) => id === member.id)?.whoName ?? ''
+      const what = sayLeftOpen(leftOpenBy(data, member.officialId, clock.today()), t).join(' · ')
+      const lead = `${t('team.form.removal.lead')} ${t('team.form.removal.who', {name})}`
+      return {lead: what ? `${lead} ${t('team.leftOpen', {what})}` : lead}
+    },
+    run: (tx, {id, member}, input, {version}) => removeMember(tx, id, member.id, {...input, version}),
+    flash: 'team.said.removed',
+  })
+  form('declaration', {
+    path: `${team}/impairments/new`,
+    postTo: `${team}/impairments`,
+    load: (ctx: Ctx) => engagementForOwn(ctx, deps, 'declare'),
+    fields: {what: field.textarea(2000, {help: 'team.field.whatHelp'}), declaredOn: field.date()},
+    values: () => ({declaredOn: clock.today()}),
+    version: () => 0,
+    run: (tx, {id}, input) => declareImpairment(tx, id, input),
+    flash: 'team.said.declared',
+  })
+  form('declarationEnd', {
+    path: `${team}/impairments/:impairment/end`,
+    async load(ctx: Ctx) {
+      const engagement = await engagementOf(ctx, deps)
+      const impairment = await impairmentById(db, engagement.id, String(ctx.params.impairment))
+      if (impairment?.kind !== 'declared') throw notFound()
+      const subject = {officialId: impairment.officialId, unitId: engagement.unitId}
+      if (!can(ctx.state.caller.ability, 'declare', 'Impairment', subject)) throw forbidden()
+      return {...engagement, impairment}
+    },
+    fields: {endedOn: field.date({label: 'team.field.impairedUntil'}), endReason: field.textarea(2000)},
+    values: () => ({endedOn: clock.today()}),
+    version: ({impairment}) => impairment.version,
+    run: (tx, {id, impairment}, input, {version}) => endImpairment(tx, id, impairment.id, {...input, version}),
+    flash: 'team.said.ended',
+  })
+  form('disclosure', {
+    path: `${team}/impairments/:impairment/disclosure`,
+    async load(ctx: Ctx) {
+      const engagement = await engagementForOwn(ctx, deps, 'disclose')
+      const own = await impairmentsOf(db, engagement, [ctx.state.caller.actor.officialId ?? ''], clock.today())
+      const impairment = own.find((each) => keyOf(each) === ctx.params.impairment)
+      if (!impairment) throw notFound()
+      return {...engagement, impairment}
+    },
+    fields: disclosureFields,
+    values: () => ({disclosedOn: clock.today()}),
+    version: ({impairment}) => impairment.row?.version ?? 0,
+    page: ({impairment: {message}}, t) => ({
+      lead: `${t('team.form.disclosure.lead')} ${t(message.key, message.values)}`,
+    }),
+    run: (tx, {id, impairment}, input, {version}) => discloseImpairment(tx, id, keyOf(impairment), {...input, version}),
+    flash: 'team.said.disclosed',
+  })
+  router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx as Ctx, deps))
+  form('peer', {
+    path: `${team}/peers/new`,
+    postTo: `${team}/peers`,
+    fields: peerFields,
+    values: () => ({fromDay: clock.today()}),
+    version: () => 0,
+    check: checkPeriod,
+    run: (tx, {id}, input) => namePeer(tx, id, input),
+    flash: 'team.said.peerNamed',
+  })
+  form('peerEnd', {
+    path: `${team}/peers/:peer/end`,
+    async load(ctx: Ctx) {
+      const engagement = await load(ctx)
+      const peer = (await peersOf(db, engagement.id)).find(({id}) => id === ctx.params.peer)
+      if (!peer) throw notFound()
+      return {...engagement, peer}
+    },
+    fields: {reason: field.textarea(2000)},
+    version: ({peer}) => peer.version,
+    run: (tx, {id, peer}, {reason}, {version}) => endPeer(tx, id, peer.id, {reason, version}),
+    flash: 'team.said.peerEnded',
+  })
 }
 
-type Act = (tx: Tx, id: string, ctx: Ctx) => Promise<unknown>
+/** The engagement, for a reader who may do this with an impairment of his own. */
+async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment'>): Promise<EngagementRow> {
+  const {ability, actor} = ctx.state.caller
+  const engagement = await engagementOf(ctx, deps)
+  if (!can(ability, action, 'Impairment', {officialId: actor.officialId, unitId: engagement.unitId})) throw forbidden()
+  return engagement
+}
 
-/** What a form needs: the engagement and the reader. */
-type TeamContext = ReturnType<typeof readerOf> & {ctx: Ctx; deps: Deps; engagement: EngagementRow; ownId: string | null}
-
-/** The form, for those who may submit it. @throws Refusal forbidden, not-found */
-type Form = (asked: TeamContext) => Promise<TeamForm>
+/** Shows what bars each auditor before anybody chooses him. */
+async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
+  const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
+  const auditors = all.filter(({unitId}) => unitId === engagement.unitId)
+  const ids = auditors.map(({id}) => id)
+  const tied = await tiedAuditors(deps, engagement, auditors)
+  const impairments = await impairmentsOf(deps.db, engagement, ids, deps.clock.today())
+  return auditors.map((auditor) => {
+    const barred = impairments.find(({officialId, bars}) => officialId === auditor.id && bars)
+    return {
+      value: auditor.id,
+      label: fullName(auditor),
+      ...(tied.has(auditor.id) && {help: t('interest.tied.declare')}),
+      ...(barred && {help: t('team.problem.barred', {why: barred.message.key, ...barred.message.values})}),
+    }
+  })
+}
 
 async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
   const reader = readerOf(ctx, deps)
-  const read = await readTeam(deps.db, reader.ability, engagement, reader.today)
+  const data = await readTeam(deps.db, reader.ability, engagement, reader.today)
   const ownId = ctx.state.caller.actor.officialId
   const leads = can(reader.ability, 'lead', 'Engagement', engagement)
   const tied = await tiedAuditors(
     deps,
     engagement,
-    read.auditors.filter(({id}) => leads || id === ownId),
+    data.auditors.filter(({id}) => leads || id === ownId),
   )
-  show(ctx, deps, 'audit/engagement/team', teamPage(read, tied, ownId, reader))
-}
-
-async function showForm(ctx: Ctx, deps: Deps, of: Form, formState: FormState): Promise<void> {
-  const engagement = await engagementOf(ctx, deps)
-  const {officialId} = ctx.state.caller.actor
-  const form = await of({ctx, deps, engagement, ownId: officialId, ...readerOf(ctx, deps)})
-  show(ctx, deps, 'form', teamForm(engagement, form, formState, translatorFor(ctx)), formState.status)
-}
-
-function allowed<S extends Subject>(
-  {ability}: Pick<TeamContext, 'ability'>,
-  action: Action<S>,
-  subject: S,
-  row: object,
-): void {
-  if (!can(ability, action, subject, row)) throw forbidden()
-}
-
-async function newMemberForm(context: TeamContext): Promise<TeamForm> {
-  const {deps, ability, engagement, today, t} = context
-  allowed(context, 'lead', 'Engagement', engagement)
-  const auditors = (await visibleAuditors(deps.db, ability)).filter(({unitId}) => unitId === engagement.unitId)
-  const ids = auditors.map(({id}) => id)
-  const tied = await tiedAuditors(deps, engagement, auditors)
-  return memberForm(auditors, await impairmentsOf(deps.db, engagement, ids, today), tied, today, t)
-}
-
-async function memberRemovalForm(context: TeamContext): Promise<TeamForm> {
-  const {ctx, deps, ability, engagement, today, t} = context
-  allowed(context, 'lead', 'Engagement', engagement)
-  const read = await readTeam(deps.db, ability, engagement, today)
-  const member = read.file.small.member.find(({id}) => id === ctx.params.member)
-  if (!member) throw notFound()
-  const open = sayLeftOpen(leftOpenBy(read, member.who ?? '', today), t)
-  const also = [
-    t('team.form.removal.who', {name: member.whoName ?? ''}),
-    ...(open.length > 0 ? [t('team.leftOpen', {what: open.join(' · ')})] : []),
-  ]
-  return removalForm(member, also, today)
-}
-
-async function ownDeclarationForm(context: TeamContext): Promise<TeamForm> {
-  const {engagement, ownId, today} = context
-  allowed(context, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
-  return declarationForm(today)
-}
-
-async function ownEndForm(context: TeamContext): Promise<TeamForm> {
-  const {ctx, deps, engagement, today} = context
-  const row = await impairmentById(deps.db, engagement.id, String(ctx.params.impairment))
-  if (row?.kind !== 'declared') throw notFound()
-  allowed(context, 'declare', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})
-  return declarationEndForm(row, today)
-}
-
-async function ownDisclosureForm(context: TeamContext): Promise<TeamForm> {
-  const {ctx, deps, engagement, ownId, today, t} = context
-  allowed(context, 'disclose', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
-  const key = String(ctx.params.impairment)
-  const impairment = (await impairmentsOf(deps.db, engagement, [ownId ?? ''], today)).find(
-    (each) => keyOf(each) === key,
-  )
-  if (!impairment) throw notFound()
-  const what = t(impairment.message.key, impairment.message.values)
-  return disclosureForm(key, impairment.row?.version ?? 0, what, today)
-}
-
-async function endOfPeerForm(context: TeamContext): Promise<TeamForm> {
-  const {ctx, deps, engagement, today} = context
-  allowed(context, 'lead', 'Engagement', engagement)
-  const {file} = await readTeam(deps.db, context.ability, engagement, today)
-  const peer = file.small.peer.find(({id}) => id === ctx.params.peer)
-  if (!peer) throw notFound()
-  return peerEndForm(peer)
+  show(ctx, deps, 'audit/engagement/team', teamPage(data, tied, ownId, reader))
 }
 
 async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
@@ -212,13 +197,4 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
     'audit/print',
     disclosureSheet(engagement, row, {name, post: postOf('unit-head', names), from, to}),
   )
-}
-
-async function changeTeam(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
-  const {id} = await engagementOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, id, ctx)
-    return teamPath(id)
-  })
-  return {location, flash: {key: flashKey}}
 }

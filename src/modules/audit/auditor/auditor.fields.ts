@@ -1,0 +1,44 @@
+import {z} from 'zod'
+import type {Problem} from '#lib'
+import {type Day, plainNumber} from '#thai'
+import {field, type Input} from '#web'
+import {problemAt} from '#web/fields'
+import {dutyKinds} from './auditor.ts'
+
+export const dutyFields = {
+  kind: field.radios(dutyKinds, 'audit.duty', {label: 'audit.duty.kind'}),
+  what: field.text(255, {label: 'audit.duty.what', help: 'audit.duty.whatHelp'}),
+  agencyId: field.reference({label: 'audit.duty.agencyId', help: 'audit.duty.agencyHelp', optional: true}),
+  fromDay: field.date({label: 'audit.duty.fromDay'}),
+  toDay: field.date({label: 'audit.duty.toDay', help: 'audit.duty.toDayHelp', optional: true}),
+}
+export type Duty = Input<typeof dutyFields>
+
+export const checkPeriod = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}): Problem[] =>
+  fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : []
+
+const mostHours = 400
+
+/** Hours as typed (`6`, `1.5`), in steps of a quarter. */
+const hours = z
+  .string()
+  .nullish()
+  .transform((typed, context) => {
+    const text = plainNumber(typed ?? '')
+    const refuse = (message: string) => {
+      context.addIssue({code: 'custom', message})
+      return z.NEVER
+    }
+    if (text === '') return refuse('form.required')
+    if (!/^\d{1,3}(\.\d{1,2})?$/.test(text)) return refuse('audit.problem.hoursUnreadable')
+    const input = Number(text)
+    if (input === 0 || input > mostHours || !Number.isInteger(input * 4)) return refuse('audit.problem.hoursUnreadable')
+    return input
+  })
+
+export const trainingFields = {
+  topic: field.text(255, {label: 'audit.training.topic'}),
+  heldOn: field.date({label: 'audit.training.heldOn', help: 'audit.training.heldOnHelp'}),
+  hours: field.custom({kind: 'number', label: 'audit.training.hoursField', help: 'audit.training.hoursHelp'}, hours),
+}
+export type Training = Input<typeof trainingFields>

@@ -1,0 +1,32 @@
+import {field, type Input, type Versioned} from '#web'
+import {auditKinds} from '../audit-kind.ts'
+
+/** Outside the plan: who ordered it, and why. */
+export const specialFields = {
+  title: field.text(240, {label: 'engagement.form.special.name'}),
+  agencyId: field.reference({label: 'engagement.fact.agency'}),
+  kind: field.select(auditKinds, 'audit.kind', {label: 'audit.planForm.item.kind'}),
+  specialReason: field.textarea(2000, {
+    label: 'engagement.form.special.reason',
+    help: 'engagement.form.special.reasonHelp',
+    rows: 3,
+  }),
+  specialLetter: field.text(120, {label: 'engagement.form.special.letter', optional: true}),
+  personDays: field.integer(1, 2000, {label: 'audit.planForm.item.personDays'}),
+}
+export type SpecialEngagement = Input<typeof specialFields>
+
+const planPart = (name: string) =>
+  field.textarea(8000, {label: `engagement.plan.${name}`, help: `engagement.plan.${name}Help`, optional: true, rows: 5})
+
+/** The plan for the work itself. */
+export const planFields = {scope: planPart('scope'), criteria: planPart('criteria'), risks: planPart('risks')}
+export type Planned = Versioned<typeof planFields>
+
+/** For consulting: who asked for it, and what was agreed. */
+export const agreementFields = {
+  askedBy: field.text(200, {label: 'engagement.advice.askedBy'}),
+  askedOn: field.date({label: 'engagement.advice.askedOn'}),
+  scope: field.textarea(8000, {label: 'engagement.plan.scope', rows: 5}),
+}
+export type Agreement = Versioned<typeof agreementFields>

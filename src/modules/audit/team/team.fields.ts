@@ -1,0 +1,33 @@
+import {field, type Input, type Versioned} from '#web'
+import {relations} from './auditor-kin.ts'
+import {memberRoles} from './team.ts'
+
+export const memberFields = {
+  officialId: field.reference({kind: 'radios', label: 'team.field.auditor'}),
+  role: field.radios(memberRoles, 'team.role'),
+  fromDay: field.date(),
+}
+export type NewMember = Input<typeof memberFields>
+
+export const peerFields = {
+  accountName: field.text(120, {help: 'team.field.accountNameHelp', autocomplete: 'off'}),
+  office: field.text(240, {help: 'team.field.officeHelp'}),
+  fromDay: field.date(),
+  toDay: field.date({help: 'team.field.toDayHelp', optional: true}),
+}
+export type NewPeer = Input<typeof peerFields>
+
+export const disclosureFields = {
+  safeguard: field.textarea(4000, {help: 'team.field.safeguardHelp'}),
+  disclosureLetter: field.text(120, {label: 'team.field.letter'}),
+  disclosedOn: field.date(),
+}
+export type Disclosure = Versioned<typeof disclosureFields>
+
+export const kinFields = {
+  relation: field.select(relations, 'team.relation'),
+  name: field.text(160, {label: 'team.field.kinName'}),
+  agencyId: field.reference({label: 'team.field.agency'}),
+  post: field.text(160, {optional: true}),
+}
+export type NewKin = Input<typeof kinFields>
