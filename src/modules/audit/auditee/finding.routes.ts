@@ -1,20 +1,10 @@
-import {can, type Deps, type Tx, transact} from '#core'
-import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
+import {can, type Deps, type Translate} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
-import {type Attached, attachedFlash, filesForMany, uploadsOf} from '#services/files'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  type Upload,
-} from '#web'
-import {readForm} from '#web/fields'
-import {answerFiles} from '../finding/answer/answer.ts'
+import {attachedFlash, filesForMany} from '#services/files'
+import {formatDay} from '#thai'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {answerFiles, editionOf} from '../finding/answer/answer.ts'
 import {editionsOf} from '../finding/edition/edition.store.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {agencyFiles, isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
@@ -22,81 +12,129 @@ import {readerOf} from '../reader.ts'
 import {isHeaded} from './agency-head.store.ts'
 import {confirmCompletion, returnCompletion} from './completion.actions.ts'
 import {agencyFindingPage} from './finding.page.ts'
-import {completionReturnForm, extensionForm, progressForm, responseForm, returnForm} from './finding-form.page.ts'
-import {agencyFindingPath} from './notice.ts'
+import {agencyFindingPath, noticesPath} from './notice.ts'
 import {askExtension, reportProgress} from './progress.actions.ts'
 import {confirmResponse, giveResponse, removeFromResponse, returnResponse} from './response.actions.ts'
-import {
-  currentOf,
-  extensionInput,
-  progressInput,
-  responseConfirmed,
-  responseInput,
-  responseReturned,
-} from './response.ts'
+import {checkResponse, filesField, responseFields} from './response.fields.ts'
+import {currentOf} from './response.ts'
 
 const one = agencyFindingPath(':id')
 
+const confirms = (ctx: Ctx, finding: FindingRow) => can(ctx.state.caller.ability, 'confirm', 'Finding', finding)
+
+function requireUnderWay(finding: FindingRow): void {
+  if (!isUnderWay(finding))
+    throw conflict(isFollowedUp(finding) ? 'auditee.problem.answerFirst' : 'auditee.problem.findingOver')
+}
+
+const lead = ({dueOn}: FindingRow, _: Translate, ctx: Ctx) => ({
+  due: dueOn ? formatDay(dueOn, ctx.state.lang, 'long') : '',
+})
+
 /** The agency's side of an issued finding: responding, confirming the response, and reporting progress. */
 export function agencyFindingRoutes(router: Routes, deps: Deps): void {
+  const responsesTo = async ({id}: FindingRow) => currentOf(await responsesOf(deps.db, id))
+  async function loadForHead(ctx: Ctx) {
+    const finding = await findingOf(ctx, deps)
+    if (!confirms(ctx, finding)) throw forbidden()
+    return finding
+  }
+  const form = formGroup<FindingRow>(router, deps, {
+    messages: 'auditee',
+    keyOf: (name) => `auditee.${name}Form`,
+    load: (ctx) => findingOf(ctx, deps),
+    above: ({id, title}, t) => [
+      {label: t('auditee.title'), href: noticesPath},
+      {label: title, href: agencyFindingPath(id)},
+    ],
+  })
   router.get(one, (ctx) => showFinding(ctx as Ctx, deps))
-  formRoute(router, {
+  form('response', {
     path: `${one}/response`,
-    show: (ctx, formState) => showResponse(ctx, deps, formState),
-    submit: (ctx) => submitResponse(ctx, deps),
+    requireOpen(finding) {
+      if (!isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')
+    },
+    fields: responseFields,
+    widgets: (finding, _, ctx) => (confirms(ctx, finding) ? {} : {confirm: null}),
+    async values(finding, ctx) {
+      const {waiting, confirmed} = await responsesTo(finding)
+      // A further answer begins with the text of the last. The box is ticked only on a new form.
+      return {...(waiting ?? confirmed), ...(ctx.method !== 'POST' && {confirm: true})}
+    },
+    version: async (finding) => (await responsesTo(finding)).waiting?.version ?? 0,
+    lead,
+    // a refused form carries the present edition too, so that it can be sent again
+    page: (finding) => ({hidden: [{name: 'edition', value: String(editionOf(finding))}]}),
+    check: checkResponse,
+    async run(tx, {id}, {files, ...input}, {version}) {
+      const attached = await giveResponse(tx, id, {...input, version}, files)
+      return attachedFlash(input.confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered', attached)
+    },
+    flash: (message) => message,
   })
-  actionRoute(router, `${one}/response/files/:file/removal`, (ctx) =>
-    change(ctx, deps, {key: 'finding.said.fileRemoved'}, (tx, id) =>
-      removeFromResponse(tx, id, String(ctx.params.file)),
-    ),
-  )
-  actionRoute(router, `${one}/confirmation`, (ctx) =>
-    change(ctx, deps, {key: 'auditee.said.confirmed'}, (tx, id) =>
-      confirmResponse(tx, id, readForm(responseConfirmed, ctx.state.body)),
-    ),
-  )
-  formRoute(router, {
+  form('fileRemoval', {
+    postTo: `${one}/response/files/:file/removal`,
+    run: (tx, {id}, _, {param}) => removeFromResponse(tx, id, param('file')),
+    flash: 'finding.said.fileRemoved',
+  })
+  form('confirmation', {
+    postTo: `${one}/confirmation`,
+    run: (tx, {id}, _, {version}) => confirmResponse(tx, id, {version}),
+    flash: 'auditee.said.confirmed',
+  })
+  form('return', {
     path: `${one}/return`,
-    show: (ctx, formState) => showReturn(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, {key: 'auditee.said.returned'}, (tx, id) =>
-        returnResponse(tx, id, readForm(responseReturned, ctx.state.body)),
-      ),
+    load: loadForHead,
+    fields: {words: field.textarea(2000, {label: 'auditee.returnForm.words'})},
+    async version(finding) {
+      const {waiting} = await responsesTo(finding)
+      if (!waiting) throw conflict('auditee.problem.nothingToConfirm')
+      return waiting.version
+    },
+    lead,
+    run: (tx, {id}, input, {version}) => returnResponse(tx, id, {...input, version}),
+    flash: 'auditee.said.returned',
   })
-  actionRoute(router, `${one}/completion`, (ctx) =>
-    change(ctx, deps, {key: 'auditee.said.completionConfirmed'}, (tx, id) =>
-      confirmCompletion(tx, id, readForm(responseConfirmed, ctx.state.body)),
-    ),
-  )
-  formRoute(router, {
+  form('completion', {
+    postTo: `${one}/completion`,
+    run: (tx, {id}, _, {version}) => confirmCompletion(tx, id, {version}),
+    flash: 'auditee.said.completionConfirmed',
+  })
+  form('completionReturn', {
     path: `${one}/completion/return`,
-    show: (ctx, formState) => showCompletionReturn(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, {key: 'auditee.said.returned'}, (tx, id) =>
-        returnCompletion(tx, id, readForm(responseReturned, ctx.state.body)),
-      ),
+    load: loadForHead,
+    requireOpen({doneAwaitsHeadOn}) {
+      if (doneAwaitsHeadOn === null) throw conflict('auditee.problem.noCompletion')
+    },
+    fields: {words: field.textarea(2000, {label: 'auditee.completionReturnForm.words'})},
+    version: (finding) => finding.version,
+    lead,
+    run: (tx, {id}, input, {version}) => returnCompletion(tx, id, {...input, version}),
+    flash: 'auditee.said.returned',
   })
-  formRoute(router, {
+  form('progress', {
     path: `${one}/progress`,
-    show: async (ctx, formState) => {
-      const finding = await underWay(ctx, deps, formState)
-      show(ctx, deps, 'form', progressForm(finding, formState, readerOf(ctx, deps)), formState.status)
+    requireOpen: requireUnderWay,
+    fields: {
+      percent: field.integer(0, 100, {label: 'auditee.progressForm.percent', help: 'auditee.progressForm.percentHelp'}),
+      words: field.textarea(8000, {label: 'auditee.progressForm.words'}),
+      files: filesField('auditee.progressForm.files'),
     },
-    submit: (ctx) =>
-      changeWithFiles(ctx, deps, 'auditee.said.progress', (tx, id, files) =>
-        reportProgress(tx, id, readForm(progressInput, ctx.state.body), files),
-      ),
+    values: ({percent}) => ({percent}),
+    lead,
+    run: (tx, {id}, {files, ...input}) => reportProgress(tx, id, input, files),
+    flash: (attached) => attachedFlash('auditee.said.progress', attached),
   })
-  formRoute(router, {
+  form('extension', {
     path: `${one}/extension`,
-    show: async (ctx, formState) => {
-      const finding = await underWay(ctx, deps, formState)
-      show(ctx, deps, 'form', extensionForm(finding, formState, readerOf(ctx, deps)), formState.status)
+    requireOpen: requireUnderWay,
+    fields: {
+      newDueOn: field.date({label: 'auditee.extensionForm.newDueOn'}),
+      words: field.textarea(4000, {label: 'auditee.extensionForm.words'}),
     },
-    submit: (ctx) =>
-      change(ctx, deps, {key: 'auditee.said.extensionAsked'}, (tx, id) =>
-        askExtension(tx, id, readForm(extensionInput, ctx.state.body)),
-      ),
+    lead,
+    run: (tx, {id}, input) => askExtension(tx, id, input),
+    flash: 'auditee.said.extensionAsked',
   })
 }
 
@@ -120,7 +158,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
       rows.map(({id}) => id),
       reader.t,
     )
-  const read = {
+  const data = {
     finding,
     responses,
     followUps,
@@ -130,77 +168,5 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
     successor: finding.agencyClosedOn === null ? null : await successorOf(db, finding.agencyId),
     headed: finding.doneAwaitsHeadOn === null || (await isHeaded(db, finding.agencyId, reader.today)),
   }
-  show(ctx, deps, 'audit/auditee/finding', agencyFindingPage(read, reader))
-}
-
-/**
- * The finding, for a form about its progress. Opens only while the agency works on it, but a refused form is always
- * shown again with what was typed.
- */
-async function underWay(ctx: Ctx, deps: Deps, {values}: FormState): Promise<FindingRow> {
-  const finding = await findingOf(ctx, deps)
-  if (values === null && !isUnderWay(finding))
-    throw conflict(isFollowedUp(finding) ? 'auditee.problem.answerFirst' : 'auditee.problem.findingOver')
-  return finding
-}
-
-async function showResponse(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const finding = await findingOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  if (formState.values === null && !isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')
-  const current = currentOf(await responsesOf(deps.db, finding.id))
-  const confirms = can(reader.ability, 'confirm', 'Finding', finding)
-  show(ctx, deps, 'form', responseForm(finding, {...current, confirms}, formState, reader), formState.status)
-}
-
-async function submitResponse(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {confirm} = ctx.state.body
-  const key = confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered'
-  return changeWithFiles(ctx, deps, key, (tx, id, files) =>
-    giveResponse(tx, id, readForm(responseInput, ctx.state.body), files),
-  )
-}
-
-async function showReturn(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const finding = await findingOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  if (!can(reader.ability, 'confirm', 'Finding', finding)) throw forbidden()
-  const {waiting} = currentOf(await responsesOf(deps.db, finding.id))
-  if (!waiting) throw conflict('auditee.problem.nothingToConfirm')
-  show(ctx, deps, 'form', returnForm(finding, waiting, formState, reader), formState.status)
-}
-
-async function showCompletionReturn(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const finding = await findingOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  if (!can(reader.ability, 'confirm', 'Finding', finding)) throw forbidden()
-  if (formState.values === null && finding.doneAwaitsHeadOn === null) throw conflict('auditee.problem.noCompletion')
-  show(ctx, deps, 'form', completionReturnForm(finding, formState, reader), formState.status)
-}
-
-async function changeWithFiles(
-  ctx: Ctx,
-  deps: Deps,
-  key: string,
-  act: (tx: Tx, id: string, files: Upload[]) => Promise<Attached>,
-): Promise<Done> {
-  let attached: Attached = {kept: 0, repeated: []}
-  const after = await change(ctx, deps, {key}, async (tx, id) => {
-    attached = await act(tx, id, uploadsOf(ctx.state.uploads))
-  })
-  return {...after, flash: attachedFlash(key, attached)}
-}
-
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  flash: Message,
-  act: (tx: Tx, id: string) => Promise<unknown>,
-): Promise<Done> {
-  const {id} = await findingOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, id)
-    return agencyFindingPath(id)
-  })
-  return {location, flash}
+  show(ctx, deps, 'audit/auditee/finding', agencyFindingPage(data, reader))
 }

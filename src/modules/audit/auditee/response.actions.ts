@@ -7,7 +7,8 @@ import {findings} from '../finding/finding.store.ts'
 import {answers, type FindingRow, findingFor, responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
-import {currentOf, type ResponseInput} from './response.ts'
+import type {ResponseInput} from './response.fields.ts'
+import {currentOf} from './response.ts'
 
 export type FindingToAnswer = {seen: FindingRow; finding: FindingTable}
 

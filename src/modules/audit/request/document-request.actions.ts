@@ -7,8 +7,9 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
+import type {ByHand, RequestsInput} from './document-request.fields.ts'
 import {requests, visibleRequest} from './document-request.store.ts'
-import {linesOf, type RequestsInput, requestSubject} from './document-request.ts'
+import {linesOf, requestSubject} from './document-request.ts'
 
 /**
  * Only the team can request documents.
@@ -57,8 +58,6 @@ export async function withdrawRequest(tx: Tx, engagementId: string, id: string, 
   const row = await openRequest(tx, engagementId, id, version)
   await requests.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {reason})
 }
-
-type ByHand = {deliveredOn: string; deliveredByName: string; note: string | null; version: number}
 
 /** Records documents that came by hand or by letter. @throws Refusal invalid at `deliveredOn` */
 export async function recordDelivery(tx: Tx, engagementId: string, id: string, {version, ...input}: ByHand) {

@@ -2,7 +2,6 @@ import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {linePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
-import {type FormState, formPage} from '#web'
 import {agencyRequestPath} from '../auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
@@ -17,7 +16,7 @@ export function requestBadge(row: DocumentRequestTable, today: Day, t: Translate
   return {tone: requestTones[state], label: t(`auditee.request.standing.${key}`, {days})}
 }
 
-const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
+export const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
   {label: t('auditee.request.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
 ]
@@ -73,62 +72,3 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
     empty: {why: t('auditee.request.none'), todo: may.ask ? t('auditee.request.noneTodo') : null, action: null},
   }
 }
-
-export function askForm(engagement: EngagementRow, formState: FormState, t: Translate, today: string) {
-  const back = requestsPath(engagement.id)
-  return formPage(
-    {
-      title: t('auditee.askForm.title'),
-      lead: t('auditee.askForm.lead', {agency: engagement.agencyName}),
-      verb: t('auditee.askForm.submit'),
-      above: [...crumbsOf(engagement, t), {label: t('auditee.request.title'), href: back}],
-      action: back,
-      back,
-    },
-    [
-      {name: 'what', kind: 'textarea', label: 'auditee.askForm.what', help: 'auditee.askForm.whatHelp', rows: 8},
-      {name: 'letter', kind: 'text', label: 'auditee.askForm.letter', optional: true, max: 120},
-      {name: 'askedOn', kind: 'date', label: 'auditee.askForm.askedOn'},
-      {name: 'dueOn', kind: 'date', label: 'auditee.askForm.dueOn'},
-    ],
-    formState,
-    t,
-    {askedOn: today},
-  )
-}
-
-type Place = {engagement: EngagementRow; row: DocumentRequestTable}
-
-const placeOf = ({engagement, row}: Place, form: 'withdrawalForm' | 'handForm', end: string, t: Translate) => {
-  const back = requestsPath(engagement.id)
-  return {
-    title: t(`auditee.${form}.title`),
-    lead: row.what,
-    verb: t(`auditee.${form}.submit`),
-    above: [...crumbsOf(engagement, t), {label: t('auditee.request.title'), href: back}],
-    action: `${back}/${row.id}/${end}`,
-    back,
-    version: row.version,
-  }
-}
-
-export const withdrawalForm = (place: Place, formState: FormState, t: Translate) =>
-  formPage(
-    placeOf(place, 'withdrawalForm', 'withdrawal', t),
-    [{name: 'reason', kind: 'textarea', label: 'auditee.withdrawalForm.reason', max: 2000}],
-    formState,
-    t,
-  )
-
-export const handForm = (place: Place, formState: FormState, t: Translate, today: string) =>
-  formPage(
-    placeOf(place, 'handForm', 'delivery', t),
-    [
-      {name: 'deliveredOn', kind: 'date', label: 'auditee.handForm.deliveredOn'},
-      {name: 'deliveredByName', kind: 'text', label: 'auditee.handForm.by', max: 240},
-      {name: 'note', kind: 'textarea', label: 'auditee.handForm.note', optional: true, max: 4000},
-    ],
-    formState,
-    t,
-    {deliveredOn: today},
-  )

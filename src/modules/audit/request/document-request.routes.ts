@@ -1,51 +1,93 @@
-import {can, type Deps, type Tx, transact} from '#core'
+import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {formatDay} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
+import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {readerOf} from '../reader.ts'
 import {askForDocuments, recordDelivery, withdrawRequest} from './document-request.actions.ts'
-import {askForm, handForm, requestsPage, withdrawalForm} from './document-request.page.ts'
+import {checkRequests, handDeliveryFields, requestFields} from './document-request.fields.ts'
+import {crumbsOf, requestsPage} from './document-request.page.ts'
 import {requestsOf} from './document-request.store.ts'
-import {handDelivery, requestSubject, requestsInput, requestsPath, requestWithdrawal} from './document-request.ts'
+import {requestSubject, requestsPath} from './document-request.ts'
 
 const all = requestsPath(':id')
 const one = `${all}/:request`
 
+type WithRequest = EngagementRow & {request: DocumentRequestTable}
+
+/** Once the engagement is over no form is shown, not even a refused one. */
+function requireRunning(engagement: EngagementRow): void {
+  if (isOver(engagement)) throw forbidden()
+}
+
 /** The document requests of an engagement, on the audit unit's side. */
 export function requestRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  async function load(ctx: Ctx) {
+    const engagement = await engagementOf(ctx, deps)
+    if (!mayAsk(ctx, engagement)) throw forbidden()
+    return engagement
+  }
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'auditee',
+    keyOf: (name) => `auditee.${name}Form`,
+    load,
+    above: (row, t) => [...crumbsOf(row, t), {label: t('auditee.request.title'), href: requestsPath(row.id)}],
+  })
+  form('ask', {
     path: `${all}/new`,
-    action: all,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: all,
+    requireOpen(row) {
+      requireRunning(row)
+      if (row.notifiedOn === null) throw conflict('auditee.problem.notNotified')
+    },
+    fields: requestFields,
+    values(row) {
+      requireRunning(row)
+      return {askedOn: deps.clock.today()}
+    },
+    lead: (row) => ({agency: row.agencyName}),
+    check: checkRequests,
+    run: (tx, {id}, input) => askForDocuments(tx, id, input),
+    flash: (count) => ({key: 'auditee.said.asked', values: {count}}),
+    created: true,
   })
   router.get(all, (ctx) => showAll(ctx as Ctx, deps))
-  formRoute(router, {
+
+  const ofRequest = {
+    async load(ctx: Ctx): Promise<WithRequest> {
+      const engagement = await load(ctx)
+      const rows = await requestsOf(deps.db, ctx.state.caller.ability, engagement.id)
+      const request = rows.find(({id}) => id === ctx.params.request)
+      if (!request) throw notFound()
+      return {...engagement, request}
+    },
+    requireOpen(row: WithRequest) {
+      requireRunning(row)
+      if (row.request.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
+      if (row.request.deliveredOn !== null) throw conflict('auditee.problem.delivered')
+    },
+    version: ({request}: WithRequest) => request.version,
+    page(row: WithRequest) {
+      requireRunning(row)
+      return {lead: row.request.what}
+    },
+  }
+  form('withdrawal', {
     path: `${one}/withdrawal`,
-    show: async (ctx, formState) => {
-      const place = await placeOf(ctx, deps, formState)
-      show(ctx, deps, 'form', withdrawalForm(place, formState, translatorFor(ctx)), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'auditee.said.withdrawn', (tx, id, request) =>
-        withdrawRequest(tx, id, request, readForm(requestWithdrawal, ctx.state.body)),
-      ),
+    ...ofRequest,
+    fields: {reason: field.textarea(2000, {label: 'auditee.withdrawalForm.reason'})},
+    run: (tx, {id, request}, {reason}, {version}) => withdrawRequest(tx, id, request.id, {reason, version}),
+    flash: 'auditee.said.withdrawn',
   })
-  formRoute(router, {
+  form('hand', {
     path: `${one}/delivery`,
-    show: async (ctx, formState) => {
-      const place = await placeOf(ctx, deps, formState)
-      const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
-      show(ctx, deps, 'form', handForm(place, formState, translatorFor(ctx), today), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'auditee.said.deliveryRecorded', (tx, id, request) =>
-        recordDelivery(tx, id, request, readForm(handDelivery, ctx.state.body)),
-      ),
+    ...ofRequest,
+    fields: handDeliveryFields,
+    values: () => ({deliveredOn: deps.clock.today()}),
+    run: (tx, {id, request}, input, {version}) => recordDelivery(tx, id, request.id, {...input, version}),
+    flash: 'auditee.said.deliveryRecorded',
   })
 }
 
@@ -56,8 +98,7 @@ async function engagementOf(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
   return row
 }
 
-const mayAsk = (ctx: Ctx, engagement: EngagementRow): boolean =>
-  can(ctx.state.caller.ability, 'ask', requestSubject, {unitId: engagement.unitId}) && !isOver(engagement)
+const mayAsk = (ctx: Ctx, {unitId}: EngagementRow) => can(ctx.state.caller.ability, 'ask', requestSubject, {unitId})
 
 async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
@@ -71,52 +112,8 @@ async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
     rows.map(({id}) => id),
     reader.t,
   )
-  const ask = mayAsk(ctx, engagement)
+  const ask = mayAsk(ctx, engagement) && !isOver(engagement)
   const notNotified = engagement.notifiedOn === null
   const may = {ask: ask && !notNotified, notNotified}
   show(ctx, deps, 'audit/request/index', requestsPage({engagement, rows, files, may}, reader))
-}
-
-/** The engagement, for a form that could succeed. A refused form is always shown again with what was typed. */
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const engagement = await engagementOf(ctx, deps)
-  if (!mayAsk(ctx, engagement)) throw forbidden()
-  if (formState.values === null && engagement.notifiedOn === null) throw conflict('auditee.problem.notNotified')
-  const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
-  show(ctx, deps, 'form', askForm(engagement, formState, translatorFor(ctx), today), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await engagementOf(ctx, deps)
-  let count = 0
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    count = await askForDocuments(tx, id, readForm(requestsInput, ctx.state.body))
-    return requestsPath(id)
-  })
-  return {location, flash: {key: 'auditee.said.asked', values: {count}}, created: true}
-}
-
-async function placeOf(ctx: Ctx, deps: Deps, formState: FormState) {
-  const engagement = await engagementOf(ctx, deps)
-  if (!mayAsk(ctx, engagement)) throw forbidden()
-  const rows = await requestsOf(deps.db, ctx.state.caller.ability, engagement.id)
-  const row = rows.find(({id}) => id === ctx.params.request)
-  if (!row) throw notFound()
-  if (formState.values === null && row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
-  if (formState.values === null && row.deliveredOn !== null) throw conflict('auditee.problem.delivered')
-  return {engagement, row}
-}
-
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  flashKey: string,
-  act: (tx: Tx, id: string, request: string) => Promise<unknown>,
-): Promise<Done> {
-  const {id} = await engagementOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, id, String(ctx.params.request))
-    return requestsPath(id)
-  })
-  return {location, flash: {key: flashKey}}
 }

@@ -1,7 +1,5 @@
-// A document request: when it is due, how late it is, and its forms.
-import {z} from 'zod'
+// A document request: when it is due, and how late it is.
 import {type Day, daysBetween} from '#thai'
-import {optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
@@ -9,52 +7,12 @@ export const requestsPath = (engagementId: string): string => `${engagementPath(
 
 export const requestSubject = 'DocumentRequest'
 
-/** How many documents can be requested at once. */
-const mostLines = 50
-const longestLine = 1000
-
 /** One request for each line that is not blank. */
 export const linesOf = (text: string): string[] =>
   text
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean)
-
-const version = z.coerce.number().int().catch(0)
-
-export const requestsInput = withCrossChecks(
-  z.object({
-    what: requiredText(mostLines * longestLine),
-    letter: optionalText(120),
-    askedOn: thaiDate(),
-    dueOn: thaiDate(),
-  }),
-  ({what, askedOn, dueOn}) => {
-    const lines = linesOf(what ?? '')
-    return [
-      ...(lines.length > mostLines ? [problemAt('what', 'auditee.problem.tooManyLines', {max: mostLines})] : []),
-      ...(lines.some(({length}) => length > longestLine)
-        ? [problemAt('what', 'auditee.problem.lineTooLong', {max: longestLine})]
-        : []),
-      ...(askedOn && dueOn && dueOn < askedOn ? [problemAt('dueOn', 'auditee.problem.dueBeforeAsked')] : []),
-    ]
-  },
-)
-
-export type RequestsInput = z.output<typeof requestsInput>
-
-export const requestWithdrawal = z.object({reason: requiredText(2000), version})
-
-/** What was delivered by hand or by letter, and by whom. */
-export const handDelivery = z.object({
-  deliveredOn: thaiDate(),
-  deliveredByName: requiredText(240),
-  note: optionalText(4000),
-  version,
-})
-
-/** What the agency sends itself: text, files or both. */
-export const delivery = z.object({note: optionalText(4000), version})
 
 export type RequestStanding = {
   state: 'due' | 'late' | 'delivered' | 'withdrawn'

@@ -1,0 +1,53 @@
+import {z} from 'zod'
+import type {Problem} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {field, type Versioned} from '#web'
+import {problemAt} from '#web/fields'
+
+export const filesField = (label: string) =>
+  field.files({label, help: 'auditee.delivery.filesHelp', accept: acceptedFiles()})
+
+export const responseFields = {
+  stance: field.radios(['agree', 'in-part', 'disagree'], 'auditee.stance', {label: 'auditee.responseForm.stance'}),
+  reasons: field.textarea(8000, {
+    label: 'auditee.responseForm.reasons',
+    help: 'auditee.responseForm.reasonsHelp',
+    optional: true,
+  }),
+  action: field.textarea(8000, {
+    label: 'auditee.responseForm.action',
+    help: 'auditee.responseForm.actionHelp',
+    optional: true,
+  }),
+  owner: field.text(240, {
+    label: 'auditee.responseForm.owner',
+    help: 'auditee.responseForm.actionHelp',
+    optional: true,
+  }),
+  actionDueOn: field.date({
+    label: 'auditee.responseForm.actionDueOn',
+    help: 'auditee.responseForm.actionHelp',
+    optional: true,
+  }),
+  files: filesField('answer.files'),
+  /** The head of the agency answers and confirms in one step. */
+  confirm: field.checkbox({
+    label: 'auditee.responseForm.confirm',
+    help: 'auditee.responseForm.confirmHelp',
+    optional: true,
+  }),
+  /** Of the finding, as it was read. */
+  edition: field.hidden(z.coerce.number().int().min(1).optional().catch(undefined)),
+}
+export type ResponseInput = Omit<Versioned<typeof responseFields>, 'files' | 'edition'> & {edition?: number | undefined}
+
+export function checkResponse({stance, reasons, action, owner, actionDueOn}: Partial<ResponseInput>): Problem[] {
+  if (stance === undefined) return []
+  const acts = stance !== 'disagree'
+  return [
+    ...(stance !== 'agree' && reasons === null ? [problemAt('reasons', 'auditee.problem.reasonsNeeded')] : []),
+    ...(acts && action === null ? [problemAt('action', 'auditee.problem.actionNeeded')] : []),
+    ...(acts && owner === null ? [problemAt('owner', 'auditee.problem.ownerNeeded')] : []),
+    ...(acts && actionDueOn === null ? [problemAt('actionDueOn', 'auditee.problem.dayNeeded')] : []),
+  ]
+}
