@@ -1,74 +1,123 @@
-import {type Deps, transact} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {formatBaht} from '#thai'
+import {type Ctx, callerOf, queryOf, type Routes, show, translatorFor} from '#web'
 import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
-import {isSample, resultPath, testsPath} from './analysis.ts'
+import {checkSample, checkTerms, sampleFields, sampleQuery, termFields} from './analysis.fields.ts'
+import {isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
-import {type LedgerRead, ledgerRoute, readLedger, testedLedger} from './read-ledger.ts'
+import {
+  crumbsToLedger,
+  type LedgerRead,
+  ledgerForms,
+  ledgerRoute,
+  loadForTester,
+  readLedger,
+  requireTestable,
+} from './read-ledger.ts'
 import {resultRoutes} from './result.routes.ts'
 import {progressOf, resultsOf} from './result.store.ts'
-import {askedOf} from './result.ts'
-import {sampleForm, samplesPage} from './samples.page.ts'
-import {sampleInput, termsInput} from './terms.ts'
-import {testForm, testsPage} from './tests.page.ts'
+import {askedOf, nameOf, sentenceOf} from './result.ts'
+import {samplesPage} from './samples.page.ts'
+import {testsPage} from './tests.page.ts'
 import {usualFor} from './usual.store.ts'
+
+const termNames = Object.keys(termFields)
+const usualBounds = [10_000_00, 100_000_00, 500_000_00]
 
 /** The tests and samples of a ledger. */
 export function analysisRoutes(router: Routes, deps: Deps): void {
+  const form = ledgerForms(router, deps)
   router.get(`${ledgerRoute}/tests`, (ctx) => showTests(ctx as Ctx, deps))
-  actionRoute(router, `${ledgerRoute}/tests`, (ctx) => submitAll(ctx, deps))
-  formRoute(router, {
+  form('allTests', {
+    postTo: `${ledgerRoute}/tests`,
+    run: (tx, {ledger}) => askAllTests(tx, ledger),
+    redirect: (_, {ledger}) => testsPath(ledger),
+    flash: null,
+    created: true,
+  })
+  form('test', {
     path: `${ledgerRoute}/tests/:kind`,
-    show: (ctx, formState) => showTestForm(ctx, deps, formState),
-    submit: (ctx) => submitTest(ctx, deps),
+    load: (ctx: Ctx) => loadTest(ctx, deps),
+    requireOpen: requireTestable,
+    fields: termFields,
+    adapt: ({defaults}) =>
+      Object.fromEntries(termNames.filter((name) => !(name in defaults)).map((name) => [name, null])),
+    widgets: ({kind, usual: {limit}}) => ({
+      ...Object.fromEntries(termNames.map((name) => [name, {label: `analysis.kind.${kind}.term.${name}`}])),
+      limit: {label: `analysis.kind.${kind}.term.limit`, help: 'analysis.tests.limitHelp', values: {limit}},
+    }),
+    values: ({first}) => first.parameters,
+    page: ({kind, first, ...data}, t) => ({
+      title: nameOf(kind, t),
+      lead: `${sentenceOf(data.ledger, first, t)} ${t(`analysis.kind.${kind}.means`)}`,
+      verb: t('analysis.tests.run'),
+      above: [...crumbsToLedger(data, t), {label: t('analysis.tests.title'), href: testsPath(data.ledger)}],
+      back: testsPath(data.ledger),
+    }),
+    check: checkTerms,
+    run(tx, {ledger, kind, defaults}, input) {
+      const typed = Object.fromEntries(Object.entries(input).filter(([, value]) => value !== null))
+      return askTests(tx, ledger, [{kind, parameters: {...defaults, ...typed}}])
+    },
+    redirect: ([id = ''], {ledger}) => resultPath(ledger, id),
+    flash: null,
+    created: true,
   })
   router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx as Ctx, deps))
-  formRoute(router, {
+  form('sample', {
     path: `${ledgerRoute}/samples/new`,
-    action: `${ledgerRoute}/samples`,
-    show: (ctx, formState) => showSampleForm(ctx, deps, formState),
-    submit: (ctx) => submitSample(ctx, deps),
+    postTo: `${ledgerRoute}/samples`,
+    requireOpen: requireTestable,
+    fields: sampleFields,
+    async values(data, ctx) {
+      const like = await likeOf(ctx, deps, data)
+      const sample = like && isSample(like.kind) ? like : null
+      const {size, seed, bounds = usualBounds} = sample?.parameters ?? {}
+      return {kind: sample?.kind ?? 'random', size, seed, bounds: bounds.map(formatBaht).join('\n')}
+    },
+    page: (data, t) => ({
+      title: t('paper.sample.draw'),
+      lead: t('analysis.samples.lead', {title: data.ledger.title, rows: data.ledger.rowCount ?? 0}),
+      verb: t('paper.sample.draw'),
+      above: [...crumbsToLedger(data, t), {label: t('analysis.samples.title'), href: samplesPath(data.ledger)}],
+      back: samplesPath(data.ledger),
+    }),
+    check: (input, {ledger}) => checkSample(input, ledger.rowCount ?? 0),
+    handle(data, input, {ctx}) {
+      requireTestable(data)
+      return sampleLedger(deps, callerOf(ctx), data.ledger, sampleQuery(input))
+    },
+    redirect: (location) => location,
+    flash: 'paper.said.sampled',
+    created: true,
   })
   resultRoutes(router, deps)
 }
 
+/** The test named by the address, with its defaults. `first` is what its form begins with. */
+async function loadTest(ctx: Ctx, deps: Deps) {
+  const data = await loadForTester(ctx, deps)
+  const kind = offeredTests(shapeOf(data.ledger)).find((each) => each === ctx.params.kind)
+  if (!kind) {
+    // a ledger that is still being read offers no tests yet
+    requireTestable(data)
+    throw notFound()
+  }
+  const usual = await usualFor(deps.db, data.ledger, deps.clock.today())
+  const defaults = ledgerTests[kind].defaults?.(usual) ?? {}
+  const like = await likeOf(ctx, deps, data)
+  return {...data, kind, usual, defaults, first: like?.kind === kind ? like : {kind, parameters: defaults}}
+}
+
 async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await readLedger(ctx, deps)
-  const results = await resultsOf(deps.db, read.ledger.id)
+  const data = await readLedger(ctx, deps)
+  const results = await resultsOf(deps.db, data.ledger.id)
   const latest = results.find(({kind}) => !isSample(kind))
-  const usual = await usualFor(deps.db, read.ledger, deps.clock.today())
+  const usual = await usualFor(deps.db, data.ledger, deps.clock.today())
   const progress = await progressOf(deps.db, latest)
-  show(ctx, deps, 'audit/analysis/tests', testsPage(read, {results, usual, progress}, translatorFor(ctx)))
-}
-
-async function submitAll(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {ledger} = await testedLedger(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await askAllTests(tx, ledger)
-    return testsPath(ledger)
-  })
-  return {location, created: true}
-}
-
-/** The test named by the address, with its defaults. */
-async function testOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
-  const kind = offeredTests(shapeOf(ledger)).find((each) => each === ctx.params.kind)
-  if (!kind) throw notFound()
-  const usual = await usualFor(deps.db, ledger, deps.clock.today())
-  return {kind, usual, defaults: ledgerTests[kind].defaults?.(usual) ?? {}}
+  show(ctx, deps, 'audit/analysis/tests', testsPage(data, {results, usual, progress}, translatorFor(ctx)))
 }
 
 /** The earlier result whose parameters a form begins with. */
@@ -78,46 +127,8 @@ async function likeOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   return found ? askedOf(found) : null
 }
 
-async function showTestForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const read = await testedLedger(ctx, deps, formState)
-  const {kind, usual, defaults} = await testOf(ctx, deps, read)
-  const like = await likeOf(ctx, deps, read)
-  const params = like?.kind === kind ? like : {kind, parameters: defaults}
-  show(ctx, deps, 'form', testForm(read, params, usual, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
-  const read = await testedLedger(ctx, deps)
-  const {kind, defaults} = await testOf(ctx, deps, read)
-  const parameters = {...defaults, ...readForm(termsInput(defaults), ctx.state.body)}
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const [id = ''] = await askTests(tx, read.ledger, [{kind, parameters}])
-    return resultPath(read.ledger, id)
-  })
-  return {location, created: true}
-}
-
 async function showSamples(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await readLedger(ctx, deps)
-  const results = await resultsOf(deps.db, read.ledger.id)
-  show(ctx, deps, 'audit/analysis/samples', samplesPage(read, results, translatorFor(ctx)))
-}
-
-async function showSampleForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const read = await testedLedger(ctx, deps, formState)
-  const like = await likeOf(ctx, deps, read)
-  show(
-    ctx,
-    deps,
-    'form',
-    sampleForm(read, like && isSample(like.kind) ? like : null, formState, translatorFor(ctx)),
-    formState.status,
-  )
-}
-
-async function submitSample(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {ledger} = await testedLedger(ctx, deps)
-  const params = readForm(sampleInput(ledger.rowCount ?? 0), ctx.state.body)
-  const location = await sampleLedger(deps, callerOf(ctx), ledger, params)
-  return {location, flash: {key: 'paper.said.sampled'}, created: true}
+  const data = await readLedger(ctx, deps)
+  const results = await resultsOf(deps.db, data.ledger.id)
+  show(ctx, deps, 'audit/analysis/samples', samplesPage(data, results, translatorFor(ctx)))
 }

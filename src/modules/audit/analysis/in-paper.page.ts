@@ -1,11 +1,11 @@
-// Results in a working paper: on its page, on paper, and the form that puts them there.
-import {type Ability, type Reader, type Translate, translator} from '#core'
+// Results in a working paper: on its page and on paper.
+import {type Ability, type Reader, translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
-import {confirmButton, type FormState, formPage} from '#web'
+import {confirmButton} from '#web'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {WorkingPaperTable} from '../paper/tables.ts'
 import {paperPath, resultsIn} from '../paper/working-paper.ts'
-import {isSample, resultPath, testKinds, testsPath, toPaperPath} from './analysis.ts'
+import {isSample, resultPath} from './analysis.ts'
 import {
   firstHits,
   hitOfPage,
@@ -16,8 +16,7 @@ import {
   type ResultRead,
   sourceFacts,
 } from './hits.page.ts'
-import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
-import {type ListedResult, type paperChoices, resultsById} from './result.store.ts'
+import {resultsById} from './result.store.ts'
 import {askedOf, coverageOf, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
 
 /** The results that a paper holds, in its order, each with its first rows. */
@@ -122,62 +121,4 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
       ...(held.cut ? [text(held.cut)] : []),
     ]
   })
-}
-
-type Choices = {
-  results: readonly ListedResult[]
-  papers: Awaited<ReturnType<typeof paperChoices>>
-  one: string | undefined
-}
-
-/** Offers the result `one`, or else the latest of each test. */
-export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, formState: FormState, t: Translate) {
-  const {ledger} = read
-  const ended = results.filter(({hitCount}) => hitCount !== null)
-  const asked = ended.filter(({id}) => id === one)
-  const offered = asked.length > 0 ? asked : testKinds.flatMap((kind) => ended.find((each) => each.kind === kind) ?? [])
-  const back = asked[0] ? resultPath(ledger, asked[0].id) : testsPath(ledger)
-  return formPage(
-    {
-      title: t('analysis.paper.put'),
-      above: [
-        ...crumbsToLedger(read, t),
-        {label: asked[0] ? nameOf(asked[0].kind, t) : t('analysis.tests.title'), href: back},
-      ],
-      lead: t('analysis.paper.lead'),
-      verb: t('analysis.paper.put'),
-      action: toPaperPath(ledger),
-      back,
-      hidden: asked.map(({id}) => ({name: 'result', value: id})),
-    },
-    [
-      {
-        name: 'paperId',
-        kind: 'select',
-        label: 'paper.one',
-        help: 'analysis.paper.signedHelp',
-        blank: null,
-        options: [
-          {value: 'new', label: t('analysis.paper.new')},
-          ...papers.map(({id, reference, title, state}) => ({
-            value: id,
-            label: `${reference} ${title} (${t(`paper.state.${state}`)})`,
-          })),
-        ],
-      },
-      {
-        name: 'results',
-        kind: 'checkboxes',
-        label: 'analysis.paper.results',
-        options: offered.map((result) => ({
-          value: result.id,
-          label: nameOf(result.kind, t),
-          help: outcomeText(ledger, result, t),
-        })),
-      },
-    ],
-    formState,
-    t,
-    {paperId: 'new', results: offered.map(({id}) => id)},
-  )
 }

@@ -1,7 +1,7 @@
 // What every page about the tests and samples of a ledger reads from its address.
 import {can, type Deps, type Translate} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
-import type {Ctx, FormState} from '#web'
+import {type Ctx, formGroup, type Routes} from '#web'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {ledgerPath, ledgersPath} from '../ledger/ledger.ts'
@@ -31,13 +31,23 @@ export async function readLedger(ctx: Ctx, deps: Deps) {
   return {engagement, ledger, writes: works && why === null, why}
 }
 
-/** The same for a form. One that was refused is shown again with what was typed. @throws Refusal */
-export async function testedLedger(ctx: Ctx, deps: Deps, formState?: FormState): Promise<LedgerRead> {
-  const read = await readLedger(ctx, deps)
-  if (read.writes || formState?.values) return read
-  const isPersonal = read.why?.key.startsWith('team.') ?? true
-  throw new Refusal(isPersonal ? 'forbidden' : 'conflict', read.why ?? {key: 'refusal.forbidden'})
+/** The same for a form, unless something about this reader keeps him from testing. @throws Refusal forbidden */
+export async function loadForTester(ctx: Ctx, deps: Deps): Promise<LedgerRead> {
+  const data = await readLedger(ctx, deps)
+  const {writes, why} = data
+  if (!writes && (why?.key.startsWith('team.') ?? true))
+    throw new Refusal('forbidden', why ?? {key: 'refusal.forbidden'})
+  return data
 }
+
+/** After `loadForTester`. @throws Refusal conflict: too early or too late */
+export function requireTestable({why}: LedgerRead): void {
+  if (why) throw new Refusal('conflict', why)
+}
+
+/** The forms that test a ledger or use its results. */
+export const ledgerForms = (router: Routes, deps: Deps) =>
+  formGroup<LedgerRead>(router, deps, {messages: 'analysis', load: (ctx) => loadForTester(ctx, deps)})
 
 /** The result named by the address. @throws Refusal not-found */
 export async function resultOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {

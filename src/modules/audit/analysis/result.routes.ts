@@ -1,63 +1,122 @@
-import {z} from 'zod'
-import {type Deps, transact} from '#core'
+import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {planJob} from '#services/jobs'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  queryOf,
-  type Routes,
-  sendWorkbook,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm, requiredText, ticked, wholeNumber} from '#web/fields'
+import {type Ctx, field, formGroup, queryOf, type Routes, sendWorkbook, show} from '#web'
+import {ticked} from '#web/fields'
 import {findingPath} from '../finding/finding.ts'
-import {changePaper, paperRoute} from '../paper/paper-route.ts'
+import {paperRoute} from '../paper/paper-route.ts'
+import {paperFileOf, paperOf} from '../paper/read-paper.ts'
 import {paperPath} from '../paper/working-paper.ts'
 import {readerOf} from '../reader.ts'
-import {exportHitsJob, isSample} from './analysis.ts'
+import {exportHitsJob, isSample, resultPath, testKinds, testsPath} from './analysis.ts'
 import {hitTable, numberedHits} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
 import {findingFromHit, putInPaper, takeFromPaper} from './in-paper.actions.ts'
-import {toPaperForm} from './in-paper.page.ts'
 import {maxStoredRows} from './outcome.ts'
-import {ledgerRoute, readLedger, resultOf, testedLedger} from './read-ledger.ts'
+import {
+  crumbsToLedger,
+  ledgerForms,
+  ledgerRoute,
+  loadForTester,
+  readLedger,
+  requireTestable,
+  resultOf,
+} from './read-ledger.ts'
 import {requestedHits, resultPage} from './result.page.ts'
 import {findingsFrom, paperChoices, papersWith, progressOf, resultsOf} from './result.store.ts'
-import {hitsOf, isWhole} from './result.ts'
+import {hitsOf, isWhole, nameOf, outcomeText} from './result.ts'
 
-const resultPath = `${ledgerRoute}/results/:resultId`
+const resultRoute = `${ledgerRoute}/results/:resultId`
 
 /** A result, and the workbook, working paper and finding that are made of it. */
 export function resultRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  ledgerForms(router, deps)('toPaper', {
     path: `${ledgerRoute}/results/paper`,
-    show: (ctx, formState) => showPaperForm(ctx, deps, formState),
-    submit: (ctx) => submitPaper(ctx, deps),
+    load: (ctx: Ctx) => loadOffered(ctx, deps),
+    requireOpen: requireTestable,
+    fields: {
+      paperId: field.reference({label: 'paper.one', help: 'analysis.paper.signedHelp', blank: null}),
+      results: field.custom({kind: 'checkboxes', label: 'analysis.paper.results'}, ticked()),
+    },
+    async widgets({ledger, offered}, t) {
+      const papers = (await paperChoices(deps.db, ledger.engagementId)).map(({id, reference, title, state}) => ({
+        value: id,
+        label: `${reference} ${title} (${t(`paper.state.${state}`)})`,
+      }))
+      const options = offered.map((row) => ({
+        value: row.id,
+        label: nameOf(row.kind, t),
+        help: outcomeText(ledger, row, t),
+      }))
+      return {paperId: {options: [{value: 'new', label: t('analysis.paper.new')}, ...papers]}, results: {options}}
+    },
+    values: ({offered}) => ({paperId: 'new', results: offered.map(({id}) => id)}),
+    page({named, ...data}, t) {
+      const back = named ? resultPath(data.ledger, named.id) : testsPath(data.ledger)
+      const label = named ? nameOf(named.kind, t) : t('analysis.tests.title')
+      return {
+        title: t('analysis.paper.put'),
+        lead: t('analysis.paper.lead'),
+        verb: t('analysis.paper.put'),
+        above: [...crumbsToLedger(data, t), {label, href: back}],
+        back,
+        hidden: named ? [{name: 'result', value: named.id}] : [],
+      }
+    },
+    run: (tx, {ledger}, {paperId, results}) => putInPaper(tx, ledger, results, paperId === 'new' ? null : paperId),
+    redirect: (id, {ledger}) => paperPath({engagementId: ledger.engagementId, id}),
+    flash: 'analysis.said.inPaper',
   })
-  router.get(resultPath, (ctx) => showResult(ctx as Ctx, deps))
-  router.get(`${resultPath}/hits.xlsx`, (ctx) => sendHits(ctx as Ctx, deps))
-  actionRoute(router, `${resultPath}/hits.xlsx`, (ctx) => planHits(ctx, deps))
-  actionRoute(router, `${resultPath}/findings`, (ctx) => submitFinding(ctx, deps))
-  actionRoute(router, `${paperRoute}/results/:resultId/removal`, (ctx) =>
-    changePaper(ctx, deps, 'analysis.said.removed', (tx, id, paperId) =>
-      takeFromPaper(tx, id, paperId, String(ctx.params.resultId)),
-    ),
-  )
+  router.get(resultRoute, (ctx) => showResult(ctx as Ctx, deps))
+  router.get(`${resultRoute}/hits.xlsx`, (ctx) => sendHits(ctx as Ctx, deps))
+  const button = formGroup(router, deps, {messages: 'analysis'})
+  button('export', {
+    postTo: `${resultRoute}/hits.xlsx`,
+    load: (ctx: Ctx) => endedResult(ctx, deps),
+    run({db, actor}, {result}, _, {ctx}) {
+      const payload = {query: {resultId: result.id}, form: 'xlsx', lang: ctx.state.lang}
+      return planJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})
+    },
+    redirect: (id) => `/jobs/${id}`,
+    flash: 'export.planned',
+    created: true,
+  })
+  button('finding', {
+    postTo: `${resultRoute}/findings`,
+    load: (ctx: Ctx) => endedResult(ctx, deps),
+    fields: {hit: field.omissible(field.integer(1, maxStoredRows))},
+    adapt: (_, {state}) => (state.body.hit === 'all' ? {hit: null} : {}),
+    run: (tx, data, {hit}) => findingFromHit(tx, data, hit),
+    redirect: findingPath,
+    flash: 'analysis.said.finding',
+    created: true,
+  })
+  button('removal', {
+    postTo: `${paperRoute}/results/:resultId/removal`,
+    load: async (ctx: Ctx) => paperOf(ctx, deps, (await paperFileOf(ctx, deps)).engagement.id),
+    run: (tx, {engagementId, id}, _, {param}) => takeFromPaper(tx, engagementId, id, param('resultId')),
+    redirect: (_, paper) => paperPath(paper),
+    flash: 'analysis.said.removed',
+  })
+}
+
+/** Offers the result that the request names, or else the latest of each test. */
+async function loadOffered(ctx: Ctx, deps: Deps) {
+  const data = await loadForTester(ctx, deps)
+  const ended = (await resultsOf(deps.db, data.ledger.id)).filter(({hitCount}) => hitCount !== null)
+  const {result} = ctx.method === 'POST' ? ctx.state.body : queryOf(ctx)
+  const named = ended.find(({id}) => id === result)
+  const latest = testKinds.flatMap((kind) => ended.find((each) => each.kind === kind) ?? [])
+  return {...data, named, offered: named ? [named] : latest}
 }
 
 async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const reader = readerOf(ctx, deps)
-  const read = await readLedger(ctx, deps)
-  const {ledger} = read
-  const result = await resultOf(ctx, deps, read)
+  const data = await readLedger(ctx, deps)
+  const {ledger} = data
+  const result = await resultOf(ctx, deps, data)
   const all = isSample(result.kind) ? [] : await resultsOf(db, ledger.id)
   const more = {
     result,
@@ -67,61 +126,21 @@ async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
     papers: await papersWith(db, ledger.engagementId, result.id),
     findings: await findingsFrom(db, result.id),
   }
-  show(ctx, deps, 'audit/analysis/result', resultPage({...read, ...more}, reader))
+  show(ctx, deps, 'audit/analysis/result', resultPage({...data, ...more}, reader))
 }
 
 /** @throws Refusal not-found, also while its job runs */
 async function endedResult(ctx: Ctx, deps: Deps) {
-  const read = await readLedger(ctx, deps)
-  const result = await resultOf(ctx, deps, read)
+  const data = await readLedger(ctx, deps)
+  const result = await resultOf(ctx, deps, data)
   if (result.hitCount === null) throw notFound()
-  return {ledger: read.ledger, result}
+  return {ledger: data.ledger, result}
 }
 
 async function sendHits(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await endedResult(ctx, deps)
-  if (!isWhole(read.result, hitsOf(read.result))) throw conflict('analysis.problem.tooLong')
-  const sheet = hitsSheet(deps.db, read, readerOf(ctx, deps))
+  const data = await endedResult(ctx, deps)
+  if (!isWhole(data.result, hitsOf(data.result))) throw conflict('analysis.problem.tooLong')
+  const sheet = hitsSheet(deps.db, data, readerOf(ctx, deps))
   const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
-}
-
-async function planHits(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {result} = await endedResult(ctx, deps)
-  const payload = {query: {resultId: result.id}, form: 'xlsx', lang: ctx.state.lang}
-  const location = await transact(deps, callerOf(ctx), async ({db, actor}) => {
-    return `/jobs/${await planJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})}`
-  })
-  return {location, flash: {key: 'export.planned'}, created: true}
-}
-
-async function showPaperForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const read = await testedLedger(ctx, deps, formState)
-  const choices = {
-    results: await resultsOf(deps.db, read.ledger.id),
-    papers: await paperChoices(deps.db, read.engagement.id),
-    one: String((formState.values ?? queryOf(ctx)).result),
-  }
-  show(ctx, deps, 'form', toPaperForm(read, choices, formState, translatorFor(ctx)), formState.status)
-}
-
-const toPaper = z.object({paperId: requiredText(26), results: ticked()})
-
-async function submitPaper(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {ledger} = await testedLedger(ctx, deps)
-  const {paperId, results} = readForm(toPaper, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const id = await putInPaper(tx, ledger, results, paperId === 'new' ? null : paperId)
-    return paperPath({engagementId: ledger.engagementId, id})
-  })
-  return {location, flash: {key: 'analysis.said.inPaper'}}
-}
-
-const ofHit = z.object({hit: wholeNumber(1, maxStoredRows)})
-
-async function submitFinding(ctx: Ctx, deps: Deps): Promise<Done> {
-  const read = await endedResult(ctx, deps)
-  const hit = ctx.state.body.hit === 'all' ? null : readForm(ofHit, ctx.state.body).hit
-  const location = await transact(deps, callerOf(ctx), async (tx) => findingPath(await findingFromHit(tx, read, hit)))
-  return {location, flash: {key: 'analysis.said.finding'}, created: true}
 }

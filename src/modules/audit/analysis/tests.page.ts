@@ -1,28 +1,17 @@
-// The tests that a ledger allows with what they found last, and the form of one test.
+// The tests that a ledger allows with what they found last.
 
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
-import {type FormState, formPage} from '#web'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {
-  type AnalysisQuery,
-  isSample,
-  resultPath,
-  samplesPath,
-  type TestKind,
-  testGroups,
-  testsPath,
-  toPaperPath,
-} from './analysis.ts'
+import {isSample, resultPath, samplesPath, type TestKind, testGroups, testsPath, toPaperPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import type {Usual} from './book.ts'
 import {ledgerTests, testsFor} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
 import {askedOf, countsOf, coverageOf, nameOf, sentenceOf, summaryOf} from './result.ts'
-import {typedTerms} from './terms.ts'
 
 /** What the lists of tests and of samples share. */
 export function listHead(read: LedgerRead, which: 'tests' | 'samples', t: Translate) {
@@ -61,7 +50,7 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
   const path = testsPath(ledger)
   const tests = ledger.state === 'confirmed' ? testsFor(shapeOf(ledger)) : []
   const ended = results.filter(({kind, hitCount}) => hitCount !== null && !isSample(kind))
-  const line = (kind: TestKind) => {
+  const rowOf = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)
     const params = last ? askedOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
     return {
@@ -85,7 +74,7 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
     runAll: writes && !job.running ? {action: path, submission: newId(), again: ended.length > 0} : null,
     toPaper: writes && ended.length > 0 ? toPaperPath(ledger) : null,
     groups: Object.entries(testGroups)
-      .map(([group, kinds]) => ({name: t(`analysis.group.${group}`), tests: kinds.filter(offered).map(line)}))
+      .map(([group, kinds]) => ({name: t(`analysis.group.${group}`), tests: kinds.filter(offered).map(rowOf)}))
       .filter((group) => group.tests.length > 0),
     lacking: tests
       .filter(({lacks}) => lacks.length > 0)
@@ -108,29 +97,4 @@ export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t
   const {tested, rows} = coverageOf(ledger, result, t)
   if (tested === rows) return {tone: 'good', label: t('analysis.found.none')}
   return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}
-}
-
-/** `asked` has the parameters with which the form begins. */
-export function testForm(read: LedgerRead, params: AnalysisQuery, usual: Usual, formState: FormState, t: Translate) {
-  const back = testsPath(read.ledger)
-  const terms = typedTerms(params.parameters)
-  return formPage(
-    {
-      title: nameOf(params.kind, t),
-      above: [...crumbsToLedger(read, t), {label: t('analysis.tests.title'), href: back}],
-      lead: `${sentenceOf(read.ledger, params, t)} ${t(`analysis.kind.${params.kind}.means`)}`,
-      verb: t('analysis.tests.run'),
-      action: `${back}/${params.kind}`,
-      back,
-    },
-    terms.map(({name, kind}) => ({
-      name,
-      kind,
-      label: `analysis.kind.${params.kind}.term.${name}`,
-      ...(name === 'limit' && {help: 'analysis.tests.limitHelp', values: {limit: usual.limit}}),
-    })),
-    formState,
-    t,
-    Object.fromEntries(terms.map(({name, typed}) => [name, typed])),
-  )
 }

@@ -5,8 +5,9 @@ import {jobProgress, planJob} from '#services/jobs'
 import {engagements} from '../engagement/engagement.store.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
+import type {Tie} from './ledger.fields.ts'
 import {deleteSomeRows, ledgers} from './ledger.store.ts'
-import {isUnderWay, type LedgerKind, ledgerPath, ledgersPath, readLedgerJob, type Tie} from './ledger.ts'
+import {isUnderWay, type LedgerKind, ledgerPath, ledgersPath, readLedgerJob} from './ledger.ts'
 import type {LedgerTable} from './tables.ts'
 
 /** The file of a ledger is read by a job. @throws Refusal not-found, forbidden */

@@ -9,7 +9,7 @@ import {formatBaht, formatDay, grouped} from '#thai'
 import {confirmButton} from '#web'
 import type {PageReader} from '../reader.ts'
 import {isUnderWay, ledgerPath} from './ledger.ts'
-import {badgeOf, crumbsToLedgers, sumOf} from './ledger-forms.page.ts'
+import {badgeOf, crumbsToLedgers, sumOf} from './ledgers.page.ts'
 import {rowColumns} from './rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
 

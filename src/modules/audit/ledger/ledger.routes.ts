@@ -1,71 +1,96 @@
-import {type Deps, transact} from '#core'
-import {conflict, idPattern, notFound} from '#lib'
+import {can, type Deps} from '#core'
+import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiveTable, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {paperFileHeadOf, writtenFileOf} from '../paper/read-paper.ts'
+import {paperFileHeadOf, paperFileOf} from '../paper/read-paper.ts'
+import {whyNotWritten} from '../paper/working-paper.ts'
 import {readerOf} from '../reader.ts'
 import {confirmLedger, removeLedger} from './ledger.actions.ts'
+import {checkTie, tieFields, uploadFields} from './ledger.fields.ts'
 import {ledgerPage, rowsShown} from './ledger.page.ts'
 import {ledgers, rowsAfter} from './ledger.store.ts'
-import {isUnderWay, ledgerPath, ledgersPath, newLedger, tieOf} from './ledger.ts'
-import {ledgersPage, newLedgerPage, tiePage} from './ledger-forms.page.ts'
+import {isUnderWay, ledgerPath} from './ledger.ts'
+import {crumbsToLedgers, ledgersPage, sumOf} from './ledgers.page.ts'
 import type {LedgerTable} from './tables.ts'
 
 const ledgersRoute = `${engagementsPath}/:id/ledgers`
 const ledgerRoute = `${ledgersRoute}/:ledgerId`
 
+function requireWritten(engagement: EngagementRow): void {
+  const why = whyNotWritten(engagement)
+  if (why) throw new Refusal('conflict', why)
+}
+
 export function ledgerRoutes(router: Routes, deps: Deps): void {
+  async function load(ctx: Ctx) {
+    const {engagement, writes} = await paperFileOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
+    if (!writes && !whyNotWritten(engagement)) throw forbidden('team.problem.notMember')
+    return engagement
+  }
+  const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), ledger: await ledgerAt(ctx, deps)})
+  const form = formGroup<EngagementRow>(router, deps, {messages: 'ledger', load, above: crumbsToLedgers})
   router.get('/audit/ledgers/:ledgerId', async (ctx) => {
     ctx.status = 303
     ctx.redirect(ledgerPath(await ledgerAt(ctx as Ctx, deps)))
   })
   router.get(ledgersRoute, (ctx) => showList(ctx as Ctx, deps))
-  formRoute(router, {
+  form('new', {
     path: `${ledgersRoute}/new`,
-    show: async (ctx, formState) =>
-      show(
-        ctx,
-        deps,
-        'form',
-        newLedgerPage(await writtenFileOf(ctx, deps, formState), formState, translatorFor(ctx)),
-        formState.status,
-      ),
-    submit: (ctx) => submitFile(ctx, deps),
+    requireOpen: requireWritten,
+    fields: uploadFields,
+    values: () => ({kind: 'payments'}),
+    page: (_, t) => ({title: t('ledger.add'), lead: t('table.asItIs'), verb: t('ledger.send')}),
+    check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
+    handle(engagement, {kind, title}, {ctx}) {
+      requireWritten(engagement)
+      return receiveTable(ctx, deps, 'ledger', {kind, title, engagementId: engagement.id})
+    },
+    redirect: ({location}) => location,
+    flash: ({flash}) => flash ?? null,
+    created: true,
   })
   router.get(ledgerRoute, (ctx) => showLedger(ctx as Ctx, deps))
-  formRoute(router, {
+  form('tie', {
     path: `${ledgerRoute}/confirmation`,
-    show: (ctx, formState) => showTie(ctx, deps, formState),
-    submit: async (ctx) => {
-      const ledger = await ledgerToWrite(ctx, deps)
-      const tie = readForm(tieOf(ledger), ctx.state.body)
-      // it cannot be undone, so a meaning that was chosen must have taken effect
-      if (((await sentOf(deps, ledger.id))?.draft ?? '{}') !== '{}') throw conflict('ledger.problem.chosenNotRead')
-      const location = ledgerPath(ledger)
-      await transact(deps, callerOf(ctx), (tx) => confirmLedger(tx, ledger, tie).then(() => location))
-      return {location, flash: {key: 'ledger.said.confirmed'}}
+    async load(ctx: Ctx) {
+      const row = await withLedger(ctx)
+      return {...row, hasUnreadChoices: ((await sentOf(deps, row.ledger.id))?.draft ?? '{}') !== '{}'}
     },
+    requireOpen(row) {
+      requireWritten(row)
+      if (row.ledger.state === 'confirmed') throw conflict('ledger.problem.confirmed')
+      if (row.ledger.state !== 'read') throw conflict('ledger.problem.notRead')
+    },
+    fields: tieFields,
+    version: ({ledger}) => ledger.version,
+    page: ({ledger, ...engagement}, t) => ({
+      title: t('ledger.tie'),
+      lead: `${sumOf(ledger, t)} ${t('ledger.tieLead')}`,
+      verb: t('ledger.confirm'),
+      above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
+      back: ledgerPath(ledger),
+    }),
+    check: (input, {ledger}) => checkTie(input, ledger),
+    run(tx, {ledger, hasUnreadChoices}, input, {version}) {
+      // it cannot be undone, so a meaning that was chosen must have taken effect
+      if (hasUnreadChoices) throw conflict('ledger.problem.chosenNotRead')
+      return confirmLedger(tx, ledger, {...input, version})
+    },
+    redirect: (_, {ledger}) => ledgerPath(ledger),
+    flash: 'ledger.said.confirmed',
   })
-  actionRoute(router, `${ledgerRoute}/removal`, async (ctx) => {
-    const ledger = await ledgerToWrite(ctx, deps)
-    const location = ledgersPath(ledger.engagementId)
-    await transact(deps, callerOf(ctx), (tx) => removeLedger(tx, ledger).then(() => location))
-    return {location, flash: {key: 'ledger.said.removed'}}
+  form('removal', {
+    postTo: `${ledgerRoute}/removal`,
+    load: withLedger,
+    run: (tx, {ledger}) => removeLedger(tx, ledger),
+    flash: 'ledger.said.removed',
   })
 }
 
@@ -77,21 +102,10 @@ async function ledgerAt(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
   return ledger
 }
 
-async function ledgerToWrite(ctx: Ctx, deps: Deps): Promise<LedgerTable> {
-  await writtenFileOf(ctx, deps, {values: null})
-  return ledgerAt(ctx, deps)
-}
-
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const file = await paperFileHeadOf(ctx, deps)
   const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
   show(ctx, deps, 'list', ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx)))
-}
-
-async function submitFile(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id: engagementId} = await writtenFileOf(ctx, deps, {values: null})
-  const noFile = ctx.state.uploads.length === 0 ? [{field: 'file', message: {key: 'table.problem.noFile'}}] : []
-  return receiveTable(ctx, deps, 'ledger', {...readForm(newLedger, ctx.state.body, noFile), engagementId})
 }
 
 async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
@@ -103,7 +117,7 @@ async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
   const params = {after, unread: ctx.query.unread === 'yes'}
   const isOpen = writes && ledger.state !== 'confirmed' && !isUnderWay(job)
-  const read = {
+  const data = {
     engagement,
     ledger,
     job,
@@ -114,13 +128,5 @@ async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
     files: await filesFor(deps, 'Ledger', ledger.id, reader.t),
     history: await timelineFor(deps, ctx.state.caller, 'Ledger', ledger.id, reader.lang),
   }
-  show(ctx, deps, 'audit/ledger/show', ledgerPage(read, reader))
-}
-
-async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, formState)
-  const ledger = await ledgerAt(ctx, deps)
-  if (formState.values === null && ledger.state !== 'read')
-    throw conflict(ledger.state === 'confirmed' ? 'ledger.problem.confirmed' : 'ledger.problem.notRead')
-  show(ctx, deps, 'form', tiePage(engagement, ledger, formState, translatorFor(ctx)), formState.status)
+  show(ctx, deps, 'audit/ledger/show', ledgerPage(data, reader))
 }

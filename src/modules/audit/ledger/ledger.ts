@@ -1,15 +1,5 @@
 // A ledger: all rows of one of an agency's books, as the population of tests and samples.
-import {z} from 'zod'
 import type {JobProgress} from '#services/jobs'
-import {
-  choice,
-  optionalBaht,
-  optionalText,
-  optionalWholeNumber,
-  problemAt,
-  requiredText,
-  withCrossChecks,
-} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 
 export const ledgerKinds = ['payments', 'contracts', 'vouchers', 'fuel', 'advances', 'trialBalance'] as const
@@ -49,32 +39,8 @@ export const totalField = (fields: readonly LedgerField[]) => (fields.includes('
 
 export const isUnderWay = (job: JobProgress | null): boolean => job?.state === 'waiting' || job?.state === 'running'
 
-export const newLedger = z.object({kind: choice(ledgerKinds), title: requiredText(240)})
-
-type Figures = {total: number | null; rowCount: number | null}
+export type Figures = {total: number | null; rowCount: number | null}
 type Control = {controlTotal: number | null; controlCount: number | null}
 
 export const isTied = ({total, rowCount}: Figures, {controlTotal, controlCount}: Control): boolean =>
   controlTotal !== null && controlTotal === total && (controlCount ?? rowCount) === rowCount
-
-const tie = z.object({
-  controlTotal: optionalBaht({zero: true}),
-  controlCount: optionalWholeNumber(1, 10 * mostLedgerRows),
-  controlSource: optionalText(240),
-  differenceReason: optionalText(2000),
-  version: z.coerce.number().int().catch(0),
-})
-export type Tie = z.output<typeof tie>
-
-/** A ledger that does not agree with its control total, or has none, is confirmed only with a reason. */
-export const tieOf = (ledger: Figures) =>
-  withCrossChecks(tie, ({controlTotal, controlCount, controlSource, differenceReason}) => {
-    if (controlTotal === undefined || controlCount === undefined || ledger.total === null) return []
-    const by = Math.abs(ledger.total - (controlTotal ?? 0))
-    const why = controlTotal === null ? 'noControl' : by > 0 ? 'totalDiffers' : 'countDiffers'
-    const isUnexplained = differenceReason === null && !isTied(ledger, {controlTotal, controlCount})
-    return [
-      controlTotal !== null && controlSource === null ? problemAt('controlSource', 'ledger.problem.noSource') : [],
-      isUnexplained ? problemAt('differenceReason', `ledger.problem.${why}`, {by, count: ledger.rowCount ?? 0}) : [],
-    ].flat()
-  })

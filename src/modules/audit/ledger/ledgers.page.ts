@@ -1,13 +1,12 @@
-// The list of an engagement's ledgers, and the forms that send one and tie it to a control total.
+// The list of an engagement's ledgers.
 
 import type {Translate} from '#core'
-import {tableField} from '#services/imports'
 import {formatBaht, grouped} from '#thai'
-import {type FormState, formPage, listPage} from '#web'
+import {listPage} from '#web'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
-import {fieldsIn, isTied, ledgerKinds, ledgerPath, ledgersPath, mostLedgerRows, totalField} from './ledger.ts'
+import {fieldsIn, isTied, ledgerPath, ledgersPath, totalField} from './ledger.ts'
 import {fieldLabel} from './rows.page.ts'
 import type {LedgerTable} from './tables.ts'
 
@@ -65,77 +64,6 @@ export function ledgersPage(
       {label: 'ledger.totalInBaht', of: ({total}) => (total === null ? null : formatBaht(total)), as: 'number'},
       {label: 'ledger.stateLabel', of: ({state}) => state, as: 'nowrap'},
     ],
-    t,
-  )
-}
-
-export function newLedgerPage(engagement: Engagement, formState: FormState, t: Translate) {
-  const back = ledgersPath(engagement.id)
-  const options = ledgerKinds.map((value) => ({
-    value,
-    label: t(`ledger.kind.${value}`),
-    help: t(`ledger.kindHelp.${value}`),
-  }))
-  return formPage(
-    {
-      title: t('ledger.add'),
-      above: crumbsToLedgers(engagement, t),
-      lead: t('table.asItIs'),
-      verb: t('ledger.send'),
-      action: `${back}/new`,
-      back,
-    },
-    [
-      {name: 'kind', kind: 'radios', label: 'ledger.field.kind', options},
-      {name: 'title', kind: 'text', label: 'ledger.field.title', help: 'ledger.help.title', max: 240},
-      tableField('ledger.field.fileName', mostLedgerRows),
-    ],
-    formState,
-    t,
-    {kind: 'payments'},
-  )
-}
-
-export function tiePage(engagement: Engagement, ledger: LedgerTable, formState: FormState, t: Translate) {
-  const back = ledgerPath(ledger)
-  const optional = true
-  return formPage(
-    {
-      title: t('ledger.tie'),
-      above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: back}],
-      lead: `${sumOf(ledger, t)} ${t('ledger.tieLead')}`,
-      verb: t('ledger.confirm'),
-      action: `${back}/confirmation`,
-      back,
-      version: ledger.version,
-    },
-    [
-      {
-        name: 'controlTotal',
-        kind: 'money',
-        label: 'ledger.field.controlAmount',
-        help: 'ledger.help.controlTotal',
-        optional,
-      },
-      {name: 'controlCount', kind: 'number', label: 'ledger.field.controlCount', optional},
-      {
-        name: 'controlSource',
-        kind: 'text',
-        label: 'ledger.field.controlSource',
-        help: 'ledger.help.controlSource',
-        max: 240,
-        optional,
-      },
-      {
-        name: 'differenceReason',
-        kind: 'textarea',
-        label: 'ledger.field.differenceReason',
-        help: 'ledger.help.differenceReason',
-        max: 2000,
-        optional,
-      },
-    ],
-    formState,
     t,
   )
 }

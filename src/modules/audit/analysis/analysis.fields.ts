@@ -1,0 +1,71 @@
+// The parameters that people choose for a test or a sample.
+import type {Translate} from '#core'
+import type {Problem} from '#lib'
+import {readBaht} from '#thai'
+import {field, type Input} from '#web'
+import {problemAt} from '#web/fields'
+import {madeSeed, mostInSample} from '../paper/sample.ts'
+import {type AnalysisQuery, type SampleKind, sampleKinds} from './analysis.ts'
+import {nameOf} from './result.ts'
+
+const day = field.omissible(field.date())
+const money = field.omissible(field.money({}))
+const whole = (min: number, max: number) => field.omissible(field.integer(min, max))
+
+/** A test has only those for which it has a default. */
+export const termFields = {
+  from: day,
+  to: day,
+  asOf: day,
+  limit: money,
+  least: money,
+  unit: money,
+  days: whole(0, 3650),
+  percent: whole(1, 50),
+  times: whole(2, 1000),
+  longest: whole(1, 1_000_000),
+}
+
+export const checkTerms = ({from, to, least, limit}: Partial<Input<typeof termFields>>): Problem[] => [
+  ...(from && to && to < from ? [problemAt('to', 'setting.problem.endsBeforeBegin')] : []),
+  ...(least && limit && least > limit ? [problemAt('least', 'analysis.problem.leastAboveLimit')] : []),
+]
+
+const kindOptions = (t: Translate) =>
+  sampleKinds.map((value) => ({value, label: nameOf(value, t), help: t(`analysis.kind.${value}.means`)}))
+
+export const sampleFields = {
+  kind: field.radios(sampleKinds, 'analysis.kind', {label: 'paper.sample.methodLabel', options: kindOptions}),
+  size: field.integer(1, mostInSample, {label: 'paper.sample.size', help: 'paper.sample.sizeHelp'}),
+  bounds: field.textarea(400, {
+    label: 'analysis.samples.bounds',
+    help: 'analysis.samples.boundsHelp',
+    optional: true,
+    rows: 3,
+  }),
+  seed: field.text(60, {label: 'paper.sample.seed', help: 'paper.sample.seedHelp', optional: true, width: 'medium'}),
+}
+type SampleInput = Input<typeof sampleFields>
+
+const mostBounds = 9
+
+/** Amounts, one on each line, in ascending order; null if they cannot be amounts. */
+function boundsIn(text: string | null): number[] | null {
+  const amounts = (text ?? '').split('\n').map((line) => readBaht(line))
+  const bounds = [...new Set(amounts.flatMap((each) => (each.ok ? (each.satang ?? []) : [])))].sort((a, b) => a - b)
+  return amounts.every(({ok}) => ok) && bounds.length > 0 && bounds.length <= mostBounds ? bounds : null
+}
+
+/** `count`: the rows of the ledger. */
+export const checkSample = ({kind, size = 0, bounds = null}: Partial<SampleInput>, count: number): Problem[] => [
+  ...(size > count ? [problemAt('size', 'paper.problem.sampleTooLarge', {count})] : []),
+  ...(kind === 'strata' && !boundsIn(bounds)
+    ? [problemAt('bounds', 'analysis.problem.bounds', {most: mostBounds})]
+    : []),
+]
+
+/** Makes a seed if none was given. */
+export const sampleQuery = ({kind, size, bounds, seed}: SampleInput): AnalysisQuery<SampleKind> => ({
+  kind,
+  parameters: {size, seed: seed ?? madeSeed(), ...(kind === 'strata' && {bounds: boundsIn(bounds) ?? []})},
+})

@@ -1,0 +1,36 @@
+import type {Translate} from '#core'
+import type {Problem} from '#lib'
+import {tableUpload} from '#services/imports'
+import {field, type Versioned} from '#web'
+import {problemAt} from '#web/fields'
+import {type Figures, isTied, ledgerKinds, mostLedgerRows} from './ledger.ts'
+
+const kindOptions = (t: Translate) =>
+  ledgerKinds.map((value) => ({value, label: t(`ledger.kind.${value}`), help: t(`ledger.kindHelp.${value}`)}))
+
+export const uploadFields = {
+  kind: field.radios(ledgerKinds, 'ledger.kind', {options: kindOptions}),
+  title: field.text(240, {help: true}),
+  file: tableUpload('ledger.field.fileName', mostLedgerRows),
+}
+
+export const tieFields = {
+  controlTotal: field.money({zero: true}, {label: 'ledger.field.controlAmount', help: true, optional: true}),
+  controlCount: field.integer(1, 10 * mostLedgerRows, {optional: true}),
+  controlSource: field.text(240, {help: true, optional: true}),
+  differenceReason: field.textarea(2000, {help: true, optional: true}),
+}
+export type Tie = Versioned<typeof tieFields>
+
+/** A ledger that does not agree with its control total, or has none, is confirmed only with a reason. */
+export function checkTie(tie: Partial<Tie>, ledger: Figures): Problem[] {
+  const {controlTotal, controlCount, controlSource, differenceReason} = tie
+  if (controlTotal === undefined || controlCount === undefined || ledger.total === null) return []
+  const by = Math.abs(ledger.total - (controlTotal ?? 0))
+  const why = controlTotal === null ? 'noControl' : by > 0 ? 'totalDiffers' : 'countDiffers'
+  const isUnexplained = differenceReason === null && !isTied(ledger, {controlTotal, controlCount})
+  return [
+    controlTotal !== null && controlSource === null ? problemAt('controlSource', 'ledger.problem.noSource') : [],
+    isUnexplained ? problemAt('differenceReason', `ledger.problem.${why}`, {by, count: ledger.rowCount ?? 0}) : [],
+  ].flat()
+}
