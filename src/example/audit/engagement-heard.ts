@@ -1,8 +1,10 @@
 // What the auditors of an example engagement do about answers: they reply, amend and withdraw.
+
 import type {Tx} from '#core'
 import {replyToAnswer} from '#modules/audit/finding/answer/answer.actions.ts'
 import {issueEdition, proposeAmendment, proposeWithdrawal} from '#modules/audit/finding/edition/edition.actions.ts'
-import {type Amendment, wordingOf} from '#modules/audit/finding/edition/edition.ts'
+import type {Amendment} from '#modules/audit/finding/edition/edition.fields.ts'
+import {wordingOf} from '#modules/audit/finding/edition/edition.ts'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import {responsesOf} from '#modules/audit/finding/follow-up/follow-up.store.ts'
 import {useAsEvidence} from '#modules/audit/paper/evidence.actions.ts'

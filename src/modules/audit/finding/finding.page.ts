@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {type Crumb, confirmButton, type FieldDefinition, type FormState, formPage, type Panel} from '#web'
+import {type Crumb, confirmButton, type Panel} from '#web'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {PageReader} from '../reader.ts'
 import type {EngagementTable, FindingEditionTable} from '../tables.ts'
@@ -116,32 +116,6 @@ export function findingPage(read: FindingRead, reader: PageReader) {
     history: read.history.events,
     allHistory: read.history.all,
   }
-}
-
-/** A form that changes a finding on a page of its own. `key` ends its address and begins its words. */
-export function findingStepPage(
-  row: FindingRow,
-  {key, fields, usual}: {key: string; fields: readonly FieldDefinition[]; usual?: Record<string, string>},
-  formState: FormState,
-  t: Translate,
-) {
-  const back = findingPath(row.id)
-  const name = findingName(row, t)
-  return formPage(
-    {
-      title: t(`finding.${key}.title`),
-      lead: name,
-      verb: t(`finding.${key}.submit`),
-      above: crumbsToFinding(row, t),
-      action: `${back}/${key}`,
-      back,
-      version: row.version,
-    },
-    fields,
-    formState,
-    t,
-    usual,
-  )
 }
 
 function factsOf({row}: FindingRead, day: (of: string | null) => string | null, t: Translate) {

@@ -1,8 +1,7 @@
 // A finding: its five parts, owner and due date, the amounts concerned, and what can be done with a draft.
 import {z} from 'zod'
 import type {Translate} from '#core'
-import type {Problem} from '#lib'
-import {optionalBaht, optionalText, optionalThaiDate, problemAt, requiredText, withCrossChecks} from '#web/fields'
+import {optionalBaht, optionalText, optionalThaiDate, requiredText} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable, FindingState, FindingTable} from '../tables.ts'
 
@@ -50,47 +49,23 @@ export const stateBadge = ({state}: Pick<FindingTable, 'state'>, t: Translate) =
 export const takesDrafts = ({state}: Pick<EngagementTable, 'state'>): boolean =>
   state === 'fieldwork' || state === 'draft-report'
 
-const version = z.coerce.number().int().catch(0)
-export const each = <Name extends string, Field>(names: readonly Name[], field: () => Field) =>
-  Object.fromEntries(names.map((name) => [name, field()])) as Record<Name, Field>
+export const each = <Name extends string, Field>(names: readonly Name[], field: (name: Name) => Field) =>
+  Object.fromEntries(names.map((name) => [name, field(name)])) as Record<Name, Field>
 export const many = z
   .union([z.string(), z.array(z.string())])
   .nullish()
-  .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])
+  .transform((sent) => [...new Set([sent ?? []].flat().filter(Boolean))])
 
-/** Only title, severity and agency are required. The page shows what is still missing. */
-export const findingInput = withCrossChecks(
-  z.object({
-    title: requiredText(240),
-    severity: requiredText(60),
-    seriousNotedOn: optionalThaiDate(),
-    agencyId: requiredText(26),
-    ...each(longParts, () => optionalText(8000)),
-    owner: optionalText(240),
-    dueOn: optionalThaiDate(),
-    ...each(moneyParts, () => optionalBaht({zero: true})),
-    papers: many,
-    version,
-  }),
-  ({toReturn, returned}) => moneyProblems({toReturn, returned}),
-)
-
-type Part = (typeof longParts)[number] | (typeof moneyParts)[number]
-type FindingValues = z.output<typeof findingInput>
-
-/** A part without a value can be left out. */
-export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValues, Part>>
-
-/** Nobody can have repaid more than was to be repaid. */
-const moneyProblems = ({
-  toReturn,
-  returned,
-}: {
-  toReturn?: number | null | undefined
-  returned?: number | null | undefined
-}): Problem[] =>
-  returned != null && toReturn !== undefined && returned > (toReturn ?? 0)
-    ? [problemAt('returned', 'finding.problem.returnedMore')]
-    : []
-
-export const withdrawal = z.object({reason: requiredText(4000), version})
+/** A draft that is made from a test of a ledger. */
+export const findingInput = z.object({
+  title: requiredText(240),
+  severity: requiredText(60),
+  seriousNotedOn: optionalThaiDate(),
+  agencyId: requiredText(26),
+  ...each(longParts, () => optionalText(8000)),
+  owner: optionalText(240),
+  dueOn: optionalThaiDate(),
+  ...each(moneyParts, () => optionalBaht({zero: true})),
+  papers: many,
+  version: z.number().default(0),
+})

@@ -8,6 +8,7 @@ import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
 import {answersIn} from './answer.store.ts'
 import {isConfirmed, mayReply} from './answer.ts'
 
+/** `answer`: the id of the answer that the auditor read. */
 type Reply = {reply: string; answer: string | null; version: number}
 
 /**

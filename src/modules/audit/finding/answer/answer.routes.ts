@@ -1,53 +1,43 @@
-import {can, type Deps} from '#core'
-import {conflict, forbidden} from '#lib'
+import type {Deps} from '#core'
+import {conflict} from '#lib'
 import {filesForMany} from '#services/files'
-import {
-  type Ctx,
-  changing,
-  type FieldDefinition,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import {findingStepPage} from '../finding.page.ts'
-import {findingOf} from '../finding.routes.ts'
-import {findingPath, findingsPath} from '../finding.ts'
+import {field, type Routes, translatorFor} from '#web'
+import {optionalText} from '#web/fields'
+import {findingPath} from '../finding.ts'
+import {aboutFinding, findingForms, loadFinding} from '../finding-forms.ts'
 import {responsesOf} from '../follow-up/follow-up.store.ts'
 import {replyToAnswer} from './answer.actions.ts'
 import {shownAnswer} from './answer.page.ts'
-import {answerFiles, isConfirmed, replyInput} from './answer.ts'
-
-const change = changing(findingOf, findingPath)
+import {answerFiles, isConfirmed} from './answer.ts'
 
 /** The auditors' reply to the answer of an agency. */
 export function replyRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: `${findingsPath}/:id/reply`,
-    show: (ctx, formState) => showReply(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'answer.said.replied', (tx, id) => replyToAnswer(tx, id, readForm(replyInput, ctx.state.body))),
+  findingForms(router, deps)('reply', {
+    path: `${findingPath(':id')}/reply`,
+    async load(ctx) {
+      const finding = await loadFinding(deps, 'follow-up')(ctx)
+      return {...finding, latest: (await responsesOf(deps.db, finding.id)).findLast(isConfirmed)}
+    },
+    fields: {
+      reply: field.textarea(8000, {label: 'answer.reply', help: 'answer.replyHelp', rows: 8}),
+      answer: field.hidden(optionalText(26)),
+    },
+    values: ({latest}) => latest,
+    version: ({latest}) => latest?.version,
+    page: aboutFinding.page,
+    view: 'audit/finding/reply',
+    async model({latest, ...finding}, {page}, ctx) {
+      if (!latest) throw conflict('answer.problem.none')
+      const t = translatorFor(ctx)
+      const files = await filesForMany(deps, answerFiles, [latest.id], t)
+      return {
+        ...(await page()),
+        // A refused form shows the latest answer, so it names that one and not the one that was sent.
+        hidden: [{name: 'answer', value: latest.id}],
+        response: {...shownAnswer(latest, {finding, files}, t), reply: null},
+      }
+    },
+    run: (tx, {id}, input, {version}) => replyToAnswer(tx, id, {...input, version}),
+    flash: 'answer.said.replied',
   })
-}
-
-const fields: FieldDefinition[] = [
-  {name: 'reply', kind: 'textarea', label: 'answer.reply', help: 'answer.replyHelp', max: 8000, rows: 8},
-]
-
-async function showReply(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const finding = await findingOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', finding)) throw forbidden()
-  const t = translatorFor(ctx)
-  const latest = (await responsesOf(deps.db, finding.id)).findLast(isConfirmed)
-  if (!latest) throw conflict('answer.problem.none')
-  const files = await filesForMany(deps, answerFiles, [latest.id], t)
-  const step = {key: 'reply', fields, usual: {reply: latest.reply ?? ''}}
-  const model = {
-    ...findingStepPage({...finding, version: latest.version}, step, formState, t),
-    hidden: [{name: 'answer', value: latest.id}],
-    response: {...shownAnswer(latest, {finding, files}, t), reply: null},
-  }
-  show(ctx, deps, 'audit/finding/reply', model, formState.status)
 }

@@ -1,17 +1,7 @@
-// An agency's answer as the auditors and the governor read it, and the auditors' reply.
-import {z} from 'zod'
-import {optionalText, requiredText} from '#web/fields'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
 
 /** The files of an answer: open to its agency, and to the auditors once its head has confirmed the answer. */
 export const answerFiles = 'AgencyAnswer'
-
-/** `answer`: the id of the answer that the auditor read. */
-export const replyInput = z.object({
-  reply: requiredText(8000),
-  answer: optionalText(26),
-  version: z.coerce.number().int().catch(0),
-})
 
 /** The edition of a finding, or the one that an answer is about. */
 export const editionOf = ({edition}: {edition: number | null}): number => edition ?? 1

@@ -1,96 +1,104 @@
-import {can, type Deps, transact} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
 import {agencies, agencyOptions} from '../../agencies.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../engagement/engagement.ts'
 import {readerOf} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {inspectedEngagement} from '../../team/inspected.ts'
-import {findingStepPage} from '../finding.page.ts'
-import {findingOf} from '../finding.routes.ts'
+import {checkFinding, findingFields, wordOptions} from '../finding.fields.ts'
 import {type FindingRow, inspectedFindingsOf} from '../finding.store.ts'
-import {findingInput, findingPath, findingsOfPath, findingsPath, takesDrafts, withdrawal} from '../finding.ts'
+import {findingPath, findingsOfPath, takesDrafts} from '../finding.ts'
+import {aboutFinding, findingForms} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {citedBy, papersToCite} from '../finding-reference.store.ts'
 import {severitiesOn} from '../severity.ts'
 import {addFinding, changeFinding, withdrawFinding} from './draft.actions.ts'
-import {findingForm} from './draft.page.ts'
+import {withTheirs} from './draft.page.ts'
 import {attachToFinding, removeFromFinding} from './files.actions.ts'
 
-const ofEngagement = `${engagementsPath}/:id/findings`
-const one = `${findingsPath}/:id`
+const ofEngagement = findingsOfPath(':id')
+const one = findingPath(':id')
 
-/** Runs a change on the record named by the address. */
-const change = changing(findingOf, findingPath)
+const placeIn = ({id, title}: EngagementTable, t: Translate) => ({
+  lead: t('finding.form.lead', {title}),
+  above: [
+    {label: t('finding.engagements'), href: engagementsPath},
+    {label: title, href: engagementPath(id)},
+    {label: t('finding.many'), href: findingsOfPath(id)},
+  ],
+})
+
+function requireDraft({state}: FindingRow): void {
+  if (state !== 'draft') throw conflict('finding.problem.notADraft')
+}
 
 /** The findings of an engagement, and what its team does with the drafts. */
 export function draftRoutes(router: Routes, deps: Deps): void {
   router.get(ofEngagement, (ctx) => showFindings(ctx as Ctx, deps))
-  formRoute(router, {
+  const findingForm = {fields: findingFields, check: checkFinding, view: 'audit/finding/form', model: withTheirs}
+  formGroup(router, deps, {messages: 'finding'})('new', {
     path: `${ofEngagement}/new`,
-    action: ofEngagement,
-    show: async (ctx, formState) =>
-      showFindingForm(ctx, deps, await draftedEngagement(ctx, deps, formState), formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: ofEngagement,
+    async load(ctx) {
+      const engagement = await inspectedEngagement(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'draft', 'Finding', {unitId: engagement.unitId})) throw forbidden()
+      return engagement
+    },
+    requireOpen(engagement) {
+      if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
+      if (!takesDrafts(engagement)) throw conflict('finding.problem.notNow')
+    },
+    ...findingForm,
+    widgets: ({id, agencyId}, _, ctx) => choicesFor(ctx, deps, {engagementId: id, agencyId}),
+    values: ({agencyId}) => ({agencyId, papers: []}),
+    version: () => 0,
+    page: (engagement, t) => ({...placeIn(engagement, t), back: findingsOfPath(engagement.id)}),
+    run: (tx, {id}, input, {version}) => addFinding(tx, id, {...input, version}),
+    redirect: findingPath,
+    flash: 'finding.said.drafted',
+    created: true,
   })
-  formRoute(router, {
+
+  const form = findingForms(router, deps)
+  form('form.edit', {
     path: `${one}/edit`,
-    action: one,
-    show: async (ctx, formState) => showFindingForm(ctx, deps, await editable(ctx, deps, formState), formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'finding.said.changed', (tx, id) =>
-        changeFinding(tx, id, readForm(findingInput, ctx.state.body)),
-      ),
+    postTo: one,
+    requireOpen: requireDraft,
+    ...findingForm,
+    widgets: (row, _, ctx) => choicesFor(ctx, deps, row),
+    values: async (row) => ({...row, papers: await citedBy(deps.db, row.engagementId ?? '', row.id)}),
+    version: (row) => row.version,
+    async page({engagementId}, t, ctx) {
+      const engagement = await visibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? '')
+      if (!engagement) throw notFound()
+      return placeIn(engagement, t)
+    },
+    run: (tx, {id}, input, {version}) => changeFinding(tx, id, {...input, version}),
+    flash: 'finding.said.changed',
   })
-  formRoute(router, {
+  form('withdrawal', {
     path: `${one}/withdrawal`,
-    show: (ctx, formState) => showStep(ctx, deps, 'withdrawal', formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'finding.said.withdrawn', (tx, id) =>
-        withdrawFinding(tx, id, readForm(withdrawal, ctx.state.body)),
-      ),
+    requireOpen: requireDraft,
+    fields: {reason: field.textarea(4000, {label: 'finding.withdrawal.reason'})},
+    ...aboutFinding,
+    run: (tx, {id}, {reason}, {version}) => withdrawFinding(tx, id, {reason, version}),
+    flash: 'finding.said.withdrawn',
   })
-  formRoute(router, {
+  form('files', {
     path: `${one}/files/new`,
-    action: `${one}/files`,
-    show: (ctx, formState) => showStep(ctx, deps, 'files', formState),
-    submit: (ctx) => change(ctx, deps, 'finding.said.attached', (tx, id) => attachToFinding(tx, id, ctx.state.uploads)),
+    postTo: `${one}/files`,
+    fields: {file: field.file({label: 'finding.file.choose'})},
+    ...aboutFinding,
+    run: (tx, {id}, {file}) => attachToFinding(tx, id, file),
+    flash: 'finding.said.attached',
   })
-  actionRoute(router, `${one}/files/:file/removal`, (ctx) =>
-    change(ctx, deps, 'finding.said.fileRemoved', (tx, id) => removeFromFinding(tx, id, String(ctx.params.file))),
-  )
-}
-
-async function draftedEngagement(ctx: Ctx, deps: Deps, {values}: FormState): Promise<EngagementTable> {
-  const engagement = await inspectedEngagement(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'draft', 'Finding', {unitId: engagement.unitId})) throw forbidden()
-  if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
-  if (values === null && !takesDrafts(engagement)) throw conflict('finding.problem.notNow')
-  return engagement
-}
-
-/**
- * The finding, for a form that changes it. Opens only for a draft, but a refused form is always shown again with what
- * was typed.
- */
-async function editable(ctx: Ctx, deps: Deps, {values}: FormState): Promise<FindingRow> {
-  const row = await findingOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
-  if (values === null && row.state !== 'draft') throw conflict('finding.problem.notADraft')
-  return row
+  form('removeFile', {
+    postTo: `${one}/files/:file/removal`,
+    run: (tx, {id}, _, {param}) => removeFromFinding(tx, id, param('file')),
+    flash: 'finding.said.fileRemoved',
+  })
 }
 
 async function showFindings(ctx: Ctx, deps: Deps): Promise<void> {
@@ -101,66 +109,14 @@ async function showFindings(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/finding/index', model)
 }
 
-const isFinding = (of: EngagementTable | FindingRow): of is FindingRow => 'severity' in of
+type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string}
 
-/** The form of a new or an existing finding. */
-async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | FindingRow, formState: FormState) {
-  const {db} = deps
-  const t = translatorFor(ctx)
-  const {ability} = ctx.state.caller
-  const row = isFinding(of) ? of : null
-  const engagement = isFinding(of) ? await visibleEngagement(db, ability, of.engagementId ?? '') : of
-  if (!engagement) throw notFound()
-  const list = findingsOfPath(engagement.id)
-  const model = findingForm(
-    {
-      place: {
-        above: [
-          {label: t('finding.engagements'), href: engagementsPath},
-          {label: engagement.title, href: engagementPath(engagement.id)},
-          {label: t('finding.many'), href: list},
-        ],
-        action: row ? findingPath(row.id) : list,
-        back: row ? findingPath(row.id) : list,
-        engagementTitle: engagement.title,
-      },
-      row,
-      usualAgencyId: engagement.agencyId,
-      agencies: agencyOptions(await agencies(db, ability), row?.agencyId ?? engagement.agencyId),
-      severities: await severitiesOn(db, deps.clock.today()),
-      papers: await papersToCite(db, engagement.id),
-      cited: row ? await citedBy(db, engagement.id, row.id) : [],
-    },
-    formState,
-    ctx.state.lang,
-    t,
-  )
-  show(ctx, deps, 'audit/finding/form', model, formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await inspectedEngagement(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    findingPath(await addFinding(tx, id, readForm(findingInput, ctx.state.body))),
-  )
-  return {location, flash: {key: 'finding.said.drafted'}, created: true}
-}
-
-const fieldsOf = {
-  withdrawal: [{name: 'reason', kind: 'textarea', label: 'finding.withdrawal.reason', max: 4000}],
-  files: [{name: 'file', kind: 'file', label: 'finding.file.choose'}],
-} as const
-
-async function showStep(ctx: Ctx, deps: Deps, key: keyof typeof fieldsOf, formState: FormState): Promise<void> {
-  const row = await findingOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
-  if (key === 'withdrawal' && formState.values === null && row.state !== 'draft')
-    throw conflict('finding.problem.notADraft')
-  show(
-    ctx,
-    deps,
-    'form',
-    findingStepPage(row, {key, fields: fieldsOf[key]}, formState, translatorFor(ctx)),
-    formState.status,
-  )
+async function choicesFor(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity}: Current) {
+  const papers = await papersToCite(db, engagementId ?? '')
+  const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
+  return {
+    severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
+    agencyId: {options: agencyOptions(await agencies(db, ctx.state.caller.ability), agencyId)},
+    papers: options.length > 0 ? {options} : null,
+  }
 }

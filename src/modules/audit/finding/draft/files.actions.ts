@@ -1,7 +1,7 @@
 // Files of a finding: evidence, or the letter by which it was reported.
 
 import type {Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, notFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {engagementFor} from '../../engagement/engagement.actions.ts'
@@ -9,12 +9,9 @@ import {requireTeam} from '../../team/team.ts'
 import {requireUnbarred} from '../bars.ts'
 import {inspectedFinding} from '../finding.store.ts'
 
-/** @throws Refusal not-found, forbidden; conflict: over; invalid at `file`: none, too large, or not an accepted type */
-export async function attachToFinding(tx: Tx, id: string, uploads: readonly Upload[]): Promise<void> {
+/** @throws Refusal not-found, forbidden; conflict: over; invalid at `file`: too large, or not an accepted type */
+export async function attachToFinding(tx: Tx, id: string, {name, bytes}: Upload): Promise<void> {
   const row = await attachable(tx, id)
-  const upload = uploads.find(({field}) => field === 'file')
-  if (!upload) throw invalidField('file', 'form.required')
-  const {name, bytes} = upload
   await storeFile(tx, {name, bytes, subject: 'Finding', subjectId: id, unitId: row.unitId})
 }
 

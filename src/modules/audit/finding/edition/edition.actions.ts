@@ -16,11 +16,11 @@ import {keepFollowUp} from '../follow-up/follow-up.actions.ts'
 import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
+import type {Amendment} from './edition.fields.ts'
 import {editionLetter} from './edition.letter.ts'
 import {requestedEditionReview} from './edition.review.ts'
 import {editionById, editions, editionsOf} from './edition.store.ts'
 import {
-  type Amendment,
   changesTo,
   contentOf,
   editionMatter,
@@ -60,8 +60,8 @@ function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: 
     proposedBy: tx.actor.accountId,
     proposedOn: tx.today,
   } as const
-  const told = {...findings.changed(finding, changes), unitId: finding.unitId, reason: proposed.reason}
-  return editions.add(tx, row, 'edition-proposed', told)
+  const extras = {...findings.changed(finding, changes), unitId: finding.unitId, reason: proposed.reason}
+  return editions.add(tx, row, 'edition-proposed', extras)
 }
 
 /** @returns the id of the edition. @throws Refusal invalid: nothing changes, or less is due than was repaid */
@@ -104,10 +104,10 @@ async function proposedEdition(
   action: Action<'Engagement'>,
   version: number | null,
 ): Promise<LockedEdition> {
-  const held = await lockEdition(tx, id, action)
-  if (!isProposed(held.edition)) throw conflict('edition.problem.notProposed')
-  if (version !== null) assertUnchanged(held.edition, version)
-  return held
+  const locked = await lockEdition(tx, id, action)
+  if (!isProposed(locked.edition)) throw conflict('edition.problem.notProposed')
+  if (version !== null) assertUnchanged(locked.edition, version)
+  return locked
 }
 
 const wayFor = async (tx: Tx, {engagement, edition}: LockedEdition) =>
@@ -120,11 +120,11 @@ export async function issueEdition(
   id: string,
   {letter, version}: {letter: string | null; version: number},
 ): Promise<void> {
-  const held = await proposedEdition(tx, id, 'work', version)
-  if (needsGovernor(held.engagement)) throw conflict('edition.problem.governor')
-  const way = await wayFor(tx, held)
+  const locked = await proposedEdition(tx, id, 'work', version)
+  if (needsGovernor(locked.engagement)) throw conflict('edition.problem.governor')
+  const way = await wayFor(tx, locked)
   if (way === null || way === 'peer') throw forbidden('edition.problem.secondPerson')
-  await putInForce(tx, held, {way, letter, endedByName: tx.actor.name})
+  await putInForce(tx, locked, {way, letter, endedByName: tx.actor.name})
   await archiveIssued(tx, deps, editionLetter, id, {on: tx.today})
 }
 
@@ -138,9 +138,9 @@ export async function numberLetter(tx: Tx, deps: Deps, id: string, {letter}: {le
 
 /** Gives the edition up. The agency never learns of it. */
 export async function dropEdition(tx: Tx, id: string, {words: text, version}: {words: string; version: number}) {
-  const held = await proposedEdition(tx, id, 'work', version)
-  if ((await wayFor(tx, held)) === null) await requireTeam(tx, held.engagement)
-  await drop(tx, held, text, tx.actor.name)
+  const locked = await proposedEdition(tx, id, 'work', version)
+  if ((await wayFor(tx, locked)) === null) await requireTeam(tx, locked.engagement)
+  await drop(tx, locked, text, tx.actor.name)
   await withdrawReturned(tx, editionSubject, id)
 }
 
@@ -175,8 +175,8 @@ export async function sendEditionUp(
   const {engagement, finding, edition} = await proposedEdition(tx, id, 'propose', null)
   if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
   const decisionId = await propose(tx, deps, {matter: editionMatter, subjectId: id, ...input})
-  const told = {unitId: finding.unitId, after: {decisionId}}
-  await editions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', told)
+  const extras = {unitId: finding.unitId, after: {decisionId}}
+  await editions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', extras)
   return decisionId
 }
 
@@ -184,20 +184,20 @@ export async function sendEditionUp(
 export async function editionEnded(tx: Tx, id: string, {state, words: text}: Ended): Promise<void> {
   const seen = await findingById(tx.db, (await editionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
-  const held = {
+  const locked = {
     engagement: await engagements.locked(tx, seen.engagementId, null),
     finding: await findings.locked(tx, seen.id, null),
     edition: await editions.locked(tx, id, null),
   }
-  if (state === 'approved') return putInForce(tx, held, {way: 'governor'})
-  if (state === 'rejected') return drop(tx, held, text, null)
-  const told = {unitId: seen.unitId, ...(text && {reason: text})}
-  await editions.change(tx, held.edition, {state: 'proposed'}, 'edition-came-back', told)
+  if (state === 'approved') return putInForce(tx, locked, {way: 'governor'})
+  if (state === 'rejected') return drop(tx, locked, text, null)
+  const extras = {unitId: seen.unitId, ...(text && {reason: text})}
+  await editions.change(tx, locked.edition, {state: 'proposed'}, 'edition-came-back', extras)
 }
 
 /** Makes it the finding's edition, which the agency sees from now on. */
-async function putInForce(tx: Tx, held: LockedEdition, how: Partial<FindingEditionTable>): Promise<void> {
-  const {finding, edition} = held
+async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEditionTable>): Promise<void> {
+  const {finding, edition} = locked
   const {changes} = contentOf(edition)
   const content = JSON.stringify({was: wordingOf(finding), changes})
   const issued = {...how, content, state: 'issued', endedOn: tx.today} as const
@@ -213,7 +213,7 @@ async function putInForce(tx: Tx, held: LockedEdition, how: Partial<FindingEditi
     ...anew,
     ...changes,
     state: 'issued',
-    answerDueOn: answerDue(held, tx.today),
+    answerDueOn: answerDue(locked, tx.today),
     ...(finding.respondedOn === null && {reissuedOn: tx.today}),
     ...(changes.severity !== undefined && {seriousNotedOn: await notedOn(tx, finding, changes.severity)}),
   })

@@ -1,8 +1,7 @@
 import {can, type Translate} from '#core'
-import {newId} from '#lib'
 import {stateBadge} from '#services/approvals'
 import {addDays} from '#thai'
-import {type Crumb, type FormState, formModel} from '#web'
+import type {Crumb, ShownForm} from '#web'
 import {isOver} from '../../engagement/engagement.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import {type ReviewParams, reviewWays, wayOf} from '../../programme/review-way.ts'
@@ -72,14 +71,14 @@ export type EditionRead = {
   finding: FindingTable
   engagement: EngagementTable
   above: Crumb[]
-  asked: ReviewParams & {byHead: boolean}
+  review: ReviewParams & {byHead: boolean}
   accountId: string | null
   papers: ApprovalRef[]
 }
 
 /** One edition for the auditors, with the form by which the second person issues it. */
-export function editionPage(read: EditionRead, formState: FormState, reader: PageReader) {
-  const {edition, finding, engagement, asked: params} = read
+export function editionPage(read: EditionRead, {form, state}: ShownForm, reader: PageReader) {
+  const {edition, finding, engagement, review: params} = read
   const {ability, t} = reader
   const path = editionPath(edition.id)
   const drafts = can(ability, 'draft', 'Finding', finding) && !isOver(engagement)
@@ -87,15 +86,13 @@ export function editionPage(read: EditionRead, formState: FormState, reader: Pag
   const governor = needsGovernor(engagement)
   const issues = acts && !governor && wayOf(params, read.accountId) !== null
   const title = editionName(edition, t)
-  const letter = {name: 'letter', kind: 'text', label: 'edition.letter', optional: true, max: 120} as const
-  const form = {fields: [letter], submission: newId(), version: edition.version}
   const again = drafts && edition.state === 'dropped' && edition.kind === 'amendment'
   return {
     title,
     crumbs: [...read.above, {label: title, href: null}],
     lead: read.above.at(-1)?.label ?? '',
     badge: badgeOf(edition, t),
-    refused: formState.refused && {tone: 'attention', title: t(formState.refused.key), text: null, items: []},
+    refused: state.refused && {tone: 'attention', title: t(state.refused.key), text: null, items: []},
     waits: edition.state === 'proposed' && !issues ? waitsFor(read, t) : null,
     dropped: edition.droppedWords,
     edition: shownEdition(edition, reader),
@@ -104,7 +101,7 @@ export function editionPage(read: EditionRead, formState: FormState, reader: Pag
       ? {
           action: `${path}/issue`,
           follows: t(`edition.follows.${edition.kind}`, {days: edition.answerDays ?? 0}),
-          form: formModel(form, formState.values ?? {}, formState.problems, t),
+          form,
         }
       : null,
     propose: acts && governor && can(ability, 'propose', 'Engagement', engagement) ? `${path}/proposal` : null,
@@ -119,7 +116,7 @@ export function editionPage(read: EditionRead, formState: FormState, reader: Pag
   }
 }
 
-function waitsFor({engagement, edition, asked: params}: EditionRead, t: Translate): string {
+function waitsFor({engagement, edition, review: params}: EditionRead, t: Translate): string {
   if (needsGovernor(engagement)) return t('edition.waits.governor')
   if (params.byHead) return t('edition.waits.head')
   if (reviewWays(params).some(({way, open}) => way === 'colleague' && open)) return t('edition.waits.colleague')

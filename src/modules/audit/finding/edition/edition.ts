@@ -1,9 +1,6 @@
-// A further edition of an issued finding: an amendment or its withdrawal, with the reason.
-import {z} from 'zod'
 import type {Message} from '#lib'
-import {optionalBaht, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
 import type {EngagementTable} from '../../tables.ts'
-import {each, findingsPath, longParts} from '../finding.ts'
+import {findingsPath, longParts} from '../finding.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 
@@ -55,24 +52,3 @@ export function whyNoEdition(
 /** Its letter went out with the number left open, as it does when the governor approves, and is still the latest. */
 export const lacksLetter = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
   edition.state === 'issued' && edition.letter === null && edition.edition === finding.edition
-
-const version = z.coerce.number().int().catch(0)
-
-/** An issued finding stays complete. */
-export const amendment = z.object({
-  reason: requiredText(4000),
-  title: requiredText(240),
-  severity: requiredText(60),
-  ...each(longParts, () => requiredText(8000)),
-  owner: requiredText(240),
-  dueOn: thaiDate(),
-  ...each(amounts, () => optionalBaht({zero: true})),
-  answerDays: wholeNumber(1, 90),
-  version,
-})
-
-export type Amendment = z.output<typeof amendment>
-
-export const editionIssue = z.object({letter: optionalText(120), version})
-export const letterNumber = z.object({letter: requiredText(120)})
-export const editionDrop = z.object({words: requiredText(4000), version})

@@ -10,16 +10,9 @@ import {editionsOf} from '../edition/edition.store.ts'
 import {isWaiting} from '../edition/edition.ts'
 import {findings, lockedFindingsOf} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
+import type {ExtensionDecision, FollowedUp, Verification} from './follow-up.fields.ts'
 import {type FindingRow, findingFor, followUps, hasEvidence} from './follow-up.store.ts'
-import {
-  agencyFinding,
-  auditorFiles,
-  type ExtensionDecision,
-  type FollowedUp,
-  isFollowedUp,
-  notHeard,
-  type Verification,
-} from './follow-up.ts'
+import {agencyFinding, auditorFiles, isFollowedUp, notHeard} from './follow-up.ts'
 
 type Followed = FindingTable & Pick<FindingRow, 'responseDueOn'>
 

@@ -1,8 +1,5 @@
-// The follow-up of an issued finding: its states, what can happen next, and the forms.
-import {z} from 'zod'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {choice, optionalBaht, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import type {FindingState, FindingTable} from '../tables.ts'
 
 /** Issued and not yet closed. These are on the board. */
@@ -47,33 +44,3 @@ export const auditorFiles = 'FollowUp'
 
 /** A finding within its agency: events that do not concern the auditors. */
 export const agencyFinding = 'AgencyFinding'
-
-const version = z.coerce.number().int().catch(0)
-
-/** `returned`: the total repaid so far, in satang. Null if it has not changed. */
-export const followedUp = z.object({
-  onDay: thaiDate(),
-  words: requiredText(8000),
-  returned: optionalBaht({zero: true}),
-  version,
-})
-
-export const extensionDecision = withCrossChecks(
-  z.object({outcome: choice(['grant', 'refuse']), newDueOn: optionalThaiDate(), words: requiredText(4000), version}),
-  ({outcome, newDueOn}) => (outcome === 'grant' && newDueOn === null ? [problemAt('newDueOn', 'form.required')] : []),
-)
-
-export const verification = z.object({
-  outcome: choice(['verified', 'not-verified']),
-  onDay: thaiDate(),
-  words: requiredText(8000),
-  returned: optionalBaht({zero: true}),
-  version,
-})
-
-export const closure = z.object({words: requiredText(4000), version})
-export const reopening = z.object({words: requiredText(4000), version})
-
-export type FollowedUp = z.output<typeof followedUp>
-export type ExtensionDecision = z.output<typeof extensionDecision>
-export type Verification = z.output<typeof verification>

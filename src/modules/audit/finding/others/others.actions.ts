@@ -11,15 +11,9 @@ import {assertFollowedUp, findingToFollow} from '../follow-up/follow-up.actions.
 import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
+import type {OtherFinding, OtherFindingCorrection, Reply} from './others.fields.ts'
 import {ofSameLetter, replies, repliesTo, subjectOf} from './others.store.ts'
-import {
-  lastReply,
-  type OtherFinding,
-  type OtherFindingCorrection,
-  type Reply,
-  replyFiles,
-  replyProblems,
-} from './others.ts'
+import {lastReply, replyFiles, replyProblems} from './others.ts'
 
 /**
  * Registers a finding of another body. The agency sees it at once, but not the scan of the letter.

@@ -1,94 +1,141 @@
-import {can, type Deps, transact} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {uploadsOf} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, queryOf, type Routes} from '#web'
 import {agenciesById, agencyOptions} from '../../agencies.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
-import {readerOf} from '../../reader.ts'
+import {withTheirs} from '../draft/draft.page.ts'
+import {wordOptions} from '../finding.fields.ts'
 import {findingOf} from '../finding.routes.ts'
 import {findings} from '../finding.store.ts'
-import {findingPath, findingsPath} from '../finding.ts'
-import {isFollowedUp} from '../follow-up/follow-up.ts'
+import {findingPath} from '../finding.ts'
+import {boardCrumb, crumbsFromBoard} from '../finding-forms.ts'
+import {assertFollowedUp} from '../follow-up/follow-up.actions.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
-import {correctOtherFinding, registerFinding} from './others.actions.ts'
-import {correctionPage, newOtherFindingPage, type OtherFindingChoices} from './others.page.ts'
-import {subjectOf, subjectsSince} from './others.store.ts'
-import {otherFinding, otherFindingCorrection, othersPath} from './others.ts'
-import {replyRoutes} from './reply.routes.ts'
+import {correctOtherFinding, recordReply, registerFinding, withdrawReply} from './others.actions.ts'
+import {checkDays, correctionFields, otherFindingFields, replyFields} from './others.fields.ts'
+import {ofSameLetter, repliesTo, subjectOf, subjectsSince} from './others.store.ts'
+import {lastReply, othersPath, replyProblems} from './others.ts'
 
-/** Runs a change on the record named by the address. */
-const change = changing(findingOf, findingPath, 'followUp.said.')
+const one = findingPath(':id')
 
 /**
  * Findings of other bodies. Register before the routes of a single finding, whose `:id` would match these addresses
  * too.
  */
 export function otherFindingRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: `${othersPath}/new`,
-    action: othersPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+  formGroup(router, deps, {messages: 'finding', keyOf: () => 'followUp.otherForm', above: (_, t) => [boardCrumb(t)]})(
+    'new',
+    {
+      path: `${othersPath}/new`,
+      postTo: othersPath,
+      load: (ctx) => registering(ctx, deps),
+      fields: otherFindingFields,
+      widgets: ({before}, _, ctx) => choicesFor(ctx, deps, before),
+      values({before}) {
+        if (!before) return null
+        const {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId} = before
+        return {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId}
+      },
+      check: checkDays,
+      run: (tx, {unitId}, {files, ...input}) => registerFinding(tx, unitId, input, files),
+      redirect: findingPath,
+      flash: 'followUp.said.registered',
+      created: true,
+    },
+  )
+
+  const loadOther = (action: Action<'Finding'>) => async (ctx: Ctx) => {
+    const row = await findingOf(ctx, deps)
+    if (row.engagementId !== null) throw notFound()
+    if (!can(ctx.state.caller.ability, action, 'Finding', row)) throw forbidden()
+    return row
+  }
+  const form = formGroup<FindingTable>(router, deps, {
+    messages: 'finding',
+    keyOf: (name) => `others.${name}`,
+    load: loadOther('follow-up'),
+    above: crumbsFromBoard,
   })
-  formRoute(router, {
-    path: `${findingsPath}/:id/correction`,
-    show: (ctx, formState) => showCorrection(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'corrected', (tx, id) =>
-        correctOtherFinding(tx, id, readForm(otherFindingCorrection, ctx.state.body)),
-      ),
+  form('correction', {
+    path: `${one}/correction`,
+    load: loadOther('draft'),
+    requireOpen: assertFollowedUp,
+    fields: correctionFields,
+    widgets: (row, _, ctx) => choicesFor(ctx, deps, row, row.severity),
+    values: (row) => row,
+    version: (row) => row.version,
+    page: ({title}, t) => ({
+      title: t('followUp.otherForm.correction'),
+      lead: t('followUp.otherForm.correctionLead', {title}),
+      verb: t('followUp.otherForm.submit'),
+    }),
+    view: 'audit/finding/form',
+    model: withTheirs,
+    check: checkDays,
+    run: (tx, {id}, input, {version}) => correctOtherFinding(tx, id, {...input, version}),
+    flash: 'followUp.said.corrected',
   })
-  replyRoutes(router, deps)
+  form('reply', {
+    path: `${one}/source-reply`,
+    fields: replyFields,
+    async widgets(row) {
+      const options = (await ofSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
+      return {also: options.length > 0 ? {options} : null}
+    },
+    async values(row, ctx) {
+      // A stale form would list these suggestions as what somebody else has saved.
+      if (ctx.method === 'POST') return null
+      return {also: (await ofSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id)}
+    },
+    version: (row) => row.version,
+    lead: (row, t) => ({source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''}),
+    page: (_, t) => ({verb: t('others.reply.title')}),
+    check: (input, row) => replyProblems(input, row, deps.clock.today()),
+    run: (tx, {id}, {files, ...input}, {version}) => recordReply(tx, id, {...input, version}, files),
+    flash: 'others.said.replied',
+  })
+  form('withdrawal', {
+    path: `${one}/source-reply/withdrawal`,
+    fields: {reason: field.textarea(2000, {label: 'others.withdrawal.reason', rows: 3})},
+    version: (row) => row.version,
+    async lead({id}) {
+      const last = lastReply(await repliesTo(deps.db, [id]))
+      if (!last) throw conflict('others.problem.noReply')
+      return {letter: last.letter, day: last.sentOn}
+    },
+    page: (_, t) => ({verb: t('others.withdrawal.title')}),
+    run: (tx, {id}, {reason}, {version}) => withdrawReply(tx, id, {reason, version}),
+    flash: 'others.said.withdrawn',
+  })
+}
+
+/** `before`: a finding of the same letter, which need not be typed again. */
+async function registering(ctx: Ctx, {db}: Deps) {
+  const {ability} = ctx.state.caller
+  const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
+  if (!can(ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
+  const {letterOf} = queryOf(ctx)
+  const found = letterOf && idPattern.test(letterOf) ? await findings.one(db, ability, letterOf) : undefined
+  return {unitId: unit.id, before: found?.engagementId === null ? found : undefined}
 }
 
 /** Other bodies look back: the subjects of this many earlier years are offered too. */
 const yearsBack = 3
 
-async function choicesFor(ctx: Ctx, deps: Deps, row: FindingTable | undefined): Promise<OtherFindingChoices> {
+async function choicesFor(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undefined, severity?: string) {
   const {ability} = ctx.state.caller
-  const agencies = await agenciesById(deps.db, ability)
-  const offered = await subjectsSince(deps.db, ability, fiscalYearOf(deps.clock.today()) - yearsBack)
-  const chosen = await subjectOf(deps.db, ability, row?.auditableId ?? null)
+  const agencies = await agenciesById(db, ability)
+  const offered = await subjectsSince(db, ability, fiscalYearOf(clock.today()) - yearsBack)
+  const chosen = await subjectOf(db, ability, row?.auditableId ?? null)
+  const subjects = [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
+    value: subject.id,
+    label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
+  }))
   return {
-    agencies: agencyOptions([...agencies.values()], row?.agencyId),
-    subjects: [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
-      value: subject.id,
-      label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
-    })),
-    severities: await severitiesOn(deps.db, deps.clock.today()),
+    agencyId: {options: agencyOptions([...agencies.values()], row?.agencyId)},
+    auditableId: {options: subjects},
+    severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
   }
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const reader = readerOf(ctx, deps)
-  const unit = await ownAuditUnit(deps.db, reader.ability, 'draft', 'Finding')
-  if (!can(reader.ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
-  const {letterOf} = queryOf(ctx)
-  const found = letterOf && idPattern.test(letterOf) ? await findings.one(deps.db, reader.ability, letterOf) : undefined
-  const before = found?.engagementId === null ? found : undefined
-  const page = newOtherFindingPage(await choicesFor(ctx, deps, before), before, formState, reader.t)
-  show(ctx, deps, 'form', page, formState.status)
-}
-
-async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await findingOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  if (row.engagementId !== null) throw notFound()
-  if (!can(reader.ability, 'draft', 'Finding', row)) throw forbidden()
-  if (formState.values === null && !isFollowedUp(row)) throw conflict('followUp.problem.notOpen')
-  const page = correctionPage(row, await choicesFor(ctx, deps, row), formState, reader)
-  show(ctx, deps, 'audit/finding/form', page, formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Finding')
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    findingPath(
-      await registerFinding(tx, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
-    ),
-  )
-  return {location, flash: {key: 'followUp.said.registered'}, created: true}
 }

@@ -6,7 +6,6 @@ import {archiveIssued} from '#services/documents'
 import {engagementOfTeam} from '../../engagement/engagement.actions.ts'
 import {findings, inspectedFinding} from '../finding.store.ts'
 import {urgentLetter} from './urgent.paper.ts'
-import type {UrgentReport} from './urgent.ts'
 
 /**
  * Records the letter that informed the governor.
@@ -16,7 +15,7 @@ export async function reportUrgently(
   tx: Tx,
   deps: Deps,
   id: string,
-  {reportedOn, letter, version}: UrgentReport,
+  {reportedOn, letter, version}: {reportedOn: string; letter: string; version: number},
 ): Promise<void> {
   const seen = await inspectedFinding(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()

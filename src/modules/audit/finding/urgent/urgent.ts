@@ -1,11 +1,7 @@
-// The time limit for a serious finding: the governor must be informed within the number of working days set by the
-// rule.
-import {z} from 'zod'
 import type {Module, Reader} from '#core'
 import {numberInForce} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Calendar, type Day, daysBetween} from '#thai'
-import {requiredText, thaiDate} from '#web/fields'
 import type {FindingTable} from '../../tables.ts'
 import {findingsPath} from '../finding.ts'
 
@@ -55,11 +51,3 @@ export function urgentStanding(
     late: dueOn !== null && (reportedOn ?? today) > dueOn,
   }
 }
-
-export const urgentReport = z.object({
-  reportedOn: thaiDate(),
-  letter: requiredText(120),
-  version: z.coerce.number().int().catch(0),
-})
-
-export type UrgentReport = z.output<typeof urgentReport>

@@ -1,0 +1,20 @@
+// The fields that propose an edition of a finding.
+import {field, type Versioned} from '#web'
+import {amountField, severityField, titleField} from '../finding.fields.ts'
+import {each, longParts} from '../finding.ts'
+import {amounts} from './edition.ts'
+
+export const reasonField = field.textarea(4000, {label: 'edition.reason', help: 'edition.form.reasonHelp'})
+
+/** An issued finding stays complete. */
+export const amendmentFields = {
+  reason: reasonField,
+  title: titleField,
+  severity: severityField,
+  ...each(longParts, () => field.textarea(8000)),
+  owner: field.text(240),
+  dueOn: field.date(),
+  ...each(amounts, amountField),
+  answerDays: field.integer(1, 90, {label: 'edition.answerDays', help: 'edition.form.answerDaysHelp'}),
+}
+export type Amendment = Versioned<typeof amendmentFields>

@@ -1,0 +1,45 @@
+// The fields of a finding's draft, and those that other forms share with it.
+import type {Problem} from '#lib'
+import {field, type Input, type Option, type Versioned} from '#web'
+import {problemAt, requiredText} from '#web/fields'
+import {each, longParts, many, moneyParts} from './finding.ts'
+
+export const titleField = field.text(240, {label: 'finding.field.title'})
+
+export const severityField = field.custom(
+  {kind: 'select', label: 'finding.field.severity', help: 'finding.form.severityHelp'},
+  requiredText(60),
+)
+
+/** Choices in the office's own words. The `current` one stays although the office has dropped it. */
+export const wordOptions = (words: readonly string[], current?: string | null): Option[] =>
+  (current && !words.includes(current) ? [...words, current] : words).map((word) => ({value: word, label: word}))
+
+export const amountField = () => field.money({zero: true}, {optional: true, width: 'medium'})
+
+/** Only title, severity and agency are required. The page shows what is still missing. */
+export const findingFields = {
+  title: titleField,
+  severity: severityField,
+  seriousNotedOn: field.date({help: 'finding.form.seriousHelp', optional: true}),
+  agencyId: field.reference({label: 'audit.agency'}),
+  ...each(longParts, (part) =>
+    field.textarea(8000, {help: `finding.form.${part}Help`, optional: true, rows: part === 'conditionFound' ? 6 : 4}),
+  ),
+  owner: field.text(240, {help: 'finding.form.ownerHelp', optional: true}),
+  dueOn: field.date({optional: true}),
+  ...each(moneyParts, amountField),
+  papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, many),
+}
+
+type Part = (typeof longParts)[number] | (typeof moneyParts)[number]
+type FindingValues = Versioned<typeof findingFields>
+
+/** A part without a value can be left out. */
+export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValues, Part>>
+
+/** Nobody can have repaid more than was to be repaid. */
+export const checkFinding = ({toReturn, returned}: Partial<Input<typeof findingFields>>): Problem[] =>
+  returned != null && toReturn !== undefined && returned > (toReturn ?? 0)
+    ? [problemAt('returned', 'finding.problem.returnedMore')]
+    : []

@@ -1,0 +1,42 @@
+// The fields of the forms that follow up a finding.
+import {acceptedFiles} from '#lib/file-kinds'
+import {field, type Versioned} from '#web'
+
+export const wordsField = (form: string, max = 4000) => field.textarea(max, {label: `followUp.form.${form}.words`})
+
+const onDay = field.date({label: 'followUp.form.onDay'})
+
+/** The total repaid so far. Null if it has not changed. */
+const returned = field.money(
+  {zero: true},
+  {label: 'followUp.form.returned', help: 'followUp.form.returnedHelp', optional: true},
+)
+
+export const followUpFields = {onDay, words: wordsField('follow-ups', 8000), returned}
+export type FollowedUp = Versioned<typeof followUpFields>
+
+export const extensionFields = {
+  outcome: field.radios(['grant', 'refuse'], 'followUp.outcome', {label: 'followUp.form.extension.outcome'}),
+  newDueOn: field.date({
+    label: 'followUp.form.extension.newDueOn',
+    help: 'followUp.form.extension.newDueOnHelp',
+    optional: true,
+  }),
+  words: wordsField('extension'),
+}
+export type ExtensionDecision = Versioned<typeof extensionFields>
+
+export const verificationFields = {
+  outcome: field.radios(['verified', 'not-verified'], 'followUp.outcome', {
+    label: 'followUp.form.verification.outcome',
+  }),
+  onDay,
+  words: wordsField('verification', 8000),
+  returned,
+  files: field.files({
+    label: 'auditee.progressForm.files',
+    help: 'auditee.delivery.filesHelp',
+    accept: acceptedFiles(),
+  }),
+}
+export type Verification = Omit<Versioned<typeof verificationFields>, 'files'>

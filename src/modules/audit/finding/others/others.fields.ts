@@ -1,0 +1,61 @@
+// The fields of a finding of another body, and of the reply to that body.
+import {acceptedFiles} from '#lib/file-kinds'
+import {field, type Input, type Versioned} from '#web'
+import {problemAt, requiredText} from '#web/fields'
+import {many} from '../finding.ts'
+import {otherSources} from './others.ts'
+
+/** `issuedOn`: the date of the letter that reported it. */
+const letterFields = {
+  source: field.select(otherSources, 'followUp.source', {label: 'followUp.otherForm.source'}),
+  sourceLetter: field.text(120, {label: 'followUp.otherForm.letter'}),
+  issuedOn: field.date({label: 'followUp.otherForm.issuedOn'}),
+  receivedOn: field.date({optional: true}),
+  replyDueOn: field.date({help: 'others.replyDueHelp', optional: true}),
+}
+
+const partFields = {
+  agencyId: field.reference({label: 'audit.agency'}),
+  auditableId: field.reference({help: 'others.subjectHelp', optional: true}),
+  title: field.text(240, {label: 'followUp.column.title'}),
+  conditionFound: field.textarea(8000),
+  criteria: field.textarea(8000, {optional: true}),
+  cause: field.textarea(8000, {optional: true}),
+  effect: field.textarea(8000, {optional: true}),
+  recommendation: field.textarea(8000),
+  severity: field.custom({kind: 'select', label: 'followUp.severityLabel'}, requiredText(60)),
+  owner: field.text(240, {label: 'auditee.finding.owner', optional: true}),
+  dueOn: field.date({label: 'followUp.column.dueOn'}),
+  damage: field.money({zero: true}, {label: 'auditee.finding.damage', help: 'others.damageHelp', optional: true}),
+  toReturn: field.money({zero: true}, {label: 'auditee.finding.toReturn', optional: true}),
+}
+
+const scanField = (label: string) => field.files({label, help: 'others.scanHelp', accept: acceptedFiles()})
+
+export const otherFindingFields = {...letterFields, files: scanField('others.scan'), ...partFields}
+export type OtherFinding = Input<typeof letterFields & typeof partFields>
+
+export const correctionFields = {
+  ...letterFields,
+  ...partFields,
+  reason: field.textarea(2000, {label: 'followUp.otherForm.reason'}),
+}
+export type OtherFindingCorrection = Versioned<typeof correctionFields>
+
+export const checkDays = ({issuedOn = '', ...days}: Partial<OtherFinding>) =>
+  (['dueOn', 'receivedOn', 'replyDueOn'] as const)
+    .filter((name) => (days[name] ?? issuedOn) < issuedOn)
+    .map((name) =>
+      problemAt(name, name === 'dueOn' ? 'followUp.problem.dueBeforeIssue' : 'others.problem.beforeLetter'),
+    )
+
+/** `also`: other findings of the same letter that it answers. `nextDueOn`: when a further reply is owed. */
+export const replyFields = {
+  letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
+  sentOn: field.date({label: 'finding.field.replySentOn'}),
+  also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, many),
+  words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
+  nextDueOn: field.date({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
+  files: scanField('others.reply.files'),
+}
+export type Reply = Omit<Versioned<typeof replyFields>, 'files'>
