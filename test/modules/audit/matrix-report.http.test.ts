@@ -1,6 +1,8 @@
 import test from 'ava'
 import {startingRows} from '#modules/audit/matrix/library/library.ts'
-import {labelsOf, templateForm} from '#modules/audit/matrix/matrix.ts'
+import {templateFields} from '#modules/audit/matrix/matrix.fields.ts'
+import {labelsOf} from '#modules/audit/matrix/matrix.ts'
+import {parseFields} from '#web'
 import {textOf as pageText} from '../../support/answers.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {engagementOffice, fill, type Office, stages} from '../../support/engagement-walk.ts'
@@ -103,7 +105,7 @@ test('every starting row is one that the form would take as it is, and cites no 
   t.is(new Set(all.map(({id}) => id)).size, all.length)
   t.is(new Set(all.map(({risk}) => risk)).size, all.length)
   for (const each of all) {
-    t.deepEqual(labelsOf(templateForm.parse(each)), labelsOf(each))
+    t.deepEqual(labelsOf(parseFields(templateFields, each)), labelsOf(each))
     t.false(Object.values(labelsOf(each)).includes(null), each.id)
     t.notRegex(JSON.stringify(each), /พ\.ศ\.|มาตรา|พระราช|ข้อ \d/, each.id)
   }

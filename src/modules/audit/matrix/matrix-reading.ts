@@ -2,24 +2,16 @@
 
 import type {Deps, Translate} from '#core'
 import {conflict, notFound} from '#lib'
-import type {Crumb, Ctx} from '#web'
+import {type Crumb, type Ctx, formGroup, type Routes} from '#web'
 import {hasReached, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {above, assertWorks, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
+import {above, assertNotOver, assertOnTeam, type FileRead, fileOf} from '../programme/programme-reading.ts'
 import {type MatrixRow, matrixPath} from './matrix.ts'
 
 /** Consulting has no programme, and so no matrix. */
 export async function matrixFileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
   const read = await fileOf(ctx, deps)
   if (isConsulting(read.engagement)) throw notFound()
-  return read
-}
-
-/** For a form. It opens only while the matrix can change, but a refused one comes back with what was typed. */
-export async function workedOn(ctx: Ctx, deps: Deps, {values}: {values: object | null}): Promise<FileRead> {
-  const read = await matrixFileOf(ctx, deps)
-  assertWorks(read, engagementReaderOf(ctx, deps))
-  if (values === null && hasReached(read.engagement, 'final-report')) throw conflict('matrix.problem.reported')
   return read
 }
 
@@ -33,3 +25,17 @@ export const matrixCrumbs = (engagement: Pick<EngagementTable, 'id' | 'title'>, 
   ...above(engagement, t),
   {label: t('matrix.title'), href: matrixPath(engagement.id)},
 ]
+
+export const matrixToWorkOn = async (ctx: Ctx, deps: Deps) => assertOnTeam(ctx, deps, await matrixFileOf(ctx, deps))
+
+export function requireMatrixOpen({engagement}: FileRead): void {
+  assertNotOver(engagement)
+  if (hasReached(engagement, 'final-report')) throw conflict('matrix.problem.reported')
+}
+
+export const matrixForms = (router: Routes, deps: Deps) =>
+  formGroup(router, deps, {
+    messages: 'matrix',
+    load: (ctx) => matrixToWorkOn(ctx, deps),
+    above: ({engagement}, t) => matrixCrumbs(engagement, t),
+  })

@@ -1,6 +1,3 @@
-// The risk and control matrix of an engagement: its rows, how grave a risk is, its gaps, and what a signature covers.
-import {z} from 'zod'
-import {choice, optionalChoice, optionalText, problemAt, requiredText, ticked, withCrossChecks} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
@@ -20,41 +17,20 @@ export const frequencies = ['each-time', 'daily', 'weekly', 'monthly', 'quarterl
 export const controlKinds = ['preventive', 'detective', 'corrective', 'directive'] as const
 export const results = ['effective', 'in-part', 'failed', 'not-tested'] as const satisfies readonly TestResult[]
 
-const version = z.coerce.number().int().catch(0)
-const score = () => z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number)
-const someIds = z
-  .union([z.string(), z.array(z.string())])
-  .nullish()
-  .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])
-
-const labels = {
-  subject: requiredText(240),
-  objective: requiredText(2000),
-  risk: requiredText(2000),
-  likelihood: score(),
-  impact: score(),
-  control: optionalText(2000),
-  controlOwner: optionalText(240),
-  frequency: optionalChoice(frequencies),
-  controlKind: optionalChoice(controlKinds),
-  test: optionalText(4000),
-}
-
-const controlProblems = ({control, controlOwner, frequency, controlKind}: Partial<RowTexts>) =>
-  control === null && (controlOwner || frequency || controlKind)
-    ? [problemAt('control', 'matrix.problem.noControl')]
-    : []
-
-export const templateForm = withCrossChecks(z.object({...labels, version}), controlProblems)
-export const rowForm = withCrossChecks(z.object({...labels, procedures: someIds, version}), controlProblems)
-export const resultForm = z.object({result: choice(results), resultNote: requiredText(2000), version})
-export const testsForm = z.object({ids: ticked(), officialId: optionalText(26)})
-export const linkForm = z.object({rowId: requiredText(26), findingId: requiredText(26)})
-export const draftForm = z.object({title: requiredText(240), severity: requiredText(60)})
-
 export type RowInput = RowTexts & {procedures: string[]; version: number}
 
-const wordNames = Object.keys(labels) as (keyof RowTexts)[]
+const wordNames = [
+  'subject',
+  'objective',
+  'risk',
+  'likelihood',
+  'impact',
+  'control',
+  'controlOwner',
+  'frequency',
+  'controlKind',
+  'test',
+] as const
 
 export const labelsOf = (row: RowTexts): RowTexts =>
   Object.fromEntries(wordNames.map((name) => [name, row[name]])) as RowTexts

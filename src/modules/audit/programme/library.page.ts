@@ -1,7 +1,7 @@
 // The library of procedures: its own page, and the page on which a programme takes from it.
+
 import {can, canSome, type Translate} from '#core'
-import {newId} from '#lib'
-import {confirmButton, type FormState, formModel} from '#web'
+import {confirmButton, formModel, type ShownForm} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
@@ -9,9 +9,9 @@ import type {PageReader} from '../reader.ts'
 import {cursorOf, pathWith} from '../universe/auditable.ts'
 import type {Period} from './due-days.ts'
 import {type ProcedureTexts, programmePath, sameProcedure} from './procedure.ts'
-import {periodText, programmeCrumbs} from './procedure-form.page.ts'
 import {pageSize} from './procedure-template.store.ts'
 import {filterFields, type LibraryFilter, libraryPath, templatePath} from './procedure-template.ts'
+import {programmeCrumbs} from './programme-reading.ts'
 
 type Found = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
 
@@ -136,24 +136,26 @@ function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
 /** How many procedures one page offers. Search or filter by subject to find the others. */
 export const mostOffered = 100
 
-type Taking = Found & {engagement: EngagementRow; period: Period | null; held: readonly ProcedureTexts[]}
+/** Says beforehand which days procedures from elsewhere will get. */
+export const periodText = (period: Period | null, t: Translate): string =>
+  period
+    ? t(`programme.period.${period.basis}`, {from: period.days[0] ?? '', to: period.days.at(-1) ?? ''})
+    : t('programme.period.over')
 
-export function takingPage(found: Taking, formState: FormState, t: Translate) {
-  const {engagement, rows, held, total} = found
+/** The rows that the programme does not have yet. */
+export const takingOptions = (rows: readonly ProcedureTemplateTable[], procedures: readonly ProcedureTexts[]) =>
+  rows
+    .filter((row) => !procedures.some((there) => sameProcedure(there, row)))
+    .map((row) => ({value: row.id, label: `${row.subject} – ${row.purpose}`, help: row.what}))
+
+type Taking = Found & {engagement: EngagementRow; period: Period | null; procedures: readonly ProcedureTexts[]}
+
+export function takingPage(found: Taking, {form, state}: ShownForm, t: Translate) {
+  const {engagement, rows, procedures, total} = found
   const title = t('programme.form.library.title')
   const back = programmePath(engagement.id)
   const action = `${back}/library`
-  const free = rows.filter((row) => !held.some((there) => sameProcedure(there, row)))
-  const field = {
-    name: 'ids',
-    kind: 'checkboxes',
-    label: 'programme.field.ids',
-    options: free.slice(0, mostOffered).map((row) => ({
-      value: row.id,
-      label: `${row.subject} – ${row.purpose}`,
-      help: row.what,
-    })),
-  } as const
+  const free = takingOptions(rows, procedures)
   return {
     title,
     crumbs: [...programmeCrumbs(engagement, t), {label: title, href: null}],
@@ -164,13 +166,13 @@ export function takingPage(found: Taking, formState: FormState, t: Translate) {
     back,
     more: total > rows.length ? t('programme.library.more', {count: total - rows.length}) : null,
     held: rows.length > free.length ? t('programme.library.held', {count: rows.length - free.length}) : null,
-    refused: formState.refused && {
+    refused: state.refused && {
       tone: 'attention',
-      title: t(formState.refused.key, formState.refused.values),
+      title: t(state.refused.key, state.refused.values),
       text: null,
       items: [],
     },
-    form: formModel({fields: [field], submission: newId()}, formState.values ?? {}, formState.problems, t),
+    form,
     any: free.length > 0,
     empty: {
       why: t(rows.length > 0 ? 'programme.library.allHeld' : 'programme.library.noneFound'),

@@ -1,54 +1,60 @@
-import {can, canSome, type Deps, transact} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {canSome, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, formGroup, loadById, type Routes, show} from '#web'
 import {ownAuditUnit} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
 import {readUniversePlace} from '../universe/auditable.ts'
 import {libraryPage} from './library.page.ts'
-import {templatePage} from './procedure-form.page.ts'
+import {templateFields} from './procedure.fields.ts'
 import {addTemplate, changeTemplate, withdrawTemplate} from './procedure-template.actions.ts'
 import {countTemplates, library, listTemplates, pageSize, templateSubjects} from './procedure-template.store.ts'
-import {libraryPath, readLibraryFilter, templateForm} from './procedure-template.ts'
-
-/** Runs a change on the record named by the address. */
-const change = changing(templateOf, () => libraryPath, 'programme.said.')
+import {libraryPath, readLibraryFilter} from './procedure-template.ts'
 
 const one = `${libraryPath}/:id`
 
 /** The library of procedures, ordered by subject. */
 export function libraryRoutes(router: Routes, deps: Deps): void {
   router.get(libraryPath, (ctx) => showLibrary(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'programme',
+    above: (_, t) => [{label: t('programme.library.title'), href: libraryPath}],
+  })
+  const load = loadById(deps, library, 'edit')
+  form('newTemplate', {
     path: `${libraryPath}/new`,
-    action: libraryPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: libraryPath,
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'edit', 'ProcedureTemplate')) throw forbidden()
+    },
+    fields: templateFields,
+    version: () => 0,
+    run: async (tx, _, input) =>
+      addTemplate(tx, (await ownAuditUnit(tx.db, tx.ability, 'edit', 'ProcedureTemplate')).id, input),
+    flash: 'programme.said.templateAdded',
+    created: true,
   })
-  formRoute(router, {
+  form('editTemplate', {
     path: `${one}/edit`,
-    action: one,
-    show: (ctx, formState) => showEdit(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'templateChanged', (tx, id) => changeTemplate(tx, id, readForm(templateForm, ctx.state.body))),
+    postTo: one,
+    load,
+    fields: templateFields,
+    values: (row) => row,
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => changeTemplate(tx, id, {...input, version}),
+    flash: 'programme.said.templateChanged',
   })
-  actionRoute(router, `${one}/withdrawal`, (ctx) =>
-    change(ctx, deps, 'withdrawn', (tx, id) => withdrawTemplate(tx, id, true)),
-  )
-  actionRoute(router, `${one}/restoration`, (ctx) =>
-    change(ctx, deps, 'restored', (tx, id) => withdrawTemplate(tx, id, false)),
-  )
+  form('withdraw', {
+    postTo: `${one}/withdrawal`,
+    load,
+    run: (tx, {id}) => withdrawTemplate(tx, id, true),
+    flash: 'programme.said.withdrawn',
+  })
+  form('restore', {
+    postTo: `${one}/restoration`,
+    load,
+    run: (tx, {id}) => withdrawTemplate(tx, id, false),
+    flash: 'programme.said.restored',
+  })
 }
 
 async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
@@ -67,32 +73,4 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
     readerOf(ctx, deps),
   )
   show(ctx, deps, 'audit/procedure/index', page)
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!canSome(ctx.state.caller.ability, 'edit', 'ProcedureTemplate')) throw forbidden()
-  show(ctx, deps, 'form', templatePage(null, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'edit', 'ProcedureTemplate')
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))
-    return libraryPath
-  })
-  return {location, flash: {key: 'programme.said.templateAdded'}, created: true}
-}
-
-/** The template named by the address, if this reader may see it. */
-async function templateOf(ctx: Ctx, deps: Deps) {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await library.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
-}
-
-async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await templateOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'edit', 'ProcedureTemplate', row)) throw forbidden()
-  show(ctx, deps, 'form', templatePage(row, formState, translatorFor(ctx)), formState.status)
 }

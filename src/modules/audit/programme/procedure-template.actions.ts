@@ -2,10 +2,10 @@ import type {Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {appendMissing, programmeFor} from './procedure.actions.ts'
+import type {TemplateInput} from './procedure.fields.ts'
 import {procedures} from './procedure.store.ts'
 import {labelsOf, type ProcedureTexts} from './procedure.ts'
 import {library, sameTemplate, visibleTemplates} from './procedure-template.store.ts'
-import type {TemplateInput} from './procedure-template.ts'
 
 /** Adds a procedure to the library. @returns its id @throws Refusal forbidden; conflict: the library has it already */
 export async function addTemplate(tx: Tx, unitId: string, input: ProcedureTexts): Promise<string> {

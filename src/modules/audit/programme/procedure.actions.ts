@@ -10,8 +10,9 @@ import {unlinkProcedure} from '../matrix/matrix.store.ts'
 import {isMember} from '../team/team.store.ts'
 import {dueDays} from './due-days.ts'
 import {periodLeft} from './period.store.ts'
+import type {ProcedureInput} from './procedure.fields.ts'
 import {earlierProgramme, papersOfProcedure, placeProcedure, procedures, tellOfProgramme} from './procedure.store.ts'
-import {draftersOf, labelsOf, type ProcedureInput, type ProcedureTexts, sameProcedure} from './procedure.ts'
+import {draftersOf, labelsOf, type ProcedureTexts, sameProcedure} from './procedure.ts'
 import {approveWhereFree} from './programme-review.actions.ts'
 
 /** The engagement, locked, while its programme can still change. @throws Refusal conflict: the report has gone up */
@@ -125,13 +126,13 @@ export async function appendProcedures(
   officialId: string | null = null,
 ): Promise<number> {
   await assertOnTeam(tx, engagement, {officialId}, null)
-  const held = await proceduresInFile(tx.db, engagement.id)
-  const missing = some.filter((each) => !held.some((there) => sameProcedure(there, each)))
+  const present = await proceduresInFile(tx.db, engagement.id)
+  const missing = some.filter((each) => !present.some((there) => sameProcedure(there, each)))
   if (missing.length === 0) return 0
   const period = await periodLeft(tx.db, engagement, tx.today)
   const before = missing.map(({dueOn}) => dueOn ?? null)
   const days = period ? dueDays(before, period) : []
-  const next = (held.at(-1)?.position ?? 0) + 1
+  const next = (present.at(-1)?.position ?? 0) + 1
   const own = {engagementId: engagement.id, draftedBy: tx.actor.accountId, officialId}
   const rows = missing.map((each, at) => ({...labelsOf(each), ...own, position: next + at, dueOn: days[at] ?? null}))
   await procedures.addAll(tx, rows, 'procedure-added', {unitId: engagement.unitId})

@@ -1,7 +1,4 @@
-// A procedure of the work programme: its form and its progress.
-import {z} from 'zod'
 import type {Day} from '#thai'
-import {choice, optionalText, optionalThaiDate, requiredText} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {WorkingPaperInFile} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
@@ -9,29 +6,6 @@ import type {AuditProcedureTable} from '../engagement/tables.ts'
 export const programmePath = (engagementId: string): string => `${engagementPath(engagementId)}/programme`
 export const procedurePath = (engagementId: string, id: string): string =>
   `${programmePath(engagementId)}/procedures/${id}`
-
-const version = z.coerce.number().int().catch(0)
-
-/** The text of a procedure, in a programme as well as in the library. */
-export const procedureLabels = {
-  subject: requiredText(240),
-  purpose: requiredText(2000),
-  what: requiredText(8000),
-  population: optionalText(2000),
-  sample: optionalText(2000),
-}
-
-export const procedureForm = z.object({
-  ...procedureLabels,
-  officialId: optionalText(26),
-  dueOn: optionalThaiDate(),
-  version,
-})
-
-export type ProcedureInput = z.output<typeof procedureForm>
-
-export const notDone = z.object({reason: requiredText(2000), version})
-export const move = z.object({to: choice(['up', 'down'])})
 
 export type ProcedureTexts = Pick<AuditProcedureTable, 'subject' | 'purpose' | 'what' | 'population' | 'sample'>
 

@@ -1,4 +1,5 @@
 // What the pages of programmes, meetings and hours read of a request, and who may write there.
+
 import {type Actor, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
@@ -6,6 +7,7 @@ import {type EngagementRow, visibleEngagement} from '../engagement/engagement.st
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
 import {type PageReader, readerOf} from '../reader.ts'
+import {programmePath} from './procedure.ts'
 
 export type EngagementReader = PageReader & {actor: Actor}
 
@@ -42,11 +44,31 @@ export function mayWork({engagement, small}: EngagementFile, {ability, actor, to
 /** Forms are shown only to those who may submit them. @throws Refusal forbidden */
 export function assertWorks({engagement, file}: FileRead, reader: EngagementReader): void {
   if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  if (isOver(engagement)) throw forbidden('engagement.problem.over')
+  assertNotOver(engagement)
   if (!mayWork(file, reader)) throw forbidden('team.problem.notMember')
 }
+
+export function assertNotOver(engagement: EngagementRow): void {
+  if (isOver(engagement)) throw forbidden('engagement.problem.over')
+}
+
+/** As `assertWorks`, but it lets a form reach an engagement that is over, whose action answers with a conflict. */
+export function assertOnTeam(ctx: Ctx, deps: Deps, read: FileRead): FileRead {
+  const reader = engagementReaderOf(ctx, deps)
+  if (!can(reader.ability, 'work', 'Engagement', read.engagement)) throw forbidden()
+  if (!isOver(read.engagement)) assertWorks(read, reader)
+  return read
+}
+
+export const memberOptions = (members: ReturnType<typeof teamOf>) =>
+  members.map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
 
 export const above = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate): Crumb[] => [
   {label: t('programme.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
+]
+
+export const programmeCrumbs = (engagement: EngagementRow, t: Translate): Crumb[] => [
+  ...above(engagement, t),
+  {label: t('programme.title'), href: programmePath(engagement.id)},
 ]

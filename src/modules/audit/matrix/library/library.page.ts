@@ -1,21 +1,20 @@
 import {can, canSome, type Translate} from '#core'
-import {confirmButton, type FormState, formPage} from '#web'
+import {confirmButton} from '#web'
 import {workTabs} from '../../engagement/work-tabs.ts'
 import type {PageReader} from '../../reader.ts'
 import {pathWith} from '../../universe/auditable.ts'
 import {wordsShown} from '../matrix-text.ts'
-import {valuesOf, wordFields} from '../row-fields.ts'
-import type {MatrixTemplateTable, RowTexts} from '../tables.ts'
+import type {MatrixTemplateTable} from '../tables.ts'
 import {type LibraryRow, type libraryFrom, libraryPath, templatePath} from './library.ts'
 
-const subjectPath = (subject: string): string => pathWith(libraryPath, [['subject', subject]])
+export const subjectPath = (subject: string): string => pathWith(libraryPath, [['subject', subject]])
 
 /** The subjects, and the rows of one of them: by default the first. */
-export function libraryPage(library: ReturnType<typeof libraryFrom>, asked: string | undefined, reader: PageReader) {
+export function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: string | undefined, reader: PageReader) {
   const {ability, t} = reader
   const {inUse, withdrawn} = library
   const bySubject = Map.groupBy([...inUse, ...withdrawn], ({subject}) => subject)
-  const subject = asked !== undefined && bySubject.has(asked) ? asked : (inUse[0]?.subject ?? '')
+  const subject = wanted !== undefined && bySubject.has(wanted) ? wanted : (inUse[0]?.subject ?? '')
   const keeps = canSome(ability, 'edit', 'MatrixTemplate')
   return {
     title: t('matrix.library.title'),
@@ -51,22 +50,4 @@ function turn({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
   const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
   const labels = {label: t(`programme.${verb}.label`), what: t(`programme.${verb}.what`, {subject: risk})}
   return confirmButton({action: `${templatePath(id)}/${verb}`, ...labels}, t)
-}
-
-/** `own`: the row to change; `like`: a starting row of which the unit writes its own. */
-type LibraryParams = {own?: MatrixTemplateTable; like?: RowTexts | undefined; subject?: string; subjects: string[]}
-
-export function templatePage({own, like, subject = '', subjects}: LibraryParams, formState: FormState, t: Translate) {
-  const key = own ? 'editTemplate' : like ? 'adaptTemplate' : 'newTemplate'
-  const from = own ?? like
-  const place = {
-    title: t(`matrix.form.${key}.title`),
-    lead: t(`matrix.form.${key}.lead`),
-    verb: t(`matrix.form.${key}.submit`),
-    above: [{label: t('matrix.library.title'), href: libraryPath}],
-    action: own ? templatePath(own.id) : libraryPath,
-    back: subjectPath(from?.subject ?? subject),
-    ...(own && {version: own.version}),
-  }
-  return formPage(place, wordFields({subjects, objectives: []}, t), formState, t, from ? valuesOf(from) : {subject})
 }

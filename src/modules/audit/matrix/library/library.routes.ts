@@ -1,88 +1,91 @@
-import {can, canSome, type Deps, transact} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {canSome, type Deps, type Translate} from '#core'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, formGroup, loadById, queryOf, type Routes, show} from '#web'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {readerOf} from '../../reader.ts'
-import {templateForm} from '../matrix.ts'
+import {checkControl, templateFields} from '../matrix.fields.ts'
 import {addTemplate, changeTemplate, withdrawTemplate} from './library.actions.ts'
-import {libraryPage, templatePage} from './library.page.ts'
+import {libraryPage, subjectPath} from './library.page.ts'
 import {libraryOf, templates} from './library.store.ts'
 import {libraryPath, startingRows, templatePath} from './library.ts'
 
-const one = `${libraryPath}/:id`
+const one = templatePath(':id')
 
 /** The library of risks and controls, by subject. */
 export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {
+    messages: 'matrix',
+    above: (_, t) => [{label: t('matrix.library.title'), href: libraryPath}],
+  })
+  const templateForm = {
+    fields: templateFields,
+    async widgets(_: unknown, _t: Translate, ctx: Ctx) {
+      const {inUse} = await libraryOf(deps.db, ctx.state.caller.ability, null)
+      return {subject: {suggestions: [...new Set(inUse.map(({subject}) => subject))]}}
+    },
+    check: checkControl,
+  }
+  const ofTemplate = {
+    load: loadById(deps, templates, 'edit'),
+    redirect: (_: unknown, {id}: {id: string}) => templatePath(id),
+  }
   router.get(libraryPath, (ctx) => showLibrary(ctx as Ctx, deps))
-  formRoute(router, {
+  form('newTemplate', {
     path: `${libraryPath}/new`,
-    action: libraryPath,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: libraryPath,
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'edit', 'MatrixTemplate')) throw forbidden()
+      // `like` names a starting row of which the unit writes its own.
+      const {like, subject = ''} = queryOf(ctx)
+      return startingRows().find(({id}) => id === like) ?? {subject}
+    },
+    ...templateForm,
+    values: (start) => start,
+    page: (start, t) => ({
+      back: subjectPath(start.subject),
+      ...('risk' in start && {
+        title: t('matrix.form.adaptTemplate.title'),
+        lead: t('matrix.form.adaptTemplate.lead'),
+        verb: t('matrix.form.adaptTemplate.submit'),
+      }),
+    }),
+    run: async (tx, _, input) =>
+      addTemplate(tx, (await ownAuditUnit(tx.db, tx.ability, 'edit', 'MatrixTemplate')).id, input),
+    redirect: templatePath,
+    flash: 'programme.said.templateAdded',
+    created: true,
   })
   router.get(one, (ctx) => showLibrary(ctx as Ctx, deps))
-  formRoute(router, {
+  form('editTemplate', {
     path: `${one}/edit`,
-    action: one,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'templateChanged', (tx, id) => changeTemplate(tx, id, readForm(templateForm, ctx.state.body))),
+    postTo: one,
+    ...ofTemplate,
+    ...templateForm,
+    values: (row) => row,
+    version: (row) => row.version,
+    page: ({subject}) => ({back: subjectPath(subject)}),
+    run: (tx, {id}, input, {version}) => changeTemplate(tx, id, {...input, version}),
+    flash: 'programme.said.templateChanged',
   })
-  actionRoute(router, `${one}/withdrawal`, (ctx) =>
-    change(ctx, deps, 'withdrawn', (tx, id) => withdrawTemplate(tx, id, true)),
-  )
-  actionRoute(router, `${one}/restoration`, (ctx) =>
-    change(ctx, deps, 'restored', (tx, id) => withdrawTemplate(tx, id, false)),
-  )
-}
-
-const change = changing(templateOf, templatePath, 'programme.said.')
-
-/** The unit's row named by the address, if this reader may see it. */
-async function templateOf(ctx: Ctx, deps: Deps) {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await templates.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  form('withdraw', {
+    postTo: `${one}/withdrawal`,
+    ...ofTemplate,
+    run: (tx, {id}) => withdrawTemplate(tx, id, true),
+    flash: 'programme.said.withdrawn',
+  })
+  form('restore', {
+    postTo: `${one}/restoration`,
+    ...ofTemplate,
+    run: (tx, {id}) => withdrawTemplate(tx, id, false),
+    flash: 'programme.said.restored',
+  })
 }
 
 /** At the address of a row, the library opens at its subject. */
 async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'MatrixTemplate')) throw notFound()
-  const {subject} = ctx.params.id === undefined ? queryOf(ctx) : await templateOf(ctx, deps)
+  const {subject} = ctx.params.id === undefined ? queryOf(ctx) : await loadById(deps, templates, 'read')(ctx)
   const page = libraryPage(await libraryOf(deps.db, ability, null), subject, readerOf(ctx, deps))
   show(ctx, deps, 'audit/matrix/library', page)
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  const own = ctx.params.id === undefined ? undefined : await templateOf(ctx, deps)
-  if (!(own ? can(ability, 'edit', 'MatrixTemplate', own) : canSome(ability, 'edit', 'MatrixTemplate')))
-    throw forbidden()
-  const {like, subject = ''} = queryOf(ctx)
-  const subjects = (await libraryOf(deps.db, ability, null)).inUse.map((row) => row.subject)
-  const params = own ? {own, subjects} : {like: startingRows().find(({id}) => id === like), subject, subjects}
-  show(ctx, deps, 'form', templatePage(params, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'edit', 'MatrixTemplate')
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    templatePath(await addTemplate(tx, unit.id, readForm(templateForm, ctx.state.body))),
-  )
-  return {location, flash: {key: 'programme.said.templateAdded'}, created: true}
 }

@@ -1,0 +1,32 @@
+// The fields of a row, in a matrix as well as in the library.
+import {z} from 'zod'
+import {field} from '#web'
+import {choice, problemAt} from '#web/fields'
+import {many} from '../finding/finding.ts'
+import {controlKinds, frequencies, scores} from './matrix.ts'
+import type {RowTexts} from './tables.ts'
+
+/** The starting rows have their scores as numbers. */
+const scoreSchema = z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number)
+const score = (name: string) => field.parsedBy(field.radios(scores, `matrix.${name}`), scoreSchema)
+const ofControl = {optional: true, blank: 'matrix.notStated'} as const
+
+export const templateFields = {
+  subject: field.text(240, {help: true}),
+  objective: field.text(2000, {help: true}),
+  risk: field.textarea(2000, {help: true, rows: 2}),
+  likelihood: score('likelihood'),
+  impact: score('impact'),
+  control: field.textarea(2000, {help: true, optional: true, rows: 3}),
+  controlOwner: field.text(240, {help: true, optional: true}),
+  frequency: field.select(frequencies, 'matrix.frequency', ofControl),
+  controlKind: field.select(controlKinds, 'matrix.controlKind', {...ofControl, help: true}),
+  test: field.textarea(4000, {help: true, optional: true, rows: 3}),
+}
+
+export const rowFields = {...templateFields, procedures: field.custom({kind: 'checkboxes', optional: true}, many)}
+
+export const checkControl = ({control, controlOwner, frequency, controlKind}: Partial<RowTexts>) =>
+  control === null && (controlOwner || frequency || controlKind)
+    ? [problemAt('control', 'matrix.problem.noControl')]
+    : []

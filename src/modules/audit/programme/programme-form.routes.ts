@@ -1,0 +1,201 @@
+// The forms and buttons of a programme: its procedures and its signatures.
+import {z} from 'zod'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {cleanText} from '#thai'
+import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {choice} from '#web/fields'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {hasReached} from '../engagement/engagement.ts'
+import {teamOf} from '../engagement/read-engagement.ts'
+import {mostOffered, takingOptions, takingPage} from './library.page.ts'
+import {periodLeft} from './period.store.ts'
+import * as act from './procedure.actions.ts'
+import {procedureFields} from './procedure.fields.ts'
+import {programmePath} from './procedure.ts'
+import {keepInLibrary, takeFromLibrary} from './procedure-template.actions.ts'
+import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
+import {readLibraryFilter} from './procedure-template.ts'
+import {
+  assertNotOver,
+  assertOnTeam,
+  engagementOf,
+  type FileRead,
+  fileOf,
+  memberOptions,
+  programmeCrumbs,
+} from './programme-reading.ts'
+import {effectProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
+import {checklist, editionOf, fingerprint, openWay} from './programme-review.ts'
+import {requestedProgrammeReview} from './review-people.ts'
+
+const base = programmePath(':id')
+const one = `${base}/procedures/:procedure`
+
+const templateIds = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((sent) => [sent ?? []].flat().filter((id) => idPattern.test(id)))
+  .pipe(z.array(z.string()).min(1, 'programme.problem.noneTicked').max(200))
+
+/** Identifies the version of the programme that the form was shown with. */
+const content = field.hidden(
+  z
+    .string()
+    .nullish()
+    .transform((text) => cleanText(text ?? '')),
+)
+
+function requireOpen({engagement}: FileRead): void {
+  assertNotOver(engagement)
+  if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
+}
+
+export function programmeFormRoutes(router: Routes, deps: Deps): void {
+  const workedOn = async (ctx: Ctx) => assertOnTeam(ctx, deps, await fileOf(ctx, deps))
+  async function withProcedure(ctx: Ctx) {
+    const read = await workedOn(ctx)
+    const row = read.file.procedures.find(({id}) => id === ctx.params.procedure)
+    if (!row) throw notFound()
+    return {...read, row}
+  }
+  /** Whoever has the procedure already stays a choice after he has left the team. */
+  function assignees({file}: FileRead, officialId?: string | null) {
+    const team = teamOf(file.small, deps.clock.today())
+    const before = file.small.member.find(({who}) => who === officialId)
+    const people = before && !team.some(({who}) => who === before.who) ? [...team, before] : team
+    return {officialId: {options: memberOptions(people)}}
+  }
+  const form = formGroup(router, deps, {
+    messages: 'programme',
+    load: workedOn,
+    above: ({engagement}, t) => programmeCrumbs(engagement, t),
+  })
+  form('new', {
+    path: `${base}/procedures/new`,
+    postTo: `${base}/procedures`,
+    requireOpen,
+    fields: procedureFields,
+    widgets: (read) => assignees(read),
+    version: () => 0,
+    run: (tx, {engagement}, input, {version}) => act.addProcedure(tx, engagement.id, {...input, version}),
+    flash: 'programme.said.added',
+  })
+  form('edit', {
+    path: `${one}/edit`,
+    load: withProcedure,
+    requireOpen,
+    fields: procedureFields,
+    widgets: (read) => assignees(read, read.row.officialId),
+    values: ({row}) => row,
+    version: ({row}) => row.version,
+    run: (tx, {engagement, row}, input, {version}) =>
+      act.changeProcedure(tx, engagement.id, row.id, {...input, version}),
+    flash: 'programme.said.changed',
+  })
+  form('notDone', {
+    path: `${one}/not-done`,
+    load: withProcedure,
+    requireOpen,
+    fields: {reason: field.textarea(2000)},
+    values: ({row}) => ({reason: row.notDoneReason}),
+    version: ({row}) => row.version,
+    lead: ({row}) => ({subject: row.subject}),
+    run: (tx, {engagement, row}, {reason}, {version}) => act.leaveUndone(tx, engagement.id, row.id, {reason, version}),
+    flash: 'programme.said.leftUndone',
+  })
+  form('library', {
+    path: `${base}/library`,
+    requireOpen,
+    fields: {ids: field.custom({kind: 'checkboxes'}, templateIds)},
+    widgets: async ({file}, _, ctx) => ({
+      ids: {options: takingOptions((await offered(ctx, deps)).rows, file.procedures)},
+    }),
+    view: 'audit/programme/library',
+    async model({engagement, file}, shown, ctx) {
+      const {ability} = ctx.state.caller
+      const {filter, rows} = await offered(ctx, deps)
+      const subjects = await templateSubjects(deps.db, ability, false)
+      const total = await countTemplates(deps.db, ability, filter)
+      const period = await periodLeft(deps.db, engagement, deps.clock.today())
+      const found = {filter, rows, subjects, total, engagement, period, procedures: file.procedures}
+      return takingPage(found, shown, translatorFor(ctx))
+    },
+    run: (tx, {engagement}, {ids}) => takeFromLibrary(tx, engagement.id, ids),
+    flash: 'programme.said.taken',
+  })
+  form('review', {
+    path: `${base}/review`,
+    load: (ctx) => toReview(ctx, deps),
+    fields: {
+      checks: field.checkboxes(checklist, 'programme.check'),
+      note: field.textarea(2000, {optional: true}),
+      content,
+    },
+    widgets: ({reviewWay}) => (reviewWay() === 'second-look' ? {} : {checks: null}),
+    page: (read, t) => ({lead: reviewLead(read, t), hidden: [{name: 'content', value: fingerprint(read.file)}]}),
+    run: (tx, {engagement}, input) => reviewProgramme(tx, engagement.id, input),
+    flash: 'programme.said.approved',
+  })
+  form('return', {
+    path: `${base}/return`,
+    load: (ctx) => toReview(ctx, deps),
+    fields: {
+      note: field.textarea(2000, {label: 'programme.field.returnNote', help: 'programme.field.returnHelp'}),
+      content,
+    },
+    lead: ({engagement, file}) => ({title: engagement.title, edition: editionOf(file)}),
+    page({file, reviewWay}) {
+      reviewWay()
+      return {hidden: [{name: 'content', value: fingerprint(file)}]}
+    },
+    run: (tx, {engagement}, input) => returnProgramme(tx, engagement.id, input),
+    flash: 'programme.said.returned',
+  })
+
+  const button = formGroup<EngagementRow>(router, deps, {
+    messages: 'programme',
+    flashOf: (name) => `programme.said.${name}`,
+    load: (ctx) => engagementOf(ctx, deps),
+    back: ({id}) => programmePath(id),
+  })
+  button('resumed', {
+    postTo: `${one}/not-done/removal`,
+    run: (tx, {id}, _, {param, version}) => act.leaveUndone(tx, id, param('procedure'), {reason: null, version}),
+  })
+  button('moved', {
+    postTo: `${one}/position`,
+    fields: {to: field.hidden(choice(['up', 'down']))},
+    run: (tx, {id}, input, {param}) => act.moveProcedure(tx, id, param('procedure'), input),
+  })
+  button('removed', {
+    postTo: `${one}/removal`,
+    run: (tx, {id}, _, {param}) => act.removeProcedure(tx, id, param('procedure')),
+  })
+  button('kept', {postTo: `${one}/library`, run: (tx, {id}, _, {param}) => keepInLibrary(tx, id, param('procedure'))})
+  button('copied', {postTo: `${base}/copy`, run: (tx, {id}) => act.copyEarlierProgramme(tx, id)})
+  button('submitted', {postTo: `${base}/submission`, run: (tx, {id}) => submitProgramme(tx, id)})
+  button('effected', {postTo: `${base}/effect`, run: (tx, {id}) => effectProgramme(tx, id)})
+}
+
+async function offered(ctx: Ctx, {db}: Deps) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'ProcedureTemplate')) throw forbidden()
+  const filter = {...readLibraryFilter(ctx.query), withdrawn: false}
+  return {filter, rows: await listTemplates(db, ability, filter, {after: null, limit: mostOffered})}
+}
+
+/** `reviewWay` refuses a reader to whom no way of review is open, so that he is never shown the form. */
+async function toReview(ctx: Ctx, deps: Deps) {
+  const {engagement, file} = await fileOf(ctx, deps)
+  const {ability, actor} = ctx.state.caller
+  if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden('programme.problem.notReviewer')
+  const params = await requestedProgrammeReview(deps.db, file, deps.clock.today())
+  return {engagement, file, reviewWay: () => openWay(file, params, actor.accountId)}
+}
+
+function reviewLead({engagement, file, reviewWay}: Awaited<ReturnType<typeof toReview>>, t: Translate): string {
+  const values = {title: engagement.title, edition: editionOf(file), count: file.procedures.length}
+  const lead = t(`programme.form.review.lead.${reviewWay()}`, values)
+  return file.matrix.length > 0 ? `${lead} ${t('matrix.signedWith', {count: file.matrix.length})}` : lead
+}
