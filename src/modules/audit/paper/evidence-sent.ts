@@ -1,14 +1,9 @@
-// Evidence that an agency sent: how it is chosen, and how its origin is told.
-import {z} from 'zod'
 import {translator} from '#core'
 import type {Lang} from '#thai'
-import {many} from '../finding/finding.ts'
 import type {SentFile} from './evidence-sent.store.ts'
 
 /** How many files the form offers, and takes at once. */
 export const mostSent = 300
-
-export const sentChosen = z.object({sent: many})
 
 /** With what, by whom and when a file was sent. */
 export function originOf(file: SentFile, engagementId: string, lang: Lang): string {

@@ -1,88 +1,91 @@
 import type {Deps} from '#core'
-import {invalidField, notFound} from '#lib'
+import {notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {fileById, sendFile} from '#services/files'
-import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, type Routes, translatorFor} from '#web'
+import {many} from '../finding/finding.ts'
 import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
 import {sentFiles} from './evidence-sent.store.ts'
-import {mostSent, originOf, sentChosen} from './evidence-sent.ts'
-import {evidenceForm, sentEvidenceForm} from './paper-form.page.ts'
-import {changePaper, paperRoute} from './paper-route.ts'
-import {paperFileHeadOf, paperOf, writtenFileOf} from './read-paper.ts'
+import {mostSent, originOf} from './evidence-sent.ts'
+import {paperForms, paperRoute} from './paper-route.ts'
+import {paperFileHeadOf, paperInFile, paperOf, requireWrites} from './read-paper.ts'
 import {evidenceOf} from './working-paper.store.ts'
 
 const one = `${paperRoute}/evidence/:evidenceId`
 
+const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fileHelp', accept: acceptedFiles()})
+
 /** The files of a working paper. */
 export function evidenceRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = paperForms(router, deps)
+  form('attached', {
     path: `${paperRoute}/evidence/new`,
-    action: `${paperRoute}/evidence`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.attached', (tx, id, paperId) => addEvidence(tx, id, paperId, uploadOf(ctx))),
+    postTo: `${paperRoute}/evidence`,
+    requireOpen: requireWrites,
+    fields: {file},
+    page: (_, t) => ({
+      title: t('paper.evidence.add'),
+      lead: t('paper.evidence.addLead'),
+      verb: t('paper.evidence.attach'),
+    }),
+    run: (tx, {engagement, paper}, input) => addEvidence(tx, engagement.id, paper.id, input.file),
   })
-  formRoute(router, {
+  form('attached', {
     path: `${paperRoute}/evidence/sent`,
-    show: (ctx, formState) => showSent(ctx, deps, formState),
-    submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.attached', (tx, id, paperId) =>
-        useAsEvidence(tx, id, paperId, readForm(sentChosen, ctx.state.body).sent),
-      ),
+    requireOpen: requireWrites,
+    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, many)},
+    async widgets({engagement}, _, ctx) {
+      const options = (await sentFiles(deps.db, engagement, {most: mostSent})).map((each) => ({
+        value: each.id,
+        label: each.name,
+        help: originOf(each, engagement.id, ctx.state.lang),
+      }))
+      return {sent: {options}}
+    },
+    page: (_, t) => ({title: t('answer.evidence.title'), lead: '', verb: t('answer.evidence.submit')}),
+    view: 'audit/paper/sent',
+    async model(_, shown, ctx) {
+      const t = translatorFor(ctx)
+      const page = await shown.page()
+      const count = page.form.fields.sent?.options.length ?? 0
+      const action = {label: t('answer.evidence.back'), href: page.back}
+      return {
+        ...page,
+        lead: t(count < mostSent ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {count: mostSent}),
+        empty: count === 0 && shown.state.values === null ? {why: t('answer.evidence.none'), todo: null, action} : null,
+      }
+    },
+    run: (tx, {engagement, paper}, {sent}) => useAsEvidence(tx, engagement.id, paper.id, sent),
   })
   router.get(`${one}/file`, (ctx) => download(ctx as Ctx, deps))
-  formRoute(router, {
+  form('replaced', {
     path: `${one}/replacement`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.replaced', (tx, id, paperId) =>
-        replaceEvidence(tx, id, paperId, String(ctx.params.evidenceId), uploadOf(ctx)),
-      ),
+    async load(ctx) {
+      const found = await paperInFile(ctx, deps)
+      const old = (await evidenceOf(deps.db, found.paper.id)).find(({id}) => id === ctx.params.evidenceId)
+      if (!old) throw notFound()
+      return {...found, old}
+    },
+    requireOpen: requireWrites,
+    fields: {file},
+    page: ({old}, t) => ({
+      title: t('paper.evidence.replace'),
+      lead: t('paper.evidence.replaceLead', {name: old.name}),
+      verb: t('paper.evidence.replace'),
+    }),
+    run: (tx, {engagement, paper, old}, input) => replaceEvidence(tx, engagement.id, paper.id, old.id, input.file),
   })
-  actionRoute(router, `${one}/removal`, (ctx) =>
-    changePaper(ctx, deps, 'paper.said.evidenceRemoved', (tx, id, paperId) =>
-      removeEvidence(tx, id, paperId, String(ctx.params.evidenceId)),
-    ),
-  )
+  form('evidenceRemoved', {
+    postTo: `${one}/removal`,
+    run: (tx, {engagement, paper}, _, {param}) => removeEvidence(tx, engagement.id, paper.id, param('evidenceId')),
+  })
 }
 
 /** Whoever reads a paper reads its evidence, a peer from outside too, wherever the file is kept. */
 async function download(ctx: Ctx, deps: Deps): Promise<void> {
   const paper = await paperOf(ctx, deps, (await paperFileHeadOf(ctx, deps)).engagement.id)
   const row = (await evidenceOf(deps.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
-  const file = row && (await fileById(deps.db, row.fileId))
-  if (!file) throw notFound()
-  await sendFile(ctx, deps, file, true)
-}
-
-async function showSent(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, formState)
-  const paper = await paperOf(ctx, deps, engagement.id)
-  const options = (await sentFiles(deps.db, engagement, {most: mostSent})).map((file) => ({
-    value: file.id,
-    label: file.name,
-    help: originOf(file, engagement.id, ctx.state.lang),
-  }))
-  show(
-    ctx,
-    deps,
-    'audit/paper/sent',
-    sentEvidenceForm({engagement, paper}, options, formState, translatorFor(ctx)),
-    formState.status,
-  )
-}
-
-function uploadOf(ctx: Ctx) {
-  const upload = ctx.state.uploads.find(({field}) => field === 'file')
-  if (!upload) throw invalidField('file', 'form.required')
-  return upload
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, formState)
-  const paper = await paperOf(ctx, deps, engagement.id)
-  const {evidenceId} = ctx.params
-  const replaced = evidenceId ? (await evidenceOf(deps.db, paper.id)).find(({id}) => id === evidenceId) : null
-  if (replaced === undefined) throw notFound()
-  show(ctx, deps, 'form', evidenceForm({engagement, paper}, replaced, formState, translatorFor(ctx)), formState.status)
+  const stored = row && (await fileById(deps.db, row.fileId))
+  if (!stored) throw notFound()
+  await sendFile(ctx, deps, stored, true)
 }

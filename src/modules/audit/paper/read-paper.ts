@@ -49,13 +49,17 @@ async function fileOf<E extends EngagementHead>(
  * with everything that was typed.
  * @throws Refusal
  */
-export async function writtenFileOf(
-  ctx: Ctx,
-  deps: Deps,
-  formState: Pick<FormState, 'values'>,
-): Promise<EngagementRow> {
-  const {engagement, writes} = await paperFileOf(ctx, deps)
-  if (writes || formState.values !== null) return engagement
+export async function writtenFileOf(ctx: Ctx, deps: Deps, {values}: Pick<FormState, 'values'>): Promise<EngagementRow> {
+  const file = await paperFileOf(ctx, deps)
+  if (values === null) requireWrites(file, ctx)
+  return file.engagement
+}
+
+export type PaperFile = {engagement: EngagementRow; writes: boolean}
+
+/** Tells a reader who may not write papers now why. @throws Refusal forbidden, conflict */
+export function requireWrites({engagement, writes}: PaperFile, ctx: Ctx): void {
+  if (writes) return
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const why = whyNotWritten(engagement)
   throw why ? new Refusal('conflict', why) : forbidden('team.problem.notMember')
@@ -69,13 +73,17 @@ export async function paperOf(ctx: Ctx, deps: Deps, engagementId: string): Promi
   return row
 }
 
+export async function paperInFile(ctx: Ctx, deps: Deps) {
+  const file = await paperFileOf(ctx, deps)
+  return {...file, paper: await paperOf(ctx, deps, file.engagement.id)}
+}
+
 export type PaperRead = Awaited<ReturnType<typeof readPaper>>
 
 /** Takes a constant number of queries, however much belongs to the paper. */
 export async function readPaper(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
-  const {engagement, writes} = await paperFileOf(ctx, deps)
-  const paper = await paperOf(ctx, deps, engagement.id)
+  const {engagement, writes, paper} = await paperInFile(ctx, deps)
   const evidence = await evidenceOf(db, paper.id)
   const references = await referencesAt(db, engagement.id, [paper.id, ...evidence.map(({id}) => id)])
   const ends = [...new Set(references.flatMap(({fromId, toId}) => [fromId, toId]))]

@@ -1,53 +1,51 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {actionRoute, type Ctx, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
-import {answerForm, noteForm} from './paper-form.page.ts'
-import {changePaper, paperRoute} from './paper-route.ts'
-import {paperFileOf, paperOf, writtenFileOf} from './read-paper.ts'
+import {field, type Routes} from '#web'
+import {paperForms, paperRoute} from './paper-route.ts'
+import {paperInFile, requireWrites} from './read-paper.ts'
 import {addNote, answerNote, clearNote} from './review-note.actions.ts'
-import {newNote, noteAnswer, noteCleared} from './review-note.ts'
 import {notesOf} from './working-paper.store.ts'
 
 const one = `${paperRoute}/notes/:noteId`
 
 /** The notes that reviewers write on a working paper. */
 export function reviewNoteRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = paperForms(router, deps)
+  form('noted', {
     path: `${paperRoute}/notes/new`,
-    action: `${paperRoute}/notes`,
-    show: (ctx, formState) => showNote(ctx, deps, formState),
-    submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.noted', (tx, id, paperId) =>
-        addNote(tx, id, paperId, readForm(newNote, ctx.state.body)),
-      ),
+    postTo: `${paperRoute}/notes`,
+    async load(ctx) {
+      const file = await paperInFile(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'review', 'WorkingPaper', file.paper)) throw forbidden('paper.problem.noWay')
+      return file
+    },
+    fields: {note: field.textarea(4000, {label: 'paper.note.one', rows: 5})},
+    page: (_, t) => ({title: t('paper.note.add'), lead: t('paper.note.lead'), verb: t('paper.note.send')}),
+    run: (tx, {engagement, paper}, input) => addNote(tx, engagement.id, paper.id, input),
   })
-  formRoute(router, {
+  form('answered', {
     path: `${one}/answer`,
-    show: (ctx, formState) => showAnswer(ctx, deps, formState),
-    submit: (ctx) =>
-      changePaper(ctx, deps, 'paper.said.answered', (tx, id, paperId) =>
-        answerNote(tx, id, paperId, String(ctx.params.noteId), readForm(noteAnswer, ctx.state.body)),
-      ),
+    async load(ctx) {
+      const file = await paperInFile(ctx, deps)
+      const note = (await notesOf(deps.db, file.paper.id)).find(({id}) => id === ctx.params.noteId)
+      if (!note) throw notFound()
+      return {...file, note}
+    },
+    requireOpen: requireWrites,
+    fields: {answer: field.textarea(4000, {label: 'paper.note.answer', rows: 5})},
+    values: ({note}) => note,
+    version: ({note}) => note.version,
+    page: ({note}, t) => ({
+      title: t('paper.note.reply'),
+      lead: t('paper.note.asked', {name: note.notedByName, note: note.note}),
+      verb: t('paper.note.sendAnswer'),
+    }),
+    run: (tx, {engagement, paper, note}, {answer}, {version}) =>
+      answerNote(tx, engagement.id, paper.id, note.id, {answer, version}),
   })
-  actionRoute(router, `${one}/clearing`, (ctx) =>
-    changePaper(ctx, deps, 'paper.said.cleared', (tx, id, paperId) =>
-      clearNote(tx, id, paperId, String(ctx.params.noteId), readForm(noteCleared, ctx.state.body)),
-    ),
-  )
-}
-
-async function showNote(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {engagement} = await paperFileOf(ctx, deps)
-  const paper = await paperOf(ctx, deps, engagement.id)
-  if (!can(ctx.state.caller.ability, 'review', 'WorkingPaper', paper)) throw forbidden('paper.problem.noWay')
-  show(ctx, deps, 'form', noteForm({engagement, paper}, formState, translatorFor(ctx)), formState.status)
-}
-
-async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, formState)
-  const paper = await paperOf(ctx, deps, engagement.id)
-  const note = (await notesOf(deps.db, paper.id)).find(({id}) => id === ctx.params.noteId)
-  if (!note) throw notFound()
-  show(ctx, deps, 'form', answerForm({engagement, paper}, note, formState, translatorFor(ctx)), formState.status)
+  form('cleared', {
+    postTo: `${one}/clearing`,
+    run: (tx, {engagement, paper}, _, {param, version}) =>
+      clearNote(tx, engagement.id, paper.id, param('noteId'), {version}),
+  })
 }

@@ -1,52 +1,63 @@
-import {type Deps, recordSeen} from '#core'
+import {type Deps, recordSeen, transact} from '#core'
 import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {receiveTable} from '#services/imports'
-import {type Ctx, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
+import {type Ctx, callerOf, type Done, type Routes, translatorFor} from '#web'
 import {samplePrint} from './paper-print.page.ts'
-import {changePaper, paperRoute, unitNameOf} from './paper-route.ts'
-import {paperFileOf, paperOf, readPaper, writtenFileOf} from './read-paper.ts'
+import {paperForms, paperRoute, unitNameOf} from './paper-route.ts'
+import {paperInFile, readPaper, requireWrites} from './read-paper.ts'
 import {samplePaper} from './sample.actions.ts'
-import {sampleForm} from './sample.page.ts'
-import {sampleOf} from './sample.ts'
-import {parseSampleForm, typedPopulation} from './sample-params.ts'
-import {papers} from './working-paper.store.ts'
+import {checkPopulation, type SampleInput, sampleFields} from './sample.fields.ts'
+import {madeSeed, sampleOf} from './sample.ts'
+import {typedPopulation} from './sample-params.ts'
+import {papers, type WorkingPaperRow} from './working-paper.store.ts'
+import {paperPath} from './working-paper.ts'
 
 /** The sample of a working paper: drawing, printing and exporting it. */
 export function sampleRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  paperForms(router, deps)('sampled', {
     path: `${paperRoute}/sample`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => submitForm(ctx, deps),
+    requireOpen: requireWrites,
+    fields: sampleFields,
+    values: () => ({population: 'numbers', method: 'random'}),
+    version: ({paper}) => paper.version,
+    page: ({paper}, t) => ({
+      title: t('paper.sample.draw'),
+      lead: t(paper.sample === null ? 'paper.sample.lead' : 'paper.sample.leadAgain'),
+      verb: t('paper.sample.draw'),
+    }),
+    view: 'audit/paper/sample',
+    check(input, file, ctx) {
+      // A workbook may be stored to wait for questions, before any action has checked who sent it.
+      requireWrites(file, ctx)
+      return checkPopulation(input)
+    },
+    handle: ({paper}, input, {version, ctx}) => draw(ctx, deps, paper, {...input, version}),
+    redirect: ({location}) => location,
+    flash: ({flash}) => flash ?? null,
   })
   router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx as Ctx, deps))
   router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx as Ctx, deps))
 }
 
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const engagement = await writtenFileOf(ctx, deps, formState)
-  const paper = await paperOf(ctx, deps, engagement.id)
-  show(
-    ctx,
-    deps,
-    'audit/paper/sample',
-    sampleForm({engagement, paper}, formState, translatorFor(ctx)),
-    formState.status,
-  )
-}
-
-async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await writtenFileOf(ctx, deps, {values: null})
-  const input = parseSampleForm(ctx.state)
-  const {size, method, seed, version, column} = input
-  const drawing = {size, method, seed, version}
+async function draw(
+  ctx: Ctx,
+  deps: Deps,
+  paper: WorkingPaperRow,
+  input: SampleInput & {version: number},
+): Promise<Done> {
+  const {size, method, version, column} = input
+  const drawing = {size, method, seed: input.seed ?? madeSeed(), version}
   if (input.population !== 'workbook') {
-    const asked = {...typedPopulation(input), ...drawing}
-    return changePaper(ctx, deps, 'paper.said.sampled', (tx, _, paperId) => samplePaper(tx, id, paperId, asked))
+    const params = {...typedPopulation(input), ...drawing}
+    const location = await transact(deps, callerOf(ctx), async (tx) => {
+      await samplePaper(tx, paper.engagementId, paper.id, params)
+      return paperPath(paper)
+    })
+    return {location, flash: {key: 'paper.said.sampled'}}
   }
-  const {id: paperId} = await paperOf(ctx, deps, id)
-  const about = {id, paperId, column: column ?? '', drawing: JSON.stringify(drawing)}
+  const about = {id: paper.engagementId, paperId: paper.id, column: column ?? '', drawing: JSON.stringify(drawing)}
   return receiveTable(ctx, deps, 'population', about).catch((error) => {
     // where nobody is asked, a heading that the file lacks is told at the field in which it was typed
     const {key, values} = error.problems?.[0]?.message ?? {}
@@ -63,8 +74,7 @@ async function printSample(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
-  const {engagement} = await paperFileOf(ctx, deps)
-  const paper = await paperOf(ctx, deps, engagement.id)
+  const {paper} = await paperInFile(ctx, deps)
   const sample = sampleOf(paper.sample)
   if (!sample) throw notFound()
   const t = translatorFor(ctx)

@@ -4,8 +4,9 @@ import {engagements} from '../engagement/engagement.store.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
+import type {WorkingPaperInput} from './working-paper.fields.ts'
 import {evidenceOf, notesOf, papers, procedureChoices, signaturesOf, unlessTaken} from './working-paper.store.ts'
-import {handsOf, referenceKey, type WorkingPaperInput, whyNotWritten} from './working-paper.ts'
+import {handsOf, referenceKey, whyNotWritten} from './working-paper.ts'
 
 /**
  * The engagement, locked, if its papers can be written now.
@@ -117,8 +118,8 @@ export async function editPaper(
 export async function removePaper(tx: Tx, engagementId: string, paperId: string): Promise<void> {
   const {engagement, paper} = await paperToWrite(tx, engagementId, paperId, null)
   if ((await signaturesOf(tx.db, paperId)).length > 0) throw conflict('paper.problem.signedOnce')
-  const held = [...(await evidenceOf(tx.db, paperId)), ...(await notesOf(tx.db, paperId))]
-  if (held.length > 0) throw conflict('paper.problem.holdsSomething')
+  const belongings = [...(await evidenceOf(tx.db, paperId)), ...(await notesOf(tx.db, paperId))]
+  if (belongings.length > 0) throw conflict('paper.problem.holdsSomething')
   await deleteReferencesTo(tx.db, engagementId, paperId)
   await papers.remove(tx, paper)
   // by this event its history is found when the engagement is destroyed

@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Message} from '#lib'
 import {arabicDigits} from '#thai'
-import {choices, optionalText, requiredText} from '#web/fields'
+import {optionalText, requiredText} from '#web/fields'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable, EvidenceTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {sampleOf} from './sample.ts'
@@ -43,15 +43,16 @@ export function nextReference(last: string | null): string {
   return Number(number) < 9999 ? `${letters}-${Number(number) + 1}` : ''
 }
 
-const reference = requiredText(12).transform((text, context) => {
-  const read = readReference(text)
-  if (read !== null) return read
+export const reference = requiredText(12).transform((text, context) => {
+  const usual = readReference(text)
+  if (usual !== null) return usual
   context.addIssue({code: 'custom', message: 'paper.problem.reference'})
   return z.NEVER
 })
 
 export const longTexts = ['purpose', 'source', 'workDone', 'result', 'conclusion'] as const
 
+/** A paper that is made from a test of a ledger. */
 export const workingPaper = z.object({
   reference,
   title: requiredText(240),
@@ -61,10 +62,8 @@ export const workingPaper = z.object({
   workDone: optionalText(40_000),
   result: optionalText(40_000),
   conclusion: optionalText(8000),
-  version: z.coerce.number().int().catch(0),
+  version: z.number().default(0),
 })
-
-export type WorkingPaperInput = z.output<typeof workingPaper>
 
 /** The parts a preparer must have written before signing. */
 export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[number]>) =>
@@ -118,7 +117,3 @@ export const handsOf = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => 
 
 /** The checklist of an auditor who reviews his own work again. Words `paper.check.<key>`. */
 export const secondLookChecklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
-
-const version = z.coerce.number().int().catch(0)
-export const paperSigned = z.object({version})
-export const paperReviewed = z.object({version, note: optionalText(2000), checklist: choices(secondLookChecklist)})

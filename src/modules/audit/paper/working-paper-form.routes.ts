@@ -1,0 +1,121 @@
+// The forms that start, write, sign, review and delete a working paper.
+import {can, type Deps, type Translate} from '#core'
+import {conflict, forbidden} from '#lib'
+import {type FormState, field, formGroup, type Routes, translatorFor} from '#web'
+import {wayOf} from '../programme/review-way.ts'
+import {crumbsTo} from './paper-index.page.ts'
+import {requestedPaperReview} from './paper-review.ts'
+import {paperForms, paperRoute, papersRoute} from './paper-route.ts'
+import {reviewPaper, signPaper} from './paper-sign-off.actions.ts'
+import {type PaperFile, paperFileOf, paperInFile, requireWrites} from './read-paper.ts'
+import {editPaper, openPaper, removePaper} from './working-paper.actions.ts'
+import {paperFields} from './working-paper.fields.ts'
+import {lastReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
+import {longTexts, nextReference, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
+
+export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
+  const paperForm = {
+    requireOpen: requireWrites,
+    fields: paperFields,
+    async widgets({engagement}: PaperFile) {
+      const procedures = await procedureChoices(deps.db, engagement.id)
+      return {
+        procedureId: {options: procedures.map(({id, position, what}) => ({value: id, label: `${position}. ${what}`}))},
+      }
+    },
+    view: 'audit/paper/edit',
+  }
+  const fileForm = formGroup(router, deps, {
+    messages: 'paper',
+    flashOf: (name) => `paper.said.${name}`,
+    load: (ctx) => paperFileOf(ctx, deps),
+    above: ({engagement}, t) => crumbsTo(engagement, t),
+    back: ({engagement}) => papersPath(engagement.id),
+  })
+  fileForm('opened', {
+    path: `${papersRoute}/new`,
+    postTo: papersRoute,
+    ...paperForm,
+    async values({engagement}, ctx) {
+      const from = (await procedureChoices(deps.db, engagement.id)).find(({id}) => id === ctx.query.procedure)
+      const reference = nextReference(await lastReference(deps.db, engagement.id))
+      return {reference, procedureId: from?.id, title: from?.subject, purpose: from?.purpose}
+    },
+    page: (_, t) => ({title: t('paper.new'), lead: t('paper.newLead'), verb: t('paper.create')}),
+    model: async (_, {page}) => ({...(await page()), theirs: []}),
+    run: (tx, {engagement}, input, {version}) => openPaper(tx, engagement.id, {...input, version}),
+    redirect: (id, {engagement}) => paperPath({engagementId: engagement.id, id}),
+    created: true,
+  })
+  fileForm('removed', {
+    postTo: `${paperRoute}/removal`,
+    run: (tx, {engagement}, _, {param}) => removePaper(tx, engagement.id, param('paperId')),
+  })
+
+  const form = paperForms(router, deps)
+  form('saved', {
+    path: `${paperRoute}/edit`,
+    ...paperForm,
+    values: ({paper}) => paper,
+    version: ({paper}) => paper.version,
+    page({paper}, t, ctx) {
+      const draftLead = paper.preparerId === ctx.state.caller.actor.accountId ? 'paper.editLead' : 'paper.editOthers'
+      return {
+        title: t('paper.editTitle', {reference: paper.reference}),
+        lead: t(paper.state === 'draft' ? draftLead : 'paper.editSigned'),
+        verb: t('paper.save'),
+      }
+    },
+    model: async ({paper}, {page, state}, ctx) => ({
+      ...(await page()),
+      theirs: theirsOf(paper, state, translatorFor(ctx)),
+    }),
+    run: (tx, {engagement, paper}, input, {version}) => editPaper(tx, engagement.id, paper.id, {...input, version}),
+  })
+  form('signed', {
+    postTo: `${paperRoute}/signature`,
+    run: (tx, {engagement, paper}, _, {version}) => signPaper(tx, engagement.id, paper.id, {version}),
+  })
+  form('reviewed', {
+    path: `${paperRoute}/review`,
+    async load(ctx) {
+      const {ability, actor} = ctx.state.caller
+      const file = await paperInFile(ctx, deps)
+      if (!can(ability, 'review', 'Engagement', file.engagement)) throw forbidden()
+      const params = await requestedPaperReview(deps.db, file.engagement, file.paper, deps.clock.today())
+      return {...file, reviewWay: wayOf(params, actor.accountId)}
+    },
+    fields: {
+      checklist: field.checkboxes(secondLookChecklist, 'paper.check', {
+        label: 'paper.checklist',
+        help: 'paper.checklistHelp',
+      }),
+      note: field.textarea(2000, {label: 'paper.review.note', optional: true, rows: 3}),
+    },
+    widgets: ({reviewWay}) => (reviewWay === 'second-look' ? {} : {checklist: null}),
+    version: ({paper}) => paper.version,
+    page({paper, reviewWay}, t) {
+      if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
+      if (reviewWay === null) throw forbidden('paper.problem.noWay')
+      return {
+        title: t(`paper.review.${reviewWay}`),
+        lead: t(`paper.review.lead.${reviewWay}`),
+        verb: t('paper.review.sign'),
+      }
+    },
+    run: (tx, {engagement, paper}, input, {version}) => reviewPaper(tx, engagement.id, paper.id, {...input, version}),
+  })
+}
+
+/** If somebody else has saved the paper meanwhile: their text, for each field where it differs from what was typed. */
+function theirsOf(paper: WorkingPaperRow, {refused, values}: FormState, t: Translate) {
+  if (refused?.key !== 'refusal.changed') return []
+  const typed = (name: string) => String(values?.[name] ?? '').replaceAll('\r\n', '\n')
+  return (['reference', 'title', ...longTexts] as const)
+    .filter((name) => (paper[name] ?? '') !== typed(name).trim())
+    .map((name) => ({
+      label: t(name === 'title' ? 'paper.titleField' : `paper.${name}`),
+      text: paper[name],
+      href: `#f-${name}`,
+    }))
+}

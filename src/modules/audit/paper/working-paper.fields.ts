@@ -1,0 +1,21 @@
+// The fields of a working paper.
+import {field, type Versioned} from '#web'
+import {reference} from './working-paper.ts'
+
+const longText = (part: string, max: number, rows: number) =>
+  field.textarea(max, {label: `paper.${part}`, help: true, optional: true, rows})
+
+export const paperFields = {
+  reference: field.custom(
+    {kind: 'text', label: 'paper.reference', help: 'paper.referenceHelp', max: 12, width: 'short'},
+    reference,
+  ),
+  title: field.text(240, {label: 'paper.titleField'}),
+  procedureId: field.reference({label: 'paper.procedure', optional: true, blank: 'paper.noProcedure'}),
+  purpose: longText('purpose', 8000, 3),
+  source: longText('source', 8000, 3),
+  workDone: longText('workDone', 40_000, 10),
+  result: longText('result', 40_000, 10),
+  conclusion: longText('conclusion', 8000, 4),
+}
+export type WorkingPaperInput = Versioned<typeof paperFields>
