@@ -4,7 +4,8 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {requireTeam} from '../team/team.ts'
 import {distributions} from './distribution.store.ts'
-import {allRecipients, type IssuedPaper, issuedSince, type NewDistribution} from './distribution.ts'
+import {allRecipients, type IssuedPaper, issuedSince} from './distribution.ts'
+import type {NewDistribution} from './report.fields.ts'
 
 const longest = 240
 

@@ -1,12 +1,11 @@
-import {can, type Translate, translator} from '#core'
+import {can, translator} from '#core'
 import {cell, type DocumentBody} from '#services/approvals'
 import {formatDay} from '#thai'
-import {type FormState, formPage} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 import type {PageReader} from '../reader.ts'
-import {distributionPath, type IssuedPaper, issuedPapers, issuedSince, theAgency, ways} from './distribution.ts'
+import {distributionPath, type IssuedPaper, issuedPapers, issuedSince, theAgency} from './distribution.ts'
 import {crumbsTo} from './report.page.ts'
 
 type DistributionPageData = {
@@ -16,11 +15,11 @@ type DistributionPageData = {
 }
 
 /** The usual recipients by name; the agency under its own name. */
-const namedRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
+export const namedRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
   usual.map((name) => (name === theAgency ? agencyName : name))
 
 /** Those who have not received a paper yet. Usual recipients are named without the province. */
-const withoutPaper = (named: readonly string[], received: readonly string[]): string[] =>
+export const withoutPaper = (named: readonly string[], received: readonly string[]): string[] =>
   named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))
 
 /** `/audit/engagements/:id/distribution` */
@@ -29,11 +28,11 @@ export function distributionPage({engagement, rows, usual}: DistributionPageData
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
   const papers = issuedPapers.map((paper) => {
     const since = issuedSince(engagement, paper)
-    const given = rows.filter((row) => row.paper === paper)
+    const sent = rows.filter((row) => row.paper === paper)
     const open = since !== null && works && (!isOver(engagement) || paper === 'follow-up-report')
     const waiting = withoutPaper(
       namedRecipients(usual.get(paper) ?? [], engagement),
-      given.map(({recipient}) => recipient),
+      sent.map(({recipient}) => recipient),
     )
     return {
       paper,
@@ -41,7 +40,7 @@ export function distributionPage({engagement, rows, usual}: DistributionPageData
       issued: since !== null,
       // a follow-up report is written anew each time it is sent
       issuedOn: since === null || paper === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
-      rows: given.map((row) => ({
+      rows: sent.map((row) => ({
         recipient: row.recipient,
         letter: row.letter,
         sentOn: formatDay(row.sentOn, lang, 'short'),
@@ -61,62 +60,6 @@ export function distributionPage({engagement, rows, usual}: DistributionPageData
     total: rows.length,
     print: rows.length > 0 ? `${path}/print` : null,
   }
-}
-
-type DistributionParams = {engagement: EngagementRow; paper: IssuedPaper; usual: string[]; given: string[]}
-
-/** All usual recipients who have not received it are ticked in advance. */
-export function distributionForm(
-  {engagement, paper, usual, given: had}: DistributionParams,
-  formState: FormState,
-  t: Translate,
-) {
-  const named = namedRecipients(usual, engagement)
-  const path = distributionPath(engagement.id)
-  return formPage(
-    {
-      title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
-      lead: engagement.title,
-      verb: t('distribution.form.submit'),
-      above: [...crumbsTo(engagement, t), {label: t('distribution.title'), href: path}],
-      action: `${path}/${paper}`,
-      back: path,
-    },
-    [
-      ...(named.length > 0
-        ? [
-            {
-              name: 'recipients',
-              kind: 'checkboxes' as const,
-              label: 'distribution.form.recipients',
-              help: 'distribution.form.usualHelp',
-              optional: true,
-              options: named.map((name) => ({value: name, label: name})),
-            },
-          ]
-        : []),
-      {
-        name: 'others',
-        kind: 'textarea',
-        label: 'distribution.form.others',
-        help: 'distribution.form.othersHelp',
-        optional: true,
-        max: 4000,
-        rows: 3,
-      },
-      {name: 'letter', kind: 'text', label: 'distribution.letter', help: 'finding.urgent.letterHelp', max: 120},
-      {name: 'sentOn', kind: 'date', label: 'distribution.sentOn'},
-      {
-        name: 'way',
-        kind: 'select',
-        label: 'distribution.wayLabel',
-        options: ways.map((way) => ({value: way, label: t(`distribution.way.${way}`)})),
-      },
-    ],
-    formState,
-    t,
-    {recipients: withoutPaper(named, had), way: 'letter'},
-  )
 }
 
 /** The printed list, always in Thai. */

@@ -1,15 +1,15 @@
-import {can, type Deps, transact} from '#core'
+import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, show} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
+import {wordOptions} from '../finding/finding.fields.ts'
 import {readerOf} from '../reader.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {distribute} from './distribution.actions.ts'
-import {distributionForm, distributionPage, distributionSheet} from './distribution.page.ts'
+import {distributionPage, distributionSheet, namedRecipients, withoutPaper} from './distribution.page.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {
   distributionPath,
@@ -17,27 +17,54 @@ import {
   isIssuedPaper,
   issuedPapers,
   issuedSince,
-  newDistribution,
   usualRecipients,
 } from './distribution.ts'
+import {distributionFields} from './report.fields.ts'
+import {crumbsTo} from './report.page.ts'
 
 const one = `${engagementsPath}/:id/distribution`
 
 export function distributionRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showList(ctx as Ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'distribution',
+    keyOf: () => 'distribution.form',
+    load: (ctx) => paperToSend(ctx, deps),
+    above: ({engagement}, t) => [
+      ...crumbsTo(engagement, t),
+      {label: t('distribution.title'), href: distributionPath(engagement.id)},
+    ],
+  })
+  form('record', {
     path: `${one}/:paper/new`,
-    action: `${one}/:paper`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => submit(ctx, deps),
+    postTo: `${one}/:paper`,
+    requireOpen({engagement, paper}) {
+      if (issuedSince(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
+    },
+    fields: distributionFields,
+    widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: wordOptions(usual)} : null}),
+    async values({engagement, paper, usual}) {
+      const sent = (await distributionsOf(deps.db, engagement.id)).filter((row) => row.paper === paper)
+      const received = sent.map(({recipient}) => recipient)
+      return {recipients: withoutPaper(usual, received), way: 'letter'}
+    },
+    page: ({engagement, paper}, t) => ({
+      title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
+      lead: engagement.title,
+    }),
+    run: (tx, {engagement, paper}, input) => distribute(tx, engagement.id, paper, input),
+    flash: 'distribution.said.recorded',
   })
 }
 
-function paperOf(ctx: Ctx): IssuedPaper {
+async function paperToSend(ctx: Ctx, deps: Deps) {
+  const engagement = await inspectedEngagement(ctx, deps)
   const paper = String(ctx.params.paper)
   if (!isIssuedPaper(paper)) throw notFound()
-  return paper
+  if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
+  const usual = await readSetting(deps.db, usualRecipients(paper), deps.clock.today())
+  return {engagement, paper, usual: namedRecipients(usual, engagement)}
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
@@ -55,30 +82,4 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const document = shownDocument(distributionSheet({engagement, rows}))
   const back = distributionPath(engagement.id)
   await showDocument(ctx, deps, 'audit/finding/sheet', {title: 'บัญชีการแจกจ่ายเอกสาร', crumbs: [], document, back})
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const engagement = await inspectedEngagement(ctx, deps)
-  const paper = paperOf(ctx)
-  if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  if (formState.values === null && issuedSince(engagement, paper) === null)
-    throw conflict('distribution.problem.notIssued')
-  const rows = await distributionsOf(deps.db, engagement.id)
-  const params = {
-    engagement,
-    paper,
-    usual: await readSetting(deps.db, usualRecipients(paper), deps.clock.today()),
-    given: rows.filter((row) => row.paper === paper).map(({recipient}) => recipient),
-  }
-  show(ctx, deps, 'form', distributionForm(params, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await inspectedEngagement(ctx, deps)
-  const paper = paperOf(ctx)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await distribute(tx, id, paper, readForm(newDistribution, ctx.state.body))
-    return distributionPath(id)
-  })
-  return {location, flash: {key: 'distribution.said.recorded'}}
 }

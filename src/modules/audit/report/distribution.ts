@@ -1,7 +1,4 @@
-// Who received which issued paper: the kinds of papers, when each can be sent, and the ways of sending.
-import {z} from 'zod'
 import type {SettingKey} from '#services/settings'
-import {choice, optionalText, requiredText, thaiDate} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 
@@ -31,23 +28,7 @@ export const issuedSince = (engagement: EngagementTable, paper: IssuedPaper): st
     'follow-up-report': engagement.reportDecidedOn,
   })[paper]
 
-const several = z
-  .union([z.string(), z.array(z.string())])
-  .nullish()
-  .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])
-
-/** One or more recipients: `others` has one on each line. */
-export const newDistribution = z.object({
-  recipients: several,
-  others: optionalText(4000),
-  letter: requiredText(120),
-  sentOn: thaiDate(),
-  way: choice(ways),
-})
-
-export type NewDistribution = z.output<typeof newDistribution>
-
 /** All recipients, without duplicates. */
-export const allRecipients = ({recipients, others}: Pick<NewDistribution, 'recipients' | 'others'>): string[] => [
+export const allRecipients = ({recipients, others}: {recipients: string[]; others: string | null}): string[] => [
   ...new Set([...recipients, ...(others ?? '').split('\n')].map((name) => name.trim()).filter(Boolean)),
 ]

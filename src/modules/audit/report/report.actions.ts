@@ -14,8 +14,9 @@ import {answersReported} from '../finding/answer/answer.actions.ts'
 import {beginRemedies} from '../finding/follow-up/follow-up.actions.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {requireTeam} from '../team/team.ts'
+import type {ReportOrder, ReportText} from './report.fields.ts'
 import {orders, ordersOf, reports, reportsOf} from './report.store.ts'
-import {disclosureOf, type ReportOrder, type ReportText, reportMatter} from './report.ts'
+import {disclosureOf, reportMatter} from './report.ts'
 import {reportDocument} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const

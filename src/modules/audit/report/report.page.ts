@@ -1,7 +1,7 @@
 import {type Action, can, type Translate} from '#core'
 import {stateBadge as decisionBadge} from '#services/approvals'
 import {formatDay} from '#thai'
-import {confirmButton, type FieldDefinition, type FormState, formPage, type Option} from '#web'
+import {confirmButton} from '#web'
 import {reportTones} from '../approval.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
@@ -113,73 +113,3 @@ export function reportPage(read: ReportRead, reader: PageReader) {
 /** What became of the proposed orders. */
 const ordersStand = (report: EngagementReportTable | undefined) =>
   report?.state === 'ordered' ? 'given' : report?.state === 'noted' ? 'notGiven' : 'proposed'
-
-type ReportParams = {engagement: EngagementRow; report: EngagementReportTable | undefined; ratings: readonly string[]}
-
-const place = (engagement: EngagementRow, key: string, action: string, t: Translate) => ({
-  title: t(`report.${key}.title`),
-  lead: engagement.title,
-  verb: t(`report.${key}.submit`),
-  above: [...crumbsTo(engagement, t), {label: t('report.one'), href: reportPath(engagement.id)}],
-  action: `${reportPath(engagement.id)}/${action}`,
-  back: reportPath(engagement.id),
-})
-
-export function reportForm({engagement, report, ratings}: ReportParams, formState: FormState, t: Translate) {
-  const known = report?.rating && !ratings.includes(report.rating) ? [...ratings, report.rating] : ratings
-  const fields: FieldDefinition[] = [
-    {
-      name: 'summary',
-      kind: 'textarea',
-      label: 'report.summary',
-      help: 'report.summaryHelp',
-      max: 12_000,
-      rows: 12,
-    },
-    ...(isConsulting(engagement)
-      ? []
-      : [
-          {
-            name: 'rating',
-            kind: 'select',
-            label: 'report.rating',
-            optional: true,
-            options: known.map((word) => ({value: word, label: word})),
-          } satisfies FieldDefinition,
-        ]),
-  ]
-  const theirs = formState.detail.theirs as EngagementReportTable | undefined
-  return {
-    ...formPage({...place(engagement, 'write', 'edit', t), version: report?.version ?? 0}, fields, formState, t, {
-      summary: report?.summary ?? '',
-      rating: report?.rating ?? '',
-    }),
-    theirs: theirs
-      ? [
-          {label: t('report.summary'), text: theirs.summary},
-          ...(theirs.rating ? [{label: t('report.rating'), text: theirs.rating}] : []),
-        ]
-      : null,
-  }
-}
-
-type OrderPageParams = {engagement: EngagementRow; order: OrderRow | null; agencies: Option[]}
-
-export function orderForm({engagement, order, agencies}: OrderPageParams, formState: FormState, t: Translate) {
-  const action = order ? `orders/${order.id}/edit` : 'orders'
-  return formPage(
-    place(engagement, order ? 'orderEdit' : 'order', action, t),
-    [
-      {name: 'agencyId', kind: 'select', label: 'audit.agency', options: agencies},
-      {name: 'what', kind: 'textarea', label: 'report.order.what', max: 4000},
-      {name: 'byWhen', kind: 'date', label: 'report.order.byWhen', optional: true},
-    ],
-    formState,
-    t,
-    {
-      agencyId: order?.agencyId ?? engagement.agencyId,
-      what: order?.what ?? '',
-      byWhen: order?.byWhen ? formatDay(order.byWhen, 'th', 'numeric') : '',
-    },
-  )
-}

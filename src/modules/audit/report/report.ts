@@ -1,6 +1,3 @@
-// The report of an engagement: its forms, and how it discloses the review of the work.
-import {z} from 'zod'
-import {optionalText, optionalThaiDate, requiredText} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
@@ -8,18 +5,6 @@ import type {SignOffTable} from '../engagement/tables.ts'
 export const reportMatter = 'engagement-report'
 
 export const reportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
-
-const version = z.coerce.number().int().catch(0)
-
-export const reportText = z.object({summary: requiredText(12_000), rating: optionalText(60), version})
-export const reportOrder = z.object({
-  agencyId: requiredText(26),
-  what: requiredText(4000),
-  byWhen: optionalThaiDate(),
-})
-
-export type ReportText = z.output<typeof reportText>
-export type ReportOrder = z.output<typeof reportOrder>
 
 /** The latest review of each thing that was signed. */
 const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
@@ -34,7 +19,7 @@ const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
  */
 export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): string | null {
   const reviews = latestReviews(signOffs)
-  const said = (['peer', 'second-look'] as const).flatMap((way) => {
+  const sentences = (['peer', 'second-look'] as const).flatMap((way) => {
     const some = reviews.filter((each) => each.way === way)
     if (some.length === 0) return []
     const papers = some.filter(({subject}) => subject === 'paper').length
@@ -49,5 +34,5 @@ export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): stri
         : `${things}สอบทานโดยผู้จัดทำทบทวนซ้ำด้วยตนเองตามแบบตรวจรายการหลังเว้นระยะเวลา (${names}) เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้`,
     ]
   })
-  return said.length > 0 ? `การเปิดเผยวิธีสอบทาน: ${said.join(' และ')}` : null
+  return sentences.length > 0 ? `การเปิดเผยวิธีสอบทาน: ${sentences.join(' และ')}` : null
 }

@@ -1,0 +1,36 @@
+// The fields of a report, of the orders it proposes, and of its distribution.
+import {field, type Input, type Versioned} from '#web'
+import {optionalText} from '#web/fields'
+import {many} from '../finding/finding.ts'
+import {ways} from './distribution.ts'
+
+export const reportFields = {
+  summary: field.textarea(12_000, {label: 'report.summary', help: 'report.summaryHelp', rows: 12}),
+  rating: field.custom({kind: 'select', label: 'report.rating', optional: true}, optionalText(60)),
+}
+export type ReportText = Versioned<typeof reportFields>
+
+export const orderFields = {
+  agencyId: field.reference({label: 'audit.agency'}),
+  what: field.textarea(4000, {label: 'report.order.what'}),
+  byWhen: field.date({label: 'report.order.byWhen', optional: true}),
+}
+export type ReportOrder = Input<typeof orderFields>
+
+/** One or more recipients: `others` has one on each line. */
+export const distributionFields = {
+  recipients: field.custom(
+    {kind: 'checkboxes', label: 'distribution.form.recipients', help: 'distribution.form.usualHelp', optional: true},
+    many,
+  ),
+  others: field.textarea(4000, {
+    label: 'distribution.form.others',
+    help: 'distribution.form.othersHelp',
+    optional: true,
+    rows: 3,
+  }),
+  letter: field.text(120, {label: 'distribution.letter', help: 'finding.urgent.letterHelp'}),
+  sentOn: field.date({label: 'distribution.sentOn'}),
+  way: field.select(ways, 'distribution.way', {label: 'distribution.wayLabel'}),
+}
+export type NewDistribution = Input<typeof distributionFields>
