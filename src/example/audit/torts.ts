@@ -1,10 +1,13 @@
 // The cases of tort liability in the example province.
+
 import type {Deps} from '#core'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import type {StepKind} from '#modules/audit/tort/tables.ts'
 import {recordStep} from '#modules/audit/tort/tort.actions.ts'
+import {stepFieldsOf} from '#modules/audit/tort/tort.fields.ts'
 import {caseOf, type Tort, tortsOf} from '#modules/audit/tort/tort.store.ts'
 import {addDays, formatBaht, formatDay} from '#thai'
+import {parseFields} from '#web'
 import {actingOn} from '../acting.ts'
 import {textFile} from './text-file.ts'
 
@@ -40,9 +43,10 @@ export async function torts(deps: Deps): Promise<void> {
       ]
       for (const [kind, after, form] of tort.amount >= 500_000_00 ? storyOf(tort, day) : madeGood) {
         if (addDays(issuedOn, after) > today) break
-        const version = String((await caseOf(tx.db, tx.ability, tort.id))?.version ?? 0)
+        const version = (await caseOf(tx.db, tx.ability, tort.id))?.version ?? 0
+        const input = parseFields(stepFieldsOf(kind), {...form, onDay: day(after)})
         const files = kind === 'committee' ? [textFile('คำสั่งแต่งตั้งคณะกรรมการ.txt', form.letter ?? '')] : []
-        await recordStep(tx, tort.id, kind, {...form, onDay: day(after), version}, {uploads: files, keys: deps.keys})
+        await recordStep(tx, tort.id, kind, {...input, version}, {uploads: files, keys: deps.keys})
       }
     }
   })

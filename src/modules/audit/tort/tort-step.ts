@@ -1,18 +1,6 @@
-// What is recorded of each kind of step, and what its form accepts.
-import {z} from 'zod'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {
-  baht,
-  choice,
-  optionalBaht,
-  optionalText,
-  optionalThaiDate,
-  problemAt,
-  requiredText,
-  thaiDate,
-  withCrossChecks,
-} from '#web/fields'
+import {problemAt} from '#web/fields'
 import type {StepKind, TortStepTable} from './tables.ts'
 import {moneyOf, type Step} from './tort.ts'
 
@@ -21,7 +9,7 @@ export const outcomes = ['liable', 'not-liable'] as const
 export type Part = 'letter' | 'occurredOn' | 'outcome' | 'amount' | 'persons' | 'nextDueOn' | 'words'
 export type StepInput = Pick<TortStepTable, 'onDay' | Part>
 
-/** Besides its day and files, in the order of the form. True: it is required. */
+/** Besides its day and files. True: it is required. */
 export const partsOf: Record<StepKind, Partial<Record<Part, boolean>>> = {
   reported: {letter: true, amount: true, occurredOn: false, nextDueOn: false, words: false},
   committee: {letter: true, nextDueOn: false, words: false},
@@ -36,40 +24,20 @@ export const partsOf: Record<StepKind, Partial<Record<Part, boolean>>> = {
   closed: {letter: false, words: true},
 }
 
-export const longest = {letter: 120, persons: 2000, words: 4000} as const
-
 /** The steps that count, before and after the one in the form. */
-export type Around = {before: readonly Step[]; later: readonly Step[]; today: Day}
+type Around = {before: readonly Step[]; later: readonly Step[]; today: Day}
 
-/** The form of a step. What its kind does not have is null. */
-export function stepInput(kind: StepKind, around: Around): z.ZodType<StepInput> {
-  const parts = partsOf[kind]
-  const none = z
-    .unknown()
-    .optional()
-    .transform(() => null)
-  const of = <A, B>(part: Part, required: A, optional: B) => {
-    if (parts[part] === undefined) return none
-    return parts[part] ? required : optional
-  }
-  const text = (part: keyof typeof longest) => of(part, requiredText(longest[part]), optionalText(longest[part]))
-  const schema = z.object({
-    onDay: thaiDate(),
-    letter: text('letter'),
-    outcome: of('outcome', choice(outcomes), none),
-    amount: of('amount', baht(), optionalBaht()),
-    occurredOn: of('occurredOn', thaiDate(), optionalThaiDate()),
-    persons: text('persons'),
-    nextDueOn: of('nextDueOn', thaiDate(), optionalThaiDate()),
-    words: text('words'),
-  })
-  return withCrossChecks(schema, (input) => [
-    ...dayProblems(kind, input, around),
-    ...amountProblems(kind, input, around),
-  ])
+export function aroundStep(taken: readonly Step[], step: Step, today: Day): Around {
+  const at = taken.indexOf(step)
+  return {before: taken.slice(0, at), later: taken.slice(at + 1), today}
 }
 
 type TortStepValues = Partial<StepInput>
+
+export const stepProblems = (kind: StepKind, input: TortStepValues, around: Around): Problem[] => [
+  ...dayProblems(kind, input, around),
+  ...amountProblems(kind, input, around),
+]
 
 const wrong = (holds: unknown, field: string, key: string, values?: Record<string, string | number>): Problem[] =>
   holds ? [problemAt(field, `tort.problem.${key}`, values)] : []
@@ -115,7 +83,3 @@ function amountProblems(
     ...wrong(outcome === 'not-liable' && amount, 'amount', 'nobodyLiable'),
   ]
 }
-
-export const seenVersion = z.object({version: z.coerce.number().int().catch(0)})
-export const withReason = seenVersion.extend({reason: requiredText(2000)})
-export const handover = withReason.extend({auditorId: requiredText(26)})

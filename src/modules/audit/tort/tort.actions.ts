@@ -1,9 +1,7 @@
-import type {z} from 'zod'
 import {can, differs, type Tx} from '#core'
-import {conflict, forbidden, invalidField, type Keys, notFound} from '#lib'
+import {conflict, forbidden, invalid, invalidField, type Keys, notFound} from '#lib'
 import {type Attached, attachAll} from '#services/files'
-import type {State, Upload} from '#web'
-import {readForm, zodProblems} from '#web/fields'
+import type {Upload} from '#web'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
 import {barsOf, requireUnbarred} from '../finding/bars.ts'
 import {findings} from '../finding/finding.store.ts'
@@ -11,8 +9,9 @@ import type {FindingTable} from '../finding/tables.ts'
 import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
 import {caseOf, cases, stepFiles, steps, stepsOf} from './tort.store.ts'
 import {counting, hasDamage, nextStage, possibleSteps} from './tort.ts'
-import {type handover, seenVersion, stepInput, withReason} from './tort-step.ts'
+import {aroundStep, type StepInput, stepProblems} from './tort-step.ts'
 
+type WithReason = {reason: string; version: number}
 type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
 
 /**
@@ -58,21 +57,22 @@ const attach = (tx: Tx, {unitId}: TortCaseTable, subjectId: string, {uploads, ke
   attachAll(tx, uploads, {subject: stepFiles, subjectId, unitId, sealWith: keys})
 
 /**
- * Records a step. Its form is read here, because what is valid depends on the steps before it.
+ * Records a step, if it fits the steps before it.
  * @throws Refusal conflict: not a step that can come now; forbidden: only the head ends a case early; invalid
  */
 export async function recordStep(
   tx: Tx,
   findingId: string,
   kind: StepKind,
-  body: State['body'],
+  {version, ...input}: StepInput & {version: number},
   files: StepFiles,
 ): Promise<Attached> {
-  const {finding, row: there, taken} = await lockForUpdate(tx, findingId, 'edit', readForm(seenVersion, body).version)
+  const {finding, row: there, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
   const early = kind === 'closed' && nextStage(finding, taken) !== 'closing'
   if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
-  const input = readForm(stepInput(kind, {before: taken, later: [], today: tx.today}), body)
+  const problems = stepProblems(kind, input, {before: taken, later: [], today: tx.today})
+  if (problems.length > 0) throw invalid(problems)
   const row = there ?? (await open(tx, finding))
   const {id, payload} = await steps.insert(tx, {caseId: row.id, kind, ...input})
   await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', payload)
@@ -87,26 +87,24 @@ export async function correctStep(
   tx: Tx,
   findingId: string,
   stepId: string,
-  body: State['body'],
+  {version, reason, ...input}: StepInput & WithReason,
   files: StepFiles,
 ): Promise<Attached> {
-  const {row, taken} = await lockForUpdate(tx, findingId, 'edit', readForm(seenVersion, body).version)
-  const at = taken.findIndex(({id}) => id === stepId)
-  const step = taken[at]
+  const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
+  const step = taken.find(({id}) => id === stepId)
   if (!row || !step) throw notFound()
-  const around = {before: taken.slice(0, at), later: taken.slice(at + 1), today: tx.today}
-  const why = withReason.safeParse({...body})
-  const input = readForm(stepInput(step.kind, around), body, why.success ? [] : zodProblems(why.error))
+  const problems = stepProblems(step.kind, input, aroundStep(taken, step, tx.today))
+  if (problems.length > 0) throw invalid(problems)
   if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')
   if (!differs(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
-  const payload = {...(await steps.update(tx, step, input)), reason: readForm(withReason, body).reason}
+  const payload = {...(await steps.update(tx, step, input)), reason}
   await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', payload)
   return attach(tx, row, stepId, files)
 }
 
 /** Withdraws the last step, which stays to be read. Withdrawing the closing opens the case again. */
-export async function withdrawStep(tx: Tx, findingId: string, {reason, version}: z.output<typeof withReason>) {
+export async function withdrawStep(tx: Tx, findingId: string, {reason, version}: WithReason) {
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.at(-1)
   if (!row || !step) throw conflict('tort.problem.noStep')
@@ -115,7 +113,11 @@ export async function withdrawStep(tx: Tx, findingId: string, {reason, version}:
 }
 
 /** Puts another auditor in charge. @throws Refusal invalid: not of this unit, or not independent of the agency */
-export async function handOver(tx: Tx, findingId: string, {auditorId, reason, version}: z.output<typeof handover>) {
+export async function handOver(
+  tx: Tx,
+  findingId: string,
+  {auditorId, reason, version}: WithReason & {auditorId: string},
+) {
   const {finding, row} = await lockForUpdate(tx, findingId, 'settle', version)
   if (!row) throw conflict('tort.problem.noStep')
   const auditor = await visibleAuditor(tx.db, tx.ability, auditorId)
