@@ -3,14 +3,14 @@
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
-import type {ItemInput} from '#modules/committee/agenda/agenda-item.ts'
+import type {ItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
 import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
 import {committeesFor} from '#modules/committee/meeting/meeting.store.ts'
 import {replyToNotice, sendNotice} from '#modules/committee/meeting/notice.actions.ts'
 import {type Seat, seatsOn} from '#modules/committee/meeting/seat.store.ts'
 import {placeOffer} from '#modules/committee/offer/offer.actions.ts'
 import {addTask, recordDissent, resolve} from '#modules/committee/resolution/resolution.actions.ts'
-import type {VoteInput} from '#modules/committee/resolution/resolution.ts'
+import type {VoteInput} from '#modules/committee/resolution/resolution.fields.ts'
 import {closeItem, noteDiscussion, openItem} from '#modules/committee/room/item-in-room.actions.ts'
 import {arrive, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
 import {actorNamed} from '#services/accounts'
@@ -40,7 +40,6 @@ const item = ({part, kind, title, background, proposal, secrecy, parties}: Matte
   proposal: proposal ?? null,
   secrecy: secrecy ?? 'open',
   parties: parties ?? null,
-  version: 0,
 })
 
 /** Acts as if on another day, so that past meetings are written by the same actions as today's. */
@@ -122,9 +121,8 @@ async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefine
     casting: null,
     text: matter.proposal ?? '',
     penalty: null,
-    version: 0,
   } as const
-  await resolve(tx, id, itemId, {...vote, ...matter.vote})
+  await resolve(tx, id, itemId, {...vote, choices: [], ...matter.vote})
   const dissenter = there.at(-1)
   if (matter.dissent && dissenter) await recordDissent(tx, id, itemId, {memberId: dissenter.id, reason: matter.dissent})
   if (matter.task)

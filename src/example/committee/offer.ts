@@ -21,7 +21,9 @@ export async function offerDemo(deps: Deps): Promise<void> {
   if (overdue.length === 0) return
   const ids = overdue.map(({id}) => id)
   const note = 'หน่วยรับตรวจได้รับการติดตามแล้ว แต่ยังไม่แล้วเสร็จ'
-  await transact(deps, caller, (tx) => offerRecords(tx, deps, {subject, ids, committeeId: committee.id, note}))
+  await transact(deps, caller, (tx) =>
+    offerRecords(tx, deps, {subject, ids, committeeId: committee.id, note, withFiles: false}),
+  )
 }
 
 /** The secretary deals with the secret matter that waits: it is resolved today, or goes on the next agenda. */

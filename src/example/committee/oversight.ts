@@ -6,7 +6,7 @@ import {membersOn} from '#modules/committee/committee/member.store.ts'
 import {recordAnswer, recordLetter} from '#modules/committee/oversight/letter.actions.ts'
 import {lettersOf} from '#modules/committee/oversight/letter.store.ts'
 import {chooseProject, recordVisit} from '#modules/committee/oversight/oversight.actions.ts'
-import type {ProjectInput} from '#modules/committee/oversight/oversight.ts'
+import type {ProjectInput} from '#modules/committee/oversight/oversight.fields.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 
@@ -21,8 +21,8 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
     transact({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
-  const choose = (day: Day, input: Omit<ProjectInput, 'fiscalYear' | 'version'>) =>
-    on(day, (tx) => chooseProject(tx, committee.id, {...input, fiscalYear: fiscalYearOf(today), version: 0}))
+  const choose = (day: Day, input: Omit<ProjectInput, 'fiscalYear'>) =>
+    on(day, (tx) => chooseProject(tx, committee.id, {...input, fiscalYear: fiscalYearOf(today)}))
   const road = await choose(addDays(today, -60), {
     name: 'ปรับปรุงถนนเลียบแม่น้ำโขง ตำบลบางทรายใหญ่',
     agency: 'แขวงทางหลวงชนบทมุกดาหาร',
@@ -41,11 +41,11 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const seated = await membersOn(deps.db, [committee.id], visitedOn)
   const members = seated.flatMap(({name, counted}) => (counted && name ? name : [])).slice(0, 4)
   const observations = 'ผิวจราจรแล้วเสร็จร้อยละ 45 ช้ากว่าแผนสองสัปดาห์ และยังไม่มีป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง'
-  const visit = {visitedOn, members, others: 'นายช่างผู้ควบคุมงาน', observations, found: 'nothing' as const, version: 0}
+  const visit = {visitedOn, members, others: 'นายช่างผู้ควบคุมงาน', observations, found: 'nothing' as const}
   await on(visitedOn, (tx) => recordVisit(tx, road, visit, []))
   const sentOn = addDays(today, -33)
   const text = 'ติดตั้งป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง และเร่งรัดงานให้ทันแผน'
-  const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, version: 0}
+  const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text}
   await on(sentOn, (tx) => recordLetter(tx, road, null, advice))
   const [letter] = await lettersOf(deps.db, [road])
   const answeredOn = addDays(today, -18)

@@ -8,8 +8,9 @@ import {committeeOf, meetings} from '../meeting/meeting.store.ts'
 import {isOver} from '../meeting/meeting.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
+import type {ItemInput} from './agenda-item.fields.ts'
 import {allItems, insertChange, items, partiesOf, setParties} from './agenda-item.store.ts'
-import {type ItemInput, namesTyped} from './agenda-item.ts'
+import {namesTyped} from './agenda-item.ts'
 import {findRecusals} from './recusal-finding.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
@@ -87,7 +88,7 @@ export async function addItem(tx: Tx, meetingId: string, input: ItemInput): Prom
   const meeting = await agendaOf(tx, meetingId)
   const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
-  const {parties, version: _version, part, ...labels} = input
+  const {parties, part, ...labels} = input
   const people = await readParties(tx, meeting.unitId, parties)
   return putOnAgenda(tx, meeting, {...labels, part: Number(part)}, people)
 }
@@ -132,12 +133,18 @@ const namesOf = (people: readonly Concerned[]): string => people.map(({name}) =>
 const lastPlace = async (tx: Tx, {id}: MeetingTable, part: number): Promise<number> =>
   Math.max(0, ...(await allItems(tx.db, id)).filter((item) => item.part === part).map(({place}) => place)) + 1
 
-export async function changeItem(tx: Tx, meetingId: string, id: string, input: ItemInput): Promise<void> {
+export async function changeItem(
+  tx: Tx,
+  meetingId: string,
+  id: string,
+  input: ItemInput,
+  version: number,
+): Promise<void> {
   const meeting = await agendaOf(tx, meetingId)
-  const row = await waitingItem(tx, meetingId, id, input.version)
+  const row = await waitingItem(tx, meetingId, id, version)
   const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
-  const {parties, version: _version, part, ...labels} = input
+  const {parties, part, ...labels} = input
   if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(input)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')

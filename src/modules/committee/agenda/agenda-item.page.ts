@@ -1,122 +1,15 @@
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
-import {confirmButton, type FieldDefinition, type FormState, formPage, type Panel} from '#web'
-import {kindOn} from '../committee/committee-kind.ts'
-import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
+import {confirmButton, type Panel} from '#web'
+import {isOver, meetingPath} from '../meeting/meeting.ts'
 import {type MeetingReader, mayKeep, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
 import {type DecisionRead, decisionOf} from '../resolution/decision.page.ts'
-import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
-import {itemPath, parts, secrecies} from './agenda-item.ts'
+import type {ItemPartyTable} from '../tables.ts'
+import {itemPath} from './agenda-item.ts'
 import {copiesCard} from './item-copy.page.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable, KeeperRecusalTable} from './tables.ts'
-
-const field = (name: string) => `agenda.field.${name}`
-
-type Form = {
-  row: MeetingRow
-  item: AgendaItemTable | null
-  parties: readonly ItemPartyTable[]
-  part: string
-  /** The form was opened from the room and leads back there. */
-  fromRoom?: boolean
-}
-
-export function itemFormPage(
-  {row, item, parties, part, fromRoom = false}: Form,
-  formState: FormState,
-  {t}: MeetingReader,
-) {
-  const kinds = kindOn(row.committeeKind, row.heldOn).itemKinds
-  const back = item ? itemPath(item) : meetingPath(row.id)
-  const key = item ? 'edit' : 'new'
-  const fields: FieldDefinition[] = [
-    {
-      name: 'part',
-      kind: 'radios',
-      label: field('part'),
-      options: parts.map((value) => ({value, label: `${value} ${t(`agenda.part.${value}`)}`})),
-    },
-    ...(kinds.length === 0
-      ? []
-      : [
-          {
-            name: 'kind',
-            kind: 'select',
-            label: field('kind'),
-            help: field('kindHelp'),
-            optional: true,
-            blank: 'agenda.noKind',
-            options: kinds.map((value) => ({value, label: t(`agenda.kind.${value}`)})),
-          } as const,
-        ]),
-    {name: 'title', kind: 'text', label: field('title'), max: 240},
-    {name: 'background', kind: 'textarea', label: field('background'), optional: true, max: 20_000, rows: 6},
-    {name: 'proposal', kind: 'textarea', label: field('proposal'), optional: true, max: 20_000},
-    {name: 'parties', kind: 'textarea', label: field('parties'), help: field('partiesHelp'), optional: true, rows: 3},
-    {
-      name: 'secrecy',
-      kind: 'radios',
-      label: field('secrecy'),
-      help: field('secrecyHelp'),
-      options: secrecies.map((value) => ({value, label: t(`agenda.secrecy.${value}`)})),
-    },
-  ]
-  return formPage(
-    {
-      title: t(`agenda.${key}.title`),
-      lead: t(`agenda.${key}.lead`),
-      verb: t(`agenda.${key}.submit`),
-      above: meetingCrumbs(row, t),
-      action: item ? `${back}/edit` : `${back}/items`,
-      back: fromRoom ? roomPath(row.id) : back,
-      hidden: fromRoom ? [{name: 'from', value: 'room'}] : [],
-      ...(item ? {version: item.version} : {}),
-    },
-    fields,
-    formState,
-    t,
-    {
-      part: item ? String(item.part) : part,
-      kind: item?.kind ?? '',
-      title: item?.title ?? '',
-      background: item?.background ?? '',
-      proposal: item?.proposal ?? '',
-      parties: parties.map(({name}) => name).join('\n'),
-      secrecy: item?.secrecy ?? 'open',
-    },
-  )
-}
-
-type Place = {row: MeetingRow; item: AgendaItemTable; number: string}
-
-const placeOf = ({row, item}: Place, form: string, end: string, t: MeetingReader['t']) => ({
-  title: t(`agenda.${form}.title`),
-  lead: item.title,
-  verb: t(`agenda.${form}.submit`),
-  above: [...meetingCrumbs(row, t), {label: item.title, href: itemPath(item)}],
-  action: `${itemPath(item)}/${end}`,
-  back: itemPath(item),
-  version: item.version,
-})
-
-export const withdrawalFormPage = (place: Place, formState: FormState, {t}: MeetingReader) =>
-  formPage(
-    placeOf(place, 'withdrawal', 'withdrawal', t),
-    [{name: 'reason', kind: 'textarea', label: field('reason'), max: 2000}],
-    formState,
-    t,
-  )
-
-export const papersFormPage = (place: Place, formState: FormState, {t}: MeetingReader) =>
-  formPage(
-    placeOf(place, 'papers', 'papers', t),
-    [{name: 'files', kind: 'file', label: field('files'), help: field('filesHelp'), multiple: true}],
-    formState,
-    t,
-  )
 
 export type ItemRead = DecisionRead & {
   /** The reader's own note, which nobody else sees. */

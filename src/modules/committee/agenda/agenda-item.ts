@@ -1,7 +1,3 @@
-// An item of the agenda. The agenda has the five parts used by every office (SB-04), and items are numbered within
-// them.
-import {z} from 'zod'
-import {choice, optionalChoice, optionalText, requiredText} from '#web/fields'
 import {meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemState} from '../tables.ts'
 
@@ -37,22 +33,6 @@ export const itemTones = {
   deferred: 'info',
   withdrawn: 'neutral',
 } as const satisfies Record<ItemState, string>
-
-const version = z.coerce.number().int().catch(0)
-
-export const itemForm = z.object({
-  part: choice(parts),
-  kind: optionalChoice(itemKinds),
-  title: requiredText(240),
-  background: optionalText(20_000),
-  proposal: optionalText(20_000),
-  secrecy: choice(secrecies),
-  parties: optionalText(60_000),
-  version,
-})
-export type ItemInput = z.output<typeof itemForm>
-
-export const moveForm = z.object({to: choice(['up', 'down'])})
 
 export type Placed = Pick<AgendaItemTable, 'id' | 'part' | 'place' | 'state' | 'toldOn'>
 

@@ -3,9 +3,10 @@ import {conflict, invalid, newId, type Problem} from '#lib'
 import {meetings} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {agendaOf, editableItem} from './agenda-item.actions.ts'
+import type {GivingInput, ReturnInput} from './agenda-item.fields.ts'
 import {items} from './agenda-item.store.ts'
 import {copiesOf, insertCopies, returnCopies} from './item-copy.store.ts'
-import {type GivingInput, type ReturnInput, withoutCopy} from './item-copy.ts'
+import {withoutCopy} from './item-copy.ts'
 import {recusalsOf} from './recusal.store.ts'
 
 /**

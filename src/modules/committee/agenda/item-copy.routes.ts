@@ -1,64 +1,68 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import type {Ctx, Routes} from '#web'
 import {enclosureSheet} from '../meeting/agenda.paper.ts'
 import {isOver} from '../meeting/meeting.ts'
-import {editableMeetingOf, isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
+import {seatOptions} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
-import {changeOfItem, itemOf} from './agenda-item.routes.ts'
+import {givingFields, returnFields} from './agenda-item.fields.ts'
 import {itemPlaces} from './agenda-item.store.ts'
 import {itemNumbers} from './agenda-item.ts'
 import {giveCopies, takeBackCopies} from './item-copy.actions.ts'
-import {givingPage, returnPage} from './item-copy.page.ts'
 import {copiesOf} from './item-copy.store.ts'
-import {copiesPath, givingForm, returnForm, withoutCopy} from './item-copy.ts'
+import {copiesPath, withoutCopy} from './item-copy.ts'
+import {editableItemOf, itemForms} from './item-reading.ts'
 import {recusalsOf} from './recusal.store.ts'
 
 const path = copiesPath({meetingId: ':id', id: ':item'})
 
 export function copyRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = itemForms(router, deps, 'agenda.copy')
+  form('give', {
     path,
-    show: async (ctx, formState) => {
-      const {row, item, copies} = await copiesFor(ctx, deps)
-      if (isFirstShown(formState) && isOver(row)) throw conflict('meeting.problem.over')
-      if (isFirstShown(formState) && item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
-      const seats = await seatsOn(deps.db, row.committeeId, row.heldOn)
-      const may = withoutCopy(seats, copies, await recusalsOf(deps.db, [item.id]))
-      show(ctx, deps, 'form', givingPage({row, item}, may, formState, meetingReader(ctx, deps)), formState.status)
+    requireOpen({row, item}) {
+      if (isOver(row)) throw conflict('meeting.problem.over')
+      if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
     },
-    submit: (ctx) =>
-      changeOfItem(ctx, deps, 'agenda.copy.saidGiven', (tx, id, item) =>
-        giveCopies(tx, id, item, readForm(givingForm, ctx.state.body)),
-      ),
+    fields: givingFields,
+    async widgets({row, item}) {
+      const seats = await seatsOn(deps.db, row.committeeId, row.heldOn)
+      const eligible = withoutCopy(seats, await copiesOf(deps.db, item.id), await recusalsOf(deps.db, [item.id]))
+      return {memberIds: {options: seatOptions(eligible)}}
+    },
+    values: () => ({givenOn: deps.clock.today()}),
+    run: (tx, {row, item}, input) => giveCopies(tx, row.id, item.id, input),
+    flash: 'agenda.copy.saidGiven',
   })
   router.get(`${path}/print`, async (ctx) => {
-    const {row, item, copies} = await copiesFor(ctx as Ctx, deps)
-    const out = copies.filter(({returnedOn}) => returnedOn === null)
-    if (out.length === 0) throw conflict('agenda.copy.notGiven')
+    const {row, item, copies} = await itemWithCopiesOut(ctx as Ctx, deps)
+    if (copies.length === 0) throw conflict('agenda.copy.notGiven')
     const number = itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''
-    const page = enclosureSheet({row, item, number, copies: out})
-    await showDocument(ctx as Ctx, deps, 'committee/agenda/enclosure', page)
+    await showDocument(ctx as Ctx, deps, 'committee/agenda/enclosure', enclosureSheet({row, item, number, copies}))
   })
-  formRoute(router, {
+  form('takeBack', {
     path: `${path}/returns`,
-    show: async (ctx, formState) => {
-      const {row, item, copies} = await copiesFor(ctx, deps)
-      const out = copies.filter(({returnedOn}) => returnedOn === null)
-      if (isFirstShown(formState) && out.length === 0) throw conflict('agenda.copy.notOut')
-      show(ctx, deps, 'form', returnPage({row, item}, out, formState, meetingReader(ctx, deps)), formState.status)
+    load: (ctx) => itemWithCopiesOut(ctx, deps),
+    requireOpen({copies}) {
+      if (copies.length === 0) throw conflict('agenda.copy.notOut')
     },
-    submit: (ctx) =>
-      changeOfItem(ctx, deps, 'agenda.copy.saidReturned', (tx, id, item) =>
-        takeBackCopies(tx, id, item, readForm(returnForm, ctx.state.body)),
-      ),
+    fields: returnFields,
+    widgets: ({copies}, t) => ({
+      copyIds: {
+        options: copies.map(({id, number, memberName: name}) => ({
+          value: id,
+          label: t('agenda.copy.with', {number, name}),
+        })),
+      },
+    }),
+    values: () => ({returnedOn: deps.clock.today()}),
+    run: (tx, {row, item}, input) => takeBackCopies(tx, row.id, item.id, input),
+    flash: 'agenda.copy.saidReturned',
   })
 }
 
-async function copiesFor(ctx: Ctx, deps: Deps) {
-  await editableMeetingOf(ctx, deps)
-  const {row, item} = await itemOf(ctx, deps)
-  return {row, item, copies: await copiesOf(deps.db, item.id)}
+async function itemWithCopiesOut(ctx: Ctx, deps: Deps) {
+  const {row, item} = await editableItemOf(ctx, deps)
+  return {row, item, copies: (await copiesOf(deps.db, item.id)).filter(({returnedOn}) => returnedOn === null)}
 }

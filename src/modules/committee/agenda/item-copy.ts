@@ -1,18 +1,9 @@
-// Printed copies of secret papers. Each copy is numbered, goes to one member and has to be returned.
-import {z} from 'zod'
-import {thaiDate, ticked} from '#web/fields'
 import type {AgendaItemTable, RecusalTable} from '../tables.ts'
 import {itemPath} from './agenda-item.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 export const copiesPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/copies`
-
-export const givingForm = z.object({memberIds: ticked(), givenOn: thaiDate()})
-export type GivingInput = z.output<typeof givingForm>
-
-export const returnForm = z.object({copyIds: ticked(), returnedOn: thaiDate()})
-export type ReturnInput = z.output<typeof returnForm>
 
 /** Members who may be given a copy: they are not recused from the item and have no copy yet. */
 export function withoutCopy<S extends {id: string}>(

@@ -1,8 +1,9 @@
 import {insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, type Keys, notFound} from '#lib'
+import type {NoteInput} from './agenda-item.fields.ts'
 import {visibleItem} from './agenda-item.store.ts'
 import {lockedNote, notes} from './item-note.store.ts'
-import {type NoteInput, sealNote} from './item-note.ts'
+import {sealNote} from './item-note.ts'
 
 const there = () => conflict('agenda.note.changedMeanwhile')
 

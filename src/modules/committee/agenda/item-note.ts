@@ -1,12 +1,5 @@
-// A private note on an agenda item. Neither the secretary nor anybody else can read it, and the trail does not contain
-// it.
-import {z} from 'zod'
 import {type Keys, seal, unseal} from '#lib'
-import {optionalText} from '#web/fields'
 import type {ItemNoteTable} from './tables.ts'
-
-export const noteForm = z.object({text: optionalText(20_000), version: z.coerce.number().int().catch(0)})
-export type NoteInput = z.output<typeof noteForm>
 
 const purpose = 'item_note.text'
 

@@ -1,24 +1,11 @@
-// Who must leave the room for an item (s.13-16): found in the records, declared by the member, or challenged by
-// another.
-import {z} from 'zod'
 import type {Relative} from '#modules/personnel'
 import {isCalled} from '#thai'
-import {choice, optionalText, optionalWholeNumber, requiredText} from '#web/fields'
-import {type Ground, grounds} from '../meeting/procedure.ts'
+import type {Ground} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {ItemPartyTable, RecusalTable} from '../tables.ts'
 
 /** Recusals entered by hand. The program itself records `found`. */
 export const recusalWays = ['declared', 'challenged'] as const
-
-export const recusalForm = z.object({
-  memberId: requiredText(26),
-  way: choice(recusalWays),
-  ground: choice(grounds),
-  note: optionalText(2000),
-  keepVotesFor: optionalWholeNumber(0, 200),
-})
-export type RecusalInput = z.output<typeof recusalForm>
 
 /** Whether the member must leave: the recusal was not lifted, and the others did not let him stay. */
 export const isOut = ({kept, liftedAt}: Pick<RecusalTable, 'kept' | 'liftedAt'>): boolean =>

@@ -1,8 +1,8 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {CommitteeTable} from '../tables.ts'
+import type {CommitteeChange, CommitteeClosure, NewCommittee} from './committee.fields.ts'
 import {committees} from './committee.store.ts'
-import type {CommitteeChange, CommitteeClosure, NewCommittee} from './committee.ts'
 import {settleAccess} from './member-access.actions.ts'
 
 /**

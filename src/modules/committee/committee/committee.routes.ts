@@ -1,28 +1,16 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {timelineFor} from '#services/history'
 import {type Day, isDay, readThaiDate} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  panelsOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, panelsOf, type Routes, show, translatorFor} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
+import {changeFields, closureFields, newCommitteeFields} from './committee.fields.ts'
 import {committeePage, type DayParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
-import {committeeChange, committeeClosure, committeePath, committeesPath, newCommittee} from './committee.ts'
-import {changeForm, closureForm, establishmentForm} from './committee-form.page.ts'
-import {committeeKinds} from './committee-kind.ts'
+import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
+import {committeeKinds, kindName} from './committee-kind.ts'
 import {committeesPage, type PageReader} from './committees.page.ts'
 import {readCommittees} from './read-committee.ts'
 
@@ -34,41 +22,55 @@ export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
 })
 
 const one = `${committeesPath}/:id`
-const change = changing(committeeOf, committeePath, 'committee.said.')
 
 export function committeeRoutes(router: Routes, deps: Deps): void {
   router.get(committeesPath, (ctx) => showCommittees(ctx as Ctx, deps))
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'committee'})('new', {
     path: `${committeesPath}/new`,
-    action: committeesPath,
-    show: (ctx, formState) => showEstablishment(ctx, deps, formState),
-    submit: (ctx) => submitEstablishment(ctx, deps),
+    postTo: committeesPath,
+    load: (ctx) => officesToKeep(ctx, deps),
+    fields: newCommitteeFields,
+    widgets: (offices, _, {state}) => ({
+      kind: {options: committeeKinds.map((value) => ({value, label: kindName(value, state.lang)}))},
+      unitId: {options: offices.map(({id, label}) => ({value: id, label}))},
+    }),
+    values: (offices) => (offices.length === 1 ? {unitId: offices[0]?.id} : {}),
+    page: (_, t) => ({above: [{label: t('committee.many'), href: committeesPath}], back: committeesPath}),
+    run: (tx, _, input) => establishCommittee(tx, input),
+    redirect: committeePath,
+    flash: 'committee.said.established',
+    created: true,
   })
   router.get(one, (ctx) => showCommittee(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${one}/change`,
-    show: async (ctx, formState) => {
-      const page = changeForm(await committeeToKeep(ctx, deps), formState, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'changed', (tx, id) => changeCommittee(tx, id, readForm(committeeChange, ctx.state.body))),
+  const form = formGroup(router, deps, {
+    messages: 'committee',
+    load: (ctx) => committeeToKeep(ctx, deps),
+    above: committeeCrumbs,
   })
-  formRoute(router, {
+  form('change', {
+    path: `${one}/change`,
+    fields: changeFields,
+    widgets: () => ({version: null}),
+    values: (row) => row,
+    version: (row) => row.version,
+    run: (tx, {id}, input) => changeCommittee(tx, id, input),
+    flash: 'committee.said.changed',
+  })
+  form('closure', {
     path: `${one}/closure`,
-    show: async (ctx, formState) => {
-      const page = closureForm(await committeeToKeep(ctx, deps), formState, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'closed', (tx, id) => closeCommittee(tx, id, readForm(committeeClosure, ctx.state.body))),
+    fields: closureFields,
+    widgets: () => ({version: null}),
+    version: (row) => row.version,
+    page: () => ({grave: true}),
+    run: (tx, {id}, input) => closeCommittee(tx, id, input),
+    flash: 'committee.said.closed',
   })
 }
 
 /** The number of events in the history on the page; a link leads to the rest. */
 const maxShown = 6
 
-const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
+export const searchText = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
 async function showCommittees(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
@@ -77,11 +79,11 @@ async function showCommittees(ctx: Ctx, deps: Deps): Promise<void> {
   const filter = {
     kind: committeeKinds.find((kind) => kind === query.kind) ?? null,
     closed: query.closed === 'yes',
-    text: text(query.q),
+    text: searchText(query.q),
   }
   const rows = await visibleCommittees(deps.db, reader.ability, filter)
-  const read = await readCommittees(deps.db, rows, reader.today)
-  show(ctx, deps, 'committee/committee/index', committeesPage(read, filter, reader))
+  const found = await readCommittees(deps.db, rows, reader.today)
+  show(ctx, deps, 'committee/committee/index', committeesPage(found, filter, reader))
 }
 
 /** The committee of the address, if the reader may see it. */
@@ -100,11 +102,11 @@ export async function committeeToKeep(ctx: Ctx, deps: Deps): Promise<CommitteeTa
 }
 
 function requestedDay(value: unknown, today: Day): DayParams {
-  const typed = text(value)
+  const typed = searchText(value)
   if (typed === '') return {day: today, typed, problem: null}
   if (isDay(typed)) return {day: typed, typed, problem: null}
-  const read = readThaiDate(typed)
-  return read.ok ? {day: read.day, typed, problem: null} : {day: today, typed, problem: read.problem}
+  const date = readThaiDate(typed)
+  return date.ok ? {day: date.day, typed, problem: null} : {day: today, typed, problem: date.problem}
 }
 
 async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
@@ -112,31 +114,22 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const reader = readerOf(ctx, deps)
   const params = requestedDay(ctx.query.on, reader.today)
-  const [read] = await readCommittees(deps.db, [row], params.day)
-  if (!read) throw notFound()
+  const [committee] = await readCommittees(deps.db, [row], params.day)
+  if (!committee) throw notFound()
   const around = {
     asked: params,
     office: (await directoryFor(deps.db, caller.ability)).get(row.unitId)?.label ?? null,
     panels: await panelsOf(deps, caller, {subject: 'Committee', id: row.id}, lang),
     history: await timelineFor(deps, caller, 'Committee', row.id, lang, maxShown),
   }
-  show(ctx, deps, 'committee/committee/show', committeePage(read, around, reader))
+  show(ctx, deps, 'committee/committee/show', committeePage(committee, around, reader))
 }
 
-async function showEstablishment(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const reader = readerOf(ctx, deps)
-  if (!canSome(reader.ability, 'edit', 'Committee')) throw forbidden()
-  const offices = [...(await directoryFor(deps.db, reader.ability)).values()]
+/** The offices whose committees the reader keeps. */
+async function officesToKeep(ctx: Ctx, {db}: Deps) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'edit', 'Committee')) throw forbidden()
+  return [...(await directoryFor(db, ability)).values()]
     .filter((unit) => unit.closedOn === null && !isGroup(unit))
-    .filter(({id}) => can(reader.ability, 'edit', 'Committee', {unitId: id}))
-    .map(({id, label}) => ({value: id, label}))
-  show(ctx, deps, 'form', establishmentForm(offices, formState, reader), formState.status)
-}
-
-async function submitEstablishment(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'edit', 'Committee')) throw forbidden()
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    committeePath(await establishCommittee(tx, readForm(newCommittee, ctx.state.body))),
-  )
-  return {location, flash: {key: 'committee.said.established'}, created: true}
+    .filter(({id}) => can(ability, 'edit', 'Committee', {unitId: id}))
 }

@@ -7,12 +7,11 @@ import {accountIdOf} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {editableCommittee} from './committee.actions.ts'
-import type {MemberEnd, TermRenewal} from './committee.ts'
 import {kindOn} from './committee-kind.ts'
+import type {MemberChange, MemberEnd, NewMember, TermRenewal} from './member.fields.ts'
 import {seatsOf} from './member.store.ts'
-import {sitsOn} from './member.ts'
+import {governorPost, type Seating, sitsOn} from './member.ts'
 import {settleAccess} from './member-access.actions.ts'
-import {governorPost, type MemberChange, type MemberFormQuery, type NewMember} from './member-form.ts'
 import {members, officialToSeat} from './member-record.store.ts'
 import {termEnd} from './standing.ts'
 
@@ -31,7 +30,7 @@ const nobody: Who = {
 }
 
 /** @throws Refusal invalid at the field that names the person */
-async function whoIs(tx: Tx, {way}: MemberFormQuery, input: NewMember): Promise<Who> {
+async function whoIs(tx: Tx, {way}: Seating, input: NewMember): Promise<Who> {
   if (way === 'official') {
     const official = await officialToSeat(tx.db, tx.ability, input.officialId ?? '')
     if (!official) throw invalidField('officialId', 'form.choiceUnknown')
@@ -45,16 +44,16 @@ async function whoIs(tx: Tx, {way}: MemberFormQuery, input: NewMember): Promise<
 }
 
 /** A member from outside, with the account he signs in with, if any. @throws Refusal invalid at `accountName` */
-async function named(tx: Tx, {name = '', post = null, inspector, accountName}: Partial<NewMember>) {
+async function named(tx: Tx, {name, post = null, inspector, accountName}: Partial<NewMember>) {
   const accountId = accountName ? await accountIdOf(tx.db, accountName.toLowerCase()) : null
   if (accountName && accountId === null) throw invalidField('accountName', 'committee.problem.noAccount')
-  return {name, post, accountId, office: inspector ? ('inspector' as const) : null}
+  return {name: name ?? '', post, accountId, office: inspector ? ('inspector' as const) : null}
 }
 
 const detailsOf = ({fields, otherCommittees, localExecutive}: Partial<NewMember>) => ({
   fields: fields ? JSON.stringify(fields) : null,
   otherCommittees: otherCommittees ?? null,
-  localExecutive: localExecutive === undefined ? null : Number(localExecutive === 'yes'),
+  localExecutive: localExecutive ? Number(localExecutive === 'yes') : null,
 })
 
 const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
@@ -67,30 +66,30 @@ const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
  * and anybody else the full term set by law.
  * @throws Refusal invalid at the field: an unknown person, already a member, or a seat that is taken
  */
-export async function nameMember(tx: Tx, id: string, params: MemberFormQuery, input: NewMember): Promise<void> {
+export async function nameMember(tx: Tx, id: string, seating: Seating, input: NewMember): Promise<void> {
   const committee = await editableCommittee(tx, id)
-  const who = await whoIs(tx, params, input)
+  const who = await whoIs(tx, seating, input)
   const {fromDay} = input
   const seats = await seatsOf(tx.db, [id])
-  const before = seats.find((seat) => seat.id === input.replacesId && seat.capacity === params.capacity)
+  const before = seats.find((seat) => seat.id === input.replacesId && seat.capacity === seating.capacity)
   if (input.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
   if (before && fromDay <= before.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
   const sitting = seats.filter((seat) => seat.id !== before?.id && (sitsOn(seat, fromDay) || seat.fromDay > fromDay))
-  const field = {official: 'officialId', post: 'positionId', person: 'name'}[params.way]
+  const field = {official: 'officialId', post: 'positionId', person: 'name'}[seating.way]
   if (sitting.some((seat) => isSame(seat, who))) throw invalidField(field, 'committee.problem.memberAlready')
-  if (params.capacity === 'chair' && sitting.some(({capacity}) => capacity === 'chair'))
+  if (seating.capacity === 'chair' && sitting.some(({capacity}) => capacity === 'chair'))
     throw invalidField('replacesId', 'committee.problem.chairTaken')
   const {ministry, ...known} = who
   const row = {
     committeeId: id,
     ...known,
-    capacity: params.capacity,
+    capacity: seating.capacity,
     ...detailsOf(input),
-    ministry: params.capacity === 'elected' ? (input.ministry ?? ministry) : null,
+    ministry: seating.capacity === 'elected' ? (input.ministry ?? ministry) : null,
     replacesId: before?.id ?? null,
     letter: input.letter,
     fromDay,
-    toDay: input.toDay ?? lastDayOf(committee, params, before, fromDay),
+    toDay: input.toDay ?? lastDayOf(committee, seating, before, fromDay),
   }
   if (before) await followed(tx, before, fromDay)
   await members.add(tx, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
@@ -100,7 +99,7 @@ export async function nameMember(tx: Tx, id: string, params: MemberFormQuery, in
 /** Only people have terms. An ex officio seat lasts as long as the committee. */
 function lastDayOf(
   {kind}: CommitteeTable,
-  {way, capacity}: MemberFormQuery,
+  {way, capacity}: Seating,
   before: CommitteeMemberTable | undefined,
   from: Day,
 ) {
@@ -129,20 +128,19 @@ async function standingSeat(tx: Tx, committeeId: string, id: string, version: nu
   return seat
 }
 
-type Changing = {asked: MemberFormQuery; given: MemberChange}
-
 export async function changeMember(
   tx: Tx,
   id: string,
   seatId: string,
-  {asked: params, given: input}: Changing,
+  seating: Seating,
+  input: MemberChange,
 ): Promise<void> {
   const committee = await editableCommittee(tx, id)
   const seat = await standingSeat(tx, id, seatId, input.version)
   const {letter, fromDay, ministry} = input
-  const toDay = input.toDay ?? lastDayOf(committee, params, undefined, fromDay)
+  const toDay = input.toDay ?? lastDayOf(committee, seating, undefined, fromDay)
   const changes = {
-    ...(params.way === 'person' ? await named(tx, input) : {}),
+    ...(seating.way === 'person' ? await named(tx, input) : {}),
     ...detailsOf(input),
     ...(ministry ? {ministry} : {}),
     letter,

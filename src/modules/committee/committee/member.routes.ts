@@ -1,99 +1,138 @@
-import type {Deps} from '#core'
-import {invalidField, notFound} from '#lib'
+import type {Deps, Translate} from '#core'
+import {invalidField, notFound, once} from '#lib'
 import {postsFound} from '#modules/personnel'
 import {fullName} from '#thai'
-import {type Ctx, changing, type Done, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {committeeOf, committeeToKeep, readerOf} from './committee.routes.ts'
-import {committeePath, committeesPath, memberEnd, termRenewal} from './committee.ts'
-import {endForm, renewalForm} from './committee-form.page.ts'
+import {committeeToKeep, searchText} from './committee.routes.ts'
+import {committeeCrumbs, committeesPath} from './committee.ts'
 import {kindOn} from './committee-kind.ts'
 import {changeMember, endMember, nameMember, renewMember} from './member.actions.ts'
+import {checkTerm, detailsFor, endFields, memberChangeFields, newMemberFields, renewalFields} from './member.fields.ts'
+import {namingHead, seatingPage} from './member.page.ts'
 import {seatsOf} from './member.store.ts'
-import {chooseForm, memberChangeForm, memberForm} from './member-form.page.ts'
-import {askedOf, governorPost, type MemberFormQuery, memberChange, newMember} from './member-form.ts'
+import {governorPost, type Seating, seatingIn, seatingOf} from './member.ts'
 import {accountNameOf, officialsToSeat} from './member-record.store.ts'
 
 const members = `${committeesPath}/:id/members`
-const change = changing(committeeOf, committeePath, 'committee.said.')
 const offered = 20
 
 export function memberRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup<{committee: CommitteeTable}>(router, deps, {
+    messages: 'committee',
+    above: ({committee}, t) => committeeCrumbs(committee, t),
+  })
+  form('member', {
     path: `${members}/new`,
-    action: members,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
-  })
-  formRoute(router, {
-    path: `${members}/:member/change`,
-    show: (ctx, formState) => showChange(ctx, deps, formState),
-    submit: (ctx) => submitChange(ctx, deps),
-  })
-  formRoute(router, {
-    path: `${members}/:member/renewal`,
-    show: async (ctx, formState) => {
-      const {committee, seat} = await seatToKeep(ctx, deps)
-      show(ctx, deps, 'form', renewalForm(committee, seat, formState, readerOf(ctx, deps)), formState.status)
+    postTo: members,
+    load: (ctx) => naming(ctx, deps),
+    fields: newMemberFields,
+    adapt: ({seating, kind}) => ({
+      ...(seating?.way !== 'official' && {officialId: null}),
+      ...(seating?.way !== 'post' && {positionId: null}),
+      ...(seating && detailsFor(seating, kind)),
+    }),
+    async widgets({committee, seating, search}) {
+      const options = await search()
+      const former = await formerMembers(deps, committee, seating)
+      return {officialId: {options}, positionId: {options}, replacesId: former.length > 0 ? {options: former} : null}
     },
-    submit: (ctx) =>
-      change(ctx, deps, 'renewed', (tx, id) =>
-        renewMember(tx, id, String(ctx.params.member), readForm(termRenewal, ctx.state.body)),
-      ),
-  })
-  formRoute(router, {
-    path: `${members}/:member/end`,
-    show: async (ctx, formState) => {
-      const {committee, seat} = await seatToKeep(ctx, deps)
-      show(ctx, deps, 'form', endForm(committee, seat, formState, readerOf(ctx, deps)), formState.status)
+    async values({search, replacesId}) {
+      const found = await search()
+      const only = found.length === 1 ? found[0]?.value : null
+      return {officialId: only, positionId: only, replacesId}
     },
-    submit: (ctx) =>
-      change(ctx, deps, 'ended', (tx, id) =>
-        endMember(tx, id, String(ctx.params.member), readForm(memberEnd, ctx.state.body)),
-      ),
+    view: 'committee/member/form',
+    async model(record, {page}, ctx) {
+      const t = translatorFor(ctx)
+      return record.seating ? {...(await page()), ...namingHead(record, record.seating, t)} : seatingPage(record, t)
+    },
+    check(input, {seating}) {
+      // without the first step, the other fields mean nothing
+      requireSeating(seating)
+      return checkTerm(input)
+    },
+    run: (tx, {committee, seating}, input) => nameMember(tx, committee.id, requireSeating(seating), input),
+    flash: 'committee.said.named',
+  })
+
+  const ofSeat = (name: string, path = name, grave = false) => ({
+    path: `${members}/:member/${path}`,
+    load: (ctx: Ctx) => seatToKeep(ctx, deps),
+    widgets: () => ({version: null}),
+    version: ({seat}: {seat: CommitteeMemberTable}) => seat.version,
+    page: ({seat}: {seat: CommitteeMemberTable}, t: Translate) => ({
+      lead: `${seat.name} · ${t(`committee.form.${name}.lead`)}`,
+      ...(grave && {grave}),
+    }),
+  })
+  form('memberChange', {
+    ...ofSeat('memberChange', 'change'),
+    fields: memberChangeFields,
+    adapt: ({committee, seat}) => detailsFor(seatingOf(seat), kindOn(committee.kind, deps.clock.today())),
+    values: async ({seat}) => ({
+      ...seat,
+      inspector: seat.office === 'inspector',
+      accountName: seatingOf(seat).way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null,
+      fields: JSON.parse(seat.fields ?? '[]'),
+      localExecutive: seat.localExecutive === null ? null : seat.localExecutive === 1 ? 'yes' : 'no',
+    }),
+    check: checkTerm,
+    run: (tx, {committee, seat}, input) => changeMember(tx, committee.id, seat.id, seatingOf(seat), input),
+    flash: 'committee.said.memberChanged',
+  })
+  form('renewal', {
+    ...ofSeat('renewal'),
+    fields: renewalFields,
+    check: checkTerm,
+    run: (tx, {committee, seat}, input) => renewMember(tx, committee.id, seat.id, input),
+    flash: 'committee.said.renewed',
+  })
+  form('end', {
+    ...ofSeat('end', 'end', true),
+    fields: endFields,
+    run: (tx, {committee, seat}, input) => endMember(tx, committee.id, seat.id, input),
+    flash: 'committee.said.ended',
   })
 }
 
-async function seatToKeep(ctx: Ctx, deps: Deps): Promise<{committee: CommitteeTable; seat: CommitteeMemberTable}> {
+async function seatToKeep(ctx: Ctx, deps: Deps) {
   const committee = await committeeToKeep(ctx, deps)
   const seat = (await seatsOf(deps.db, [committee.id])).find(({id}) => id === ctx.params.member)
   if (!seat) throw notFound()
   return {committee, seat}
 }
 
-const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+/** `seating` is null at the first step. `search` runs only when the form is shown. */
+async function naming(ctx: Ctx, deps: Deps) {
   const committee = await committeeToKeep(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const kind = kindOn(committee.kind, reader.today)
-  const from = {...ctx.query, ...ctx.state.body}
-  const params = askedOf(from, kind)
-  const replacesId = text(from.replacesId)
-  if (!params) {
-    const capacity = kind.seats.find((seat) => seat.capacity === from.capacity)?.capacity ?? null
-    return show(
-      ctx,
-      deps,
-      'committee/member/choose',
-      chooseForm({committee, kind, capacity, replacesId}, reader),
-      formState.status,
-    )
-  }
-  const seats = await seatsOf(deps.db, [committee.id])
+  const kind = kindOn(committee.kind, deps.clock.today())
+  const params = ctx.method === 'POST' ? ctx.state.body : ctx.query
+  const seating = seatingIn(params, kind)
+  const q = searchText(params.q)
+  const search = once(() => candidates(ctx, deps, seating, q))
+  return {committee, kind, seating, capacity: params.capacity, q, replacesId: searchText(params.replacesId), search}
+}
+
+function requireSeating(seating: Seating | null): Seating {
+  if (!seating) throw invalidField('capacity', 'form.required')
+  return seating
+}
+
+/** Those whom the new member may succeed. */
+async function formerMembers({db}: Deps, {id}: CommitteeTable, seating: Seating | null) {
+  const seats = await seatsOf(db, [id])
   const followed = new Set(seats.flatMap(({replacesId}) => replacesId ?? []))
-  const before = seats.filter(({id, capacity}) => capacity === params.capacity && !followed.has(id))
-  const q = text(from.q)
-  const form = {committee, kind, asked: params, q, found: await foundFor(ctx, deps, params, q), before, replacesId}
-  show(ctx, deps, 'committee/member/form', memberForm(form, formState, reader), formState.status)
+  return seats
+    .filter(({id, capacity}) => capacity === seating?.capacity && !followed.has(id))
+    .map(({id, name}) => ({value: id, label: name}))
 }
 
 /** Officials or posts found by part of their name. The governor's post is always offered. */
-async function foundFor(ctx: Ctx, deps: Deps, {way}: MemberFormQuery, q: string) {
+async function candidates(ctx: Ctx, deps: Deps, seating: Seating | null, q: string) {
   const {ability} = ctx.state.caller
-  if (way === 'person') return []
-  if (way === 'official') {
+  if (!seating || seating.way === 'person') return []
+  if (seating.way === 'official') {
     const rows = q === '' ? [] : await officialsToSeat(deps.db, ability, q, offered)
     return rows.map((row) => ({
       value: row.id,
@@ -102,41 +141,7 @@ async function foundFor(ctx: Ctx, deps: Deps, {way}: MemberFormQuery, q: string)
   }
   const posts = q === '' ? [] : await postsFound(deps.db, ability, 'seat', q, offered)
   return [
-    {value: governorPost, label: readerOf(ctx, deps).t('committee.governor')},
+    {value: governorPost, label: translatorFor(ctx)('committee.governor')},
     ...posts.map(({id, number, title, unitName}) => ({value: id, label: `${title} (${number}) · ${unitName}`})),
   ]
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const committee = await committeeToKeep(ctx, deps)
-  const kind = kindOn(committee.kind, deps.clock.today())
-  const params = askedOf(ctx.state.body, kind)
-  if (!params) throw invalidField('capacity', 'form.required')
-  return change(ctx, deps, 'named', (tx, id) =>
-    nameMember(tx, id, params, readForm(newMember(params, kind), ctx.state.body)),
-  )
-}
-
-/** How the person was named when he was given the seat. */
-const askedBefore = ({capacity, officialId, positionId, office}: CommitteeMemberTable): MemberFormQuery => ({
-  capacity,
-  way: officialId !== null ? 'official' : positionId !== null || office === 'governor' ? 'post' : 'person',
-})
-
-async function showChange(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {committee, seat} = await seatToKeep(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const params = askedBefore(seat)
-  const account = params.way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null
-  const form = {committee, kind: kindOn(committee.kind, reader.today), asked: params, seat, account}
-  show(ctx, deps, 'form', memberChangeForm(form, formState, reader), formState.status)
-}
-
-async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {committee, seat} = await seatToKeep(ctx, deps)
-  const params = askedBefore(seat)
-  const schema = memberChange(params, kindOn(committee.kind, deps.clock.today()))
-  return change(ctx, deps, 'memberChanged', (tx, id) =>
-    changeMember(tx, id, seat.id, {asked: params, given: readForm(schema, ctx.state.body)}),
-  )
 }

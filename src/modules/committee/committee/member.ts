@@ -1,6 +1,8 @@
 // A seat on a committee: in which capacity somebody sits, and for how long.
+
 import type {Day} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
+import type {KindVersion} from './committee-kind.ts'
 
 /** In the order in which members are listed. Messages `committee.capacity.<capacity>`. */
 const capacities = [
@@ -32,3 +34,26 @@ export const bySeat = (
   a: Pick<CommitteeMemberTable, 'capacity' | 'fromDay' | 'id'>,
   b: Pick<CommitteeMemberTable, 'capacity' | 'fromDay' | 'id'>,
 ): number => placeOf(a.capacity) - placeOf(b.capacity) || a.fromDay.localeCompare(b.fromDay) || (a.id < b.id ? -1 : 1)
+
+/** An official in the register, whoever holds a post, or a person from outside given by name. */
+export const ways = ['official', 'post', 'person'] as const
+export type Way = (typeof ways)[number]
+
+/** Stands among the posts for whoever is governor. */
+export const governorPost = 'governor'
+
+/** How a seat is filled. */
+export type Seating = {way: Way; capacity: string}
+
+/** Null until both the way and the capacity are known. */
+export function seatingIn(input: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): Seating | null {
+  const way = ways.find((each) => each === input.way)
+  const seat = seats.find(({capacity}) => capacity === input.capacity)
+  return way && seat ? {way, capacity: seat.capacity} : null
+}
+
+/** How the person was named when he was given the seat. */
+export const seatingOf = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Seating => ({
+  capacity,
+  way: officialId !== null ? 'official' : positionId !== null || office === 'governor' ? 'post' : 'person',
+})

@@ -6,14 +6,15 @@ import {recusalsOf} from '../agenda/recusal.store.ts'
 import {type MeetingRow, meetings} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
-import {choicesIn, resolutionSubject} from '../resolution/resolution.ts'
-import {tallyOf} from '../resolution/vote.ts'
+import {resolutionSubject} from '../resolution/resolution.ts'
+import {choicesIn, tallyOf} from '../resolution/vote.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {refused, roomOf} from '../room/room.actions.ts'
 import {quorumIn, tookPart} from '../room/sitting.ts'
 import type {AttendanceTable} from '../tables.ts'
+import type {RecordInput, VoteCorrection} from './correction.fields.ts'
 import {replaceBallots, replaceStays} from './correction.store.ts'
-import {instantOn, movedInto, type RecordInput, type VoteCorrection} from './correction.ts'
+import {instantOn, movedInto} from './correction.ts'
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
 async function endedMeeting(tx: Tx, id: string) {

@@ -1,47 +1,75 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {type Ctx, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {changeOfItem} from '../agenda/agenda-item.routes.ts'
+import {type Ctx, formGroup, type Routes} from '#web'
+import {itemForms} from '../agenda/item-reading.ts'
+import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {changeOfMeeting, editableMeetingOf, isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {choiceRows, countWidgets} from '../resolution/resolution.fields.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
 import {ballotsOf} from '../resolution/resolution.store.ts'
+import {tookPart} from '../room/sitting.ts'
 import {correctRecord, correctVote} from './correction.actions.ts'
-import {recordPage, voteCorrectionPage} from './correction.page.ts'
-import {recordForm, recordPath, voteCorrection, votePath} from './correction.ts'
+import {recordFields, voteCorrectionFields} from './correction.fields.ts'
+import {recordPath, votePath} from './correction.ts'
+
+const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
+const hourOf = (instant: string | null) => instant && hours.format(new Date(instant))
 
 export function correctionRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: recordPath(':id'),
-    show: async (ctx, formState) => {
-      const row = await editableMeetingOf(ctx, deps)
-      const reader = meetingReader(ctx, deps)
-      if (isFirstShown(formState)) await assertOpen(ctx, deps, row)
-      show(ctx, deps, 'form', recordPage(await readSitting(deps, row, reader), formState, reader), formState.status)
-    },
-    submit: (ctx) =>
-      changeOfMeeting(ctx, deps, 'corrected', (tx, id) => correctRecord(tx, id, readForm(recordForm, ctx.state.body))),
+  const meetingForm = formGroup(router, deps, {
+    messages: 'correction',
+    keyOf: (name) => `correction.${name}`,
+    load: (ctx) => editableMeetingOf(ctx, deps),
+    above: meetingCrumbs,
   })
-  formRoute(router, {
-    path: votePath({meetingId: ':id', id: ':item'}),
-    show: async (ctx, formState) => {
-      const read = await decidedItem(ctx, deps)
-      if (isFirstShown(formState)) await assertOpen(ctx, deps, read.sitting.row)
-      const ballots = await ballotsOf(deps.db, read.resolution.id)
-      const page = voteCorrectionPage({...read, ballots}, formState, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, formState.status)
+  meetingForm('record', {
+    path: recordPath(':id'),
+    requireOpen: (row, ctx) => requireCorrectable(ctx, deps, row),
+    fields: recordFields,
+    widgets: async (row, _, {state}) => ({
+      came: {options: seatOptions((await readSitting(deps, row, state.caller)).seats)},
+    }),
+    async values(row, {state}) {
+      const {seats, stays} = await readSitting(deps, row, state.caller)
+      const came = seats.map(({id}) => id).filter((id) => stays.some(({memberId}) => memberId === id))
+      return {opened: hourOf(row.openedAt), ended: hourOf(row.endedAt), came}
     },
-    submit: (ctx) =>
-      changeOfItem(ctx, deps, 'correction.vote.said', (tx, id, item) =>
-        correctVote(tx, id, item, readForm(voteCorrection, ctx.state.body)),
-      ),
+    version: (row) => row.version,
+    page: (_, t) => ({verb: t('correction.submit')}),
+    run: (tx, {id}, input, {version}) => correctRecord(tx, id, {...input, version}),
+    flash: 'meeting.said.corrected',
+  })
+  const itemForm = itemForms(router, deps, 'correction')
+  // a vote is corrected in the way in which it was taken
+  itemForm('vote', {
+    path: votePath({meetingId: ':id', id: ':item'}),
+    load: (ctx) => decidedItem(ctx, deps),
+    requireOpen: ({row}, ctx) => requireCorrectable(ctx, deps, row),
+    fields: voteCorrectionFields,
+    messages: 'resolution',
+    adapt({sitting, item, resolution}, {state}) {
+      const way = state.body.way === 'by-name' ? 'by-name' : resolution.way
+      return {choices: choiceRows(way, tookPart(sitting, item, sitting.recusals))}
+    },
+    widgets: ({resolution}) => countWidgets(resolution.way),
+    async values({resolution: {id, votesFor, votesAgainst, casting, text}}) {
+      const choices = (await ballotsOf(deps.db, id)).map(({memberId, choice}) => [`choice-${memberId}`, choice])
+      return {for: votesFor, against: votesAgainst, casting, text, ...Object.fromEntries(choices)}
+    },
+    version: ({item}) => item.version,
+    page: ({item, resolution}, t) => ({
+      lead: item.title,
+      verb: t('correction.submit'),
+      hidden: [{name: 'way', value: resolution.way}],
+    }),
+    run: (tx, {row, item}, input, {version}) => correctVote(tx, row.id, item.id, {...input, version}),
   })
 }
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
-async function assertOpen(ctx: Ctx, deps: Deps, {id, state}: {id: string; state: string}): Promise<void> {
+async function requireCorrectable(ctx: Ctx, deps: Deps, {id, state}: MeetingRow): Promise<void> {
   if (state !== 'ended') throw conflict('minutes.problem.notEnded')
   const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, id)
   if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')

@@ -1,19 +1,9 @@
-// What was recorded in the room can be corrected until the minutes are confirmed.
-import type {z} from 'zod'
-import {requiredText, ticked} from '#web/fields'
 import {itemPath} from '../agenda/agenda-item.ts'
-import {hour, meetingPath, reasonForm} from '../meeting/meeting.ts'
-import {voteForm} from '../resolution/resolution.ts'
+import {meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
 export const recordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
 export const votePath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/vote`
-
-export const recordForm = reasonForm.extend({opened: hour, ended: hour, came: ticked()})
-export type RecordInput = z.output<typeof recordForm>
-
-export const voteCorrection = voteForm.extend({text: requiredText(20_000), reason: requiredText(2000)})
-export type VoteCorrection = z.output<typeof voteCorrection>
 
 /** The instant of an hour on the day of a meeting. */
 export const instantOn = (day: string, time: string): string => new Date(`${day}T${time}:00+07:00`).toISOString()

@@ -2,7 +2,7 @@
 import {type Ability, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Day, Lang} from '#thai'
-import {type Ctx, changing, type FormState, translatorFor} from '#web'
+import {type Ctx, type Option, translatorFor} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
@@ -34,9 +34,6 @@ export async function editableMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRo
   return row
 }
 
-/** Changes the meeting of the address and leads back to its page. */
-export const changeOfMeeting = changing(meetingOf, meetingPath, 'meeting.said.')
-
 export const meetingName = ({committeeName, number, year}: MeetingRow, t: Translate): string =>
   t('meeting.named', {committee: committeeName, number, year})
 
@@ -45,7 +42,8 @@ export const meetingCrumbs = (row: MeetingRow, t: Translate) => [
   {label: meetingName(row, t), href: meetingPath(row.id)},
 ]
 
-export const isFirstShown = ({values}: FormState): boolean => values === null
+export const seatOptions = (seats: readonly {id: string; name: string}[]): Option[] =>
+  seats.map(({id, name}) => ({value: id, label: name}))
 
 export const idIn = (value: unknown): string | null =>
   typeof value === 'string' && idPattern.test(value) ? value : null

@@ -1,7 +1,6 @@
-// A committee's meeting: its states, its forms, and the days set by law.
+// A committee's meeting: its states and the days set by law.
 import {z} from 'zod'
 import {addDays, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
-import {requiredText} from '#web/fields'
 import type {KindVersion} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
 
@@ -26,8 +25,6 @@ export const meetingTones = {
  */
 export const electronicControls = ['identity', 'voting', 'minutes', 'recording', 'traffic', 'no-procurement'] as const
 
-const version = z.coerce.number().int().catch(0)
-
 /** A time of day as people write it. */
 export const hour = z
   .string('form.unreadable')
@@ -40,8 +37,6 @@ export const hour = z
   })
 
 export const answers = ['attends', 'cannot', 'substitute'] as const
-
-export const reasonForm = z.object({reason: requiredText(2000), version})
 
 /** Meetings are numbered within the calendar year, here in the Buddhist Era. */
 export const meetingYearOf = (day: Day): number => yearOf(day) + buddhistOffset

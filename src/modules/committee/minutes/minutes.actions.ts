@@ -9,6 +9,7 @@ import {readMeeting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {resolutionOfItem} from '../resolution/resolution.store.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
+import type {AnswerInput, CommentInput, ConfirmationInput, DiscussionInput, MinutesInput} from './minutes.fields.ts'
 import {
   allMinutes,
   dissentsOf,
@@ -19,14 +20,7 @@ import {
   unansweredRemarks,
   visibleMinutes,
 } from './minutes.store.ts'
-import {
-  type AnswerInput,
-  type CommentInput,
-  type ConfirmationInput,
-  type DiscussionInput,
-  type MinutesInput,
-  minutesSubject,
-} from './minutes.ts'
+import {minutesSubject} from './minutes.ts'
 import {drawMinutes, hashOfMinutes, headOfMinutes} from './minutes-document.ts'
 
 /** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */

@@ -1,12 +1,12 @@
 import {can} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {confirmButton, type FormState, formPage} from '#web'
+import {confirmButton} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
 import {press} from '../meeting/press.ts'
-import type {AgendaItemTable, MeetingTable, MinutesTable} from '../tables.ts'
+import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {Comment} from './minutes.store.ts'
 import {minutesPath, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
 import type {MinutesCopy, MinutesDocument, MinutesItem} from './minutes-document.ts'
@@ -78,7 +78,7 @@ export function minutesPage(read: MinutesRead, reader: MeetingReader) {
 
 const dayOr = (day: string | null, {lang}: MeetingReader) => (day === null ? null : formatDay(day, lang, 'long'))
 
-const itemsOf = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
+export const itemsOf = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
 
 function partOf({heading, items, withheld}: MinutesCopy['parts'][number], edits: string | null, t: MeetingReader['t']) {
   return {
@@ -106,104 +106,4 @@ function wordingNotices(document: MinutesDocument, t: MeetingReader['t']) {
   if (found.length === 0) return []
   const items = found.map(({said, better}) => ({text: t('minutes.wording', {said, better}), href: null}))
   return [{tone: 'info', title: t('minutes.wordings'), text: null, items}]
-}
-
-type FormOf = {meeting: MeetingRow; form: 'edit' | 'discussion' | 'remark' | 'answer' | 'confirmation'; path: string}
-
-const placeOf = ({meeting, form, path}: FormOf, version: number | null, t: MeetingReader['t'], lead?: string) => ({
-  title: t(`minutes.${form}.title`),
-  lead: lead ?? t(`minutes.${form}.lead`),
-  verb: t(`minutes.${form}.submit`),
-  above: [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: minutesPath(meeting.id)}],
-  action: `${minutesPath(meeting.id)}/${path}`,
-  back: minutesPath(meeting.id),
-  ...(version === null ? {} : {version}),
-})
-
-export const minutesFormPage = (meeting: MeetingRow, row: MinutesTable, formState: FormState, {t}: MeetingReader) =>
-  formPage(
-    placeOf({meeting, form: 'edit', path: 'edit'}, row.version, t),
-    [
-      {name: 'opening', kind: 'textarea', label: 'minutes.field.opening', optional: true, max: 20_000, rows: 6},
-      {name: 'closing', kind: 'textarea', label: 'minutes.field.closing', optional: true, max: 20_000, rows: 4},
-      {name: 'takenBy', kind: 'text', label: 'minutes.field.takenBy', max: 240},
-      {name: 'checkedBy', kind: 'text', label: 'minutes.field.checkedBy', optional: true, max: 240},
-    ],
-    formState,
-    t,
-    {
-      opening: row.opening ?? '',
-      closing: row.closing ?? '',
-      takenBy: row.takenBy ?? '',
-      checkedBy: row.checkedBy ?? '',
-    },
-  )
-
-export const discussionPage = (meeting: MeetingRow, item: AgendaItemTable, formState: FormState, {t}: MeetingReader) =>
-  formPage(
-    placeOf({meeting, form: 'discussion', path: `items/${item.id}`}, item.version, t, item.title),
-    [{name: 'discussion', kind: 'textarea', label: 'minutes.field.discussion', optional: true, max: 60_000, rows: 16}],
-    formState,
-    t,
-    {discussion: item.discussion ?? ''},
-  )
-
-export const remarkPage = (meeting: MeetingRow, document: MinutesDocument, formState: FormState, {t}: MeetingReader) =>
-  formPage(
-    placeOf({meeting, form: 'remark', path: 'remarks'}, null, t),
-    [
-      {
-        name: 'itemId',
-        kind: 'select',
-        label: 'minutes.field.item',
-        optional: true,
-        blank: 'minutes.field.whole',
-        options: itemsOf(document).map(({itemId, title}) => ({value: itemId, label: title})),
-      },
-      {name: 'text', kind: 'textarea', label: 'minutes.field.text', max: 8000, rows: 6},
-    ],
-    formState,
-    t,
-  )
-
-export const answerPage = (meeting: MeetingRow, comment: Comment, formState: FormState, {t}: MeetingReader) =>
-  formPage(
-    placeOf({meeting, form: 'answer', path: `remarks/${comment.id}/answer`}, comment.version, t, comment.text),
-    [{name: 'answer', kind: 'textarea', label: 'minutes.field.answer', max: 8000, rows: 4}],
-    formState,
-    t,
-  )
-
-export function confirmationPage(
-  {meeting, minutes, later}: {meeting: MeetingRow; minutes: MinutesTable; later: MeetingTable[]},
-  formState: FormState,
-  {t}: MeetingReader,
-) {
-  return formPage(
-    placeOf({meeting, form: 'confirmation', path: 'confirmation'}, minutes.version, t),
-    [
-      {
-        name: 'meetingId',
-        kind: 'select',
-        label: 'minutes.field.meeting',
-        help: 'minutes.field.meetingHelp',
-        options: later.map(({id, number, year, heldOn}) => ({
-          value: id,
-          label: t('minutes.laterMeeting', {number, year, day: heldOn}),
-        })),
-      },
-      {
-        name: 'corrections',
-        kind: 'textarea',
-        label: 'minutes.field.corrections',
-        help: 'minutes.field.correctionsHelp',
-        optional: true,
-        max: 20_000,
-        rows: 6,
-      },
-    ],
-    formState,
-    t,
-    {meetingId: later[0]?.id ?? '', corrections: ''},
-  )
 }

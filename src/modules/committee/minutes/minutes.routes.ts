@@ -1,14 +1,14 @@
 import {can, type Deps} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, notFound, once} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, show} from '#web'
 import {visibleItem} from '../agenda/agenda-item.store.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
-import {meetingAfter} from '../meeting/meeting.store.ts'
+import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingCrumbs, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import type {MinutesTable} from '../tables.ts'
 import {extractSheet} from './extract.paper.ts'
 import {
   answerRemark,
@@ -19,78 +19,123 @@ import {
   editMinutes,
   sendMinutes,
 } from './minutes.actions.ts'
-import {answerPage, confirmationPage, discussionPage, minutesFormPage, minutesPage, remarkPage} from './minutes.page.ts'
+import {answerFields, commentFields, confirmationFields, discussionFields, minutesFields} from './minutes.fields.ts'
+import {itemsOf, minutesPage} from './minutes.page.ts'
 import {dissentsOf, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
-import {
-  answerForm,
-  commentForm,
-  confirmationForm,
-  discussionForm,
-  minutesForm,
-  minutesPath,
-  minutesSubject,
-} from './minutes.ts'
+import {minutesPath, minutesSubject} from './minutes.ts'
 import {copyFor, drawMinutes, keptMinutes} from './minutes-document.ts'
 
 const base = minutesPath(':id')
 
-/** Changes the minutes of the meeting in the address and leads back to them. */
-const change = changing(meetingOf, minutesPath, 'minutes.said.')
+function requireUnconfirmed({minutes}: {minutes: MinutesTable}): void {
+  if (minutes.state === 'confirmed') throw conflict('minutes.problem.confirmed')
+}
 
 export function minutesRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showMinutes(ctx as Ctx, deps))
   router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   router.get(`${base}/items/:item/extract`, (ctx) => showExtract(ctx as Ctx, deps))
-  actionRoute(router, base, (ctx) => change(ctx, deps, 'begun', beginMinutes))
-  actionRoute(router, `${base}/sending`, (ctx) => change(ctx, deps, 'sent', (tx, id) => sendMinutes(tx, deps, id)))
-  formRoute(router, {
+  minutesFormRoutes(router, deps)
+}
+
+function minutesFormRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<{meeting: MeetingRow}>(router, deps, {
+    messages: 'minutes',
+    keyOf: (name) => `minutes.${name}`,
+    load: async (ctx) => ({meeting: await meetingOf(ctx, deps)}),
+    above: ({meeting}, t) => [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: minutesPath(meeting.id)}],
+  })
+  const editable = async (ctx: Ctx) => withMinutes(ctx, deps, await editableMeetingOf(ctx, deps))
+  form('beginning', {postTo: base, run: (tx, {meeting}) => beginMinutes(tx, meeting.id), flash: 'minutes.said.begun'})
+  form('sending', {
+    postTo: `${base}/sending`,
+    run: (tx, {meeting}) => sendMinutes(tx, deps, meeting.id),
+    flash: 'minutes.said.sent',
+  })
+  form('edit', {
     path: `${base}/edit`,
-    show: async (ctx, formState) => {
-      const {meeting, minutes} = await editableMinutesOf(ctx, deps)
-      show(ctx, deps, 'form', minutesFormPage(meeting, minutes, formState, meetingReader(ctx, deps)), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'edited', (tx, id) => editMinutes(tx, id, readForm(minutesForm, ctx.state.body))),
+    load: editable,
+    requireOpen: requireUnconfirmed,
+    fields: minutesFields,
+    values: ({minutes}) => minutes,
+    version: ({minutes}) => minutes.version,
+    run: (tx, {meeting}, input, {version}) => editMinutes(tx, meeting.id, {...input, version}),
+    flash: 'minutes.said.edited',
   })
-  formRoute(router, {
+  form('discussion', {
     path: `${base}/items/:item`,
-    show: (ctx, formState) => showDiscussion(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'edited', (tx, id) =>
-        editDiscussion(tx, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const {meeting, minutes} = await editable(ctx)
+      const item = await visibleItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item))
+      if (!item) throw notFound()
+      return {meeting, minutes, item}
+    },
+    requireOpen: requireUnconfirmed,
+    fields: discussionFields,
+    values: ({item}) => item,
+    version: ({item}) => item.version,
+    page: ({item}) => ({lead: item.title}),
+    run: (tx, {meeting, item}, input, {version}) => editDiscussion(tx, meeting.id, item.id, {...input, version}),
+    flash: 'minutes.said.edited',
   })
-  formRoute(router, {
+  form('remark', {
     path: `${base}/remarks`,
-    show: (ctx, formState) => showRemark(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'remarked', (tx, id) => commentOnMinutes(tx, id, readForm(commentForm, ctx.state.body))),
+    fields: commentFields,
+    async widgets(_, __, ctx) {
+      const {minutes, document} = await readMinutes(ctx, deps)
+      // not in `load`, so that a remark that comes too late is told so by the action
+      if (!can(ctx.state.caller.ability, 'comment', minutesSubject, minutes)) throw forbidden()
+      return {itemId: {options: itemsOf(document).map(({itemId, title}) => ({value: itemId, label: title}))}}
+    },
+    run: (tx, {meeting}, input) => commentOnMinutes(tx, meeting.id, input),
+    flash: 'minutes.said.remarked',
   })
-  formRoute(router, {
+  form('answer', {
     path: `${base}/remarks/:remark/answer`,
-    show: (ctx, formState) => showAnswer(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'answered', (tx, id) =>
-        answerRemark(tx, id, String(ctx.params.remark), readForm(answerForm, ctx.state.body)),
-      ),
+    load: async (ctx: Ctx) => ({...(await editable(ctx)), remark: once(() => remarkOf(ctx, deps))}),
+    requireOpen: requireUnconfirmed,
+    fields: answerFields,
+    version: async ({remark}) => (await remark()).version,
+    page: async ({remark}) => ({lead: (await remark()).text}),
+    run: (tx, {meeting}, input, {param, version}) => answerRemark(tx, meeting.id, param('remark'), {...input, version}),
+    flash: 'minutes.said.answered',
   })
-  formRoute(router, {
+  form('confirmation', {
     path: `${base}/confirmation`,
-    show: (ctx, formState) => showConfirmation(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'confirmed', (tx, id) =>
-        confirmMinutes(tx, deps, id, readForm(confirmationForm, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const {meeting, minutes} = await editable(ctx)
+      return {meeting, minutes, later: await laterMeetings(deps.db, meeting)}
+    },
+    requireOpen(record) {
+      requireUnconfirmed(record)
+      if (record.later.length === 0) throw conflict('minutes.problem.noLaterMeeting')
+    },
+    fields: confirmationFields,
+    widgets: ({later}, t) => ({
+      meetingId: {
+        options: later.map(({id, number, year, heldOn: day}) => ({
+          value: id,
+          label: t('minutes.laterMeeting', {number, year, day}),
+        })),
+      },
+    }),
+    values: ({later}) => ({meetingId: later[0]?.id, corrections: null}),
+    version: ({minutes}) => minutes.version,
+    run: (tx, {meeting}, input, {version}) => confirmMinutes(tx, deps, meeting.id, {...input, version}),
+    flash: 'minutes.said.confirmed',
   })
+}
+
+async function withMinutes(ctx: Ctx, deps: Deps, meeting: MeetingRow) {
+  const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, meeting.id)
+  if (!minutes) throw notFound()
+  return {meeting, minutes}
 }
 
 /** The minutes as this reader may see them: the stored text once they were sent, before that drawn from the records. */
 async function readMinutes(ctx: Ctx, deps: Deps) {
-  const meeting = await meetingOf(ctx, deps)
-  const reader = meetingReader(ctx, deps)
-  const minutes = await visibleMinutes(deps.db, reader.ability, meeting.id)
-  if (!minutes) throw notFound()
-  const file = await readMeeting(deps, meeting, reader)
+  const {meeting, minutes} = await withMinutes(ctx, deps, await meetingOf(ctx, deps))
+  const file = await readMeeting(deps, meeting, meetingReader(ctx, deps))
   const readable = new Set(file.items.map(({id}) => id))
   const ids = file.resolutions.map(({id}) => id)
   const document =
@@ -112,12 +157,12 @@ async function readMinutes(ctx: Ctx, deps: Deps) {
 }
 
 async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await readMinutes(ctx, deps)
+  const record = await readMinutes(ctx, deps)
   const {caller, lang} = ctx.state
-  const history = await timelineFor(deps, caller, minutesSubject, read.minutes.id, lang)
-  const confirmable = (await laterMeetings(deps.db, read.meeting)).length > 0
-  const next = (await meetingAfter(deps.db, read.meeting)) ?? null
-  const page = minutesPage({...read, confirmable, next, history}, meetingReader(ctx, deps))
+  const history = await timelineFor(deps, caller, minutesSubject, record.minutes.id, lang)
+  const confirmable = (await laterMeetings(deps.db, record.meeting)).length > 0
+  const next = (await meetingAfter(deps.db, record.meeting)) ?? null
+  const page = minutesPage({...record, confirmable, next, history}, meetingReader(ctx, deps))
   show(ctx, deps, 'committee/minutes/show', page)
 }
 
@@ -138,40 +183,8 @@ async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'committee/minutes/extract', page)
 }
 
-/** For the forms of whoever keeps the minutes. */
-async function editableMinutesOf(ctx: Ctx, deps: Deps) {
-  const meeting = await editableMeetingOf(ctx, deps)
-  const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, meeting.id)
-  if (!minutes) throw notFound()
-  if (minutes.state === 'confirmed') throw conflict('minutes.problem.confirmed')
-  return {meeting, minutes}
-}
-
-async function showDiscussion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {meeting} = await editableMinutesOf(ctx, deps)
-  const item = await visibleItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item))
-  if (!item) throw notFound()
-  show(ctx, deps, 'form', discussionPage(meeting, item, formState, meetingReader(ctx, deps)), formState.status)
-}
-
-async function showRemark(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {meeting, minutes, document} = await readMinutes(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'comment', minutesSubject, minutes)) throw forbidden()
-  show(ctx, deps, 'form', remarkPage(meeting, document, formState, meetingReader(ctx, deps)), formState.status)
-}
-
-async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  await editableMinutesOf(ctx, deps)
-  const {meeting, comments} = await readMinutes(ctx, deps)
-  const remark = comments.find(({id}) => id === ctx.params.remark)
+async function remarkOf(ctx: Ctx, deps: Deps) {
+  const remark = (await readMinutes(ctx, deps)).comments.find(({id}) => id === ctx.params.remark)
   if (!remark) throw notFound()
-  show(ctx, deps, 'form', answerPage(meeting, remark, formState, meetingReader(ctx, deps)), formState.status)
-}
-
-async function showConfirmation(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {meeting, minutes} = await editableMinutesOf(ctx, deps)
-  const later = await laterMeetings(deps.db, meeting)
-  if (later.length === 0) throw conflict('minutes.problem.noLaterMeeting')
-  const page = confirmationPage({meeting, minutes, later}, formState, meetingReader(ctx, deps))
-  show(ctx, deps, 'form', page, formState.status)
+  return remark
 }

@@ -6,8 +6,9 @@ import {agendaOf, putOnAgenda} from '../agenda/agenda-item.actions.ts'
 import {conflictsAmong} from '../agenda/recusal-finding.ts'
 import {lockedCommittee} from '../meeting/meeting.store.ts'
 import type {MeetingTable} from '../tables.ts'
+import type {OfferInput, PlacingInput} from './offer.fields.ts'
 import {allOffers, committeesOfProvince, type OfferRow, offersOf, undecidedFrom, waitingOffers} from './offer.store.ts'
-import {concernedIn, type OfferInput, offerKinds, type PlacingInput} from './offer.ts'
+import {concernedIn, offerKinds} from './offer.ts'
 import type {OfferTable} from './tables.ts'
 
 type Asking = Pick<Caller, 'ability' | 'actor'>

@@ -1,8 +1,8 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {letters, lettersOf} from './letter.store.ts'
-import type {AnswerInput, LetterInput} from './letter.ts'
 import {editableProject} from './oversight.actions.ts'
+import type {AnswerInput, LetterInput} from './oversight.fields.ts'
 import {visitsOf} from './oversight.store.ts'
 
 /** Records a letter that was sent: advice, or with `visitId` a notice of what that visit found. */
@@ -10,7 +10,7 @@ export async function recordLetter(
   tx: Tx,
   projectId: string,
   visitId: string | null,
-  {version: _, ...input}: LetterInput,
+  input: LetterInput,
 ): Promise<void> {
   const {unitId} = await editableProject(tx, projectId)
   if (visitId !== null) {
@@ -32,7 +32,11 @@ async function editableLetter(tx: Tx, projectId: string, id: string, version: nu
 
 type Which = {projectId: string; id: string}
 
-export async function changeLetter(tx: Tx, which: Which, {version, ...changes}: LetterInput): Promise<void> {
+export async function changeLetter(
+  tx: Tx,
+  which: Which,
+  {version, ...changes}: LetterInput & {version: number},
+): Promise<void> {
   const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
   await letters.change(tx, row, changes, 'letter-changed', {unitId})
 }

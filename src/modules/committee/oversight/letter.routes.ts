@@ -1,82 +1,73 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {readerOf} from '../committee/committee.routes.ts'
+import type {Day} from '#thai'
+import type {Ctx, Routes} from '#web'
+import {problemAt} from '#web/fields'
 import {changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
-import {answerFormPage, letterFormPage} from './letter.page.ts'
+import {addresseeName} from './letter.page.ts'
 import {lettersOf} from './letter.store.ts'
-import {answerForm, letterForm} from './letter.ts'
-import {changeOfProject, editableProjectOf} from './oversight.routes.ts'
+import {addressees} from './letter.ts'
+import {answerFields, letterFields} from './oversight.fields.ts'
+import {editableProjectOf, projectForms} from './oversight.routes.ts'
 import {visitsOf} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 
 const one = projectPath(':id')
 
 export function letterRoutes(router: Routes, deps: Deps): void {
-  for (const path of [`${one}/advice`, `${one}/visits/:visit/notice`])
-    formRoute(router, {
-      path,
-      show: (ctx, formState) => showLetter(ctx, deps, formState),
-      submit: async (ctx) => {
-        const {visit} = await placeOfLetter(ctx, deps)
-        const input = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
-        return changeOfProject(ctx, deps, visit ? 'notified' : 'advised', (tx, id) =>
-          recordLetter(tx, id, visit?.id ?? null, input),
-        )
-      },
+  const form = projectForms(router, deps)
+  function checkDay(field: string, day: Day | undefined, earliest: Day | undefined, tooEarly: string) {
+    if (day && day > deps.clock.today()) return [problemAt(field, 'oversight.problem.notYet')]
+    return day && earliest && day < earliest ? [problemAt(field, tooEarly)] : []
+  }
+  for (const [name, path, flash] of [
+    ['advice', 'advice', 'oversight.said.advised'],
+    ['notice', 'visits/:visit/notice', 'oversight.said.notified'],
+    ['letterChange', 'letters/:letter', 'oversight.said.letterChanged'],
+  ] as const)
+    form(name, {
+      path: `${one}/${path}`,
+      load: (ctx) => projectWithLetter(ctx, deps),
+      fields: letterFields,
+      widgets: ({project}, t) => ({
+        addressee: {options: addressees.map((value) => ({value, label: addresseeName(value, project, t)}))},
+      }),
+      values: ({letter, visit}) => letter ?? (visit ? {} : {addressee: 'agency'}),
+      version: ({letter}) => letter?.version,
+      check: ({sentOn}, {visit}) => checkDay('sentOn', sentOn, visit?.visitedOn, 'oversight.problem.beforeTheVisit'),
+      run: (tx, {project, letter, visit}, input, {version}) =>
+        letter
+          ? changeLetter(tx, {projectId: project.id, id: letter.id}, {...input, version})
+          : recordLetter(tx, project.id, visit?.id ?? null, input),
+      flash,
     })
-  formRoute(router, {
-    path: `${one}/letters/:letter`,
-    show: (ctx, formState) => showLetter(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {letter, visit} = await writtenLetter(ctx, deps)
-      const input = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
-      return changeOfProject(ctx, deps, 'letterChanged', (tx, projectId) =>
-        changeLetter(tx, {projectId, id: letter.id}, input),
-      )
-    },
-  })
-  formRoute(router, {
+  form('answer', {
     path: `${one}/letters/:letter/answer`,
-    show: async (ctx, formState) => {
-      const page = answerFormPage(await writtenLetter(ctx, deps), formState, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, formState.status)
+    async load(ctx) {
+      const {letter, ...record} = await projectWithLetter(ctx, deps)
+      if (!letter) throw notFound()
+      return {...record, letter}
     },
-    submit: async (ctx) => {
-      const {letter} = await writtenLetter(ctx, deps)
-      const days = {today: deps.clock.today(), notBefore: letter.sentOn}
-      const input = readForm(answerForm(days), ctx.state.body)
-      return changeOfProject(ctx, deps, 'answered', (tx, projectId) =>
-        recordAnswer(tx, {projectId, id: letter.id}, input),
-      )
-    },
+    fields: answerFields,
+    values: ({letter}) => letter,
+    version: ({letter}) => letter.version,
+    check: ({answeredOn}, {letter}) =>
+      checkDay('answeredOn', answeredOn, letter.sentOn, 'oversight.problem.beforeTheLetter'),
+    run: (tx, {project, letter}, input, {version}) =>
+      recordAnswer(tx, {projectId: project.id, id: letter.id}, {...input, version}),
+    flash: 'oversight.said.answered',
   })
 }
 
-const daysOf = ({clock}: Deps, visitedOn: string | undefined) => ({today: clock.today(), notBefore: visitedOn ?? null})
-
 /** The project of the address, with the letter and the visit it is about, for whoever keeps them. */
-async function placeOfLetter(ctx: Ctx, deps: Deps) {
-  const of = await editableProjectOf(ctx, deps)
-  const letters = ctx.params.letter ? await lettersOf(deps.db, [of.project.id]) : []
+async function projectWithLetter(ctx: Ctx, deps: Deps) {
+  const {project, committee} = await editableProjectOf(ctx, deps)
+  const letters = ctx.params.letter ? await lettersOf(deps.db, [project.id]) : []
   const letter = letters.find(({id}) => id === ctx.params.letter) ?? null
   if (ctx.params.letter && !letter) throw notFound()
   const visitId = letter ? letter.visitId : (ctx.params.visit ?? null)
-  const visits = visitId ? await visitsOf(deps.db, ctx.state.caller.ability, [of.project.id]) : []
+  const visits = visitId ? await visitsOf(deps.db, ctx.state.caller.ability, [project.id]) : []
   const visit = visits.find(({id, found}) => id === visitId && (letter !== null || found !== 'nothing')) ?? null
   if (visitId && !visit) throw notFound()
-  return {...of, letter, visit}
-}
-
-async function writtenLetter(ctx: Ctx, deps: Deps) {
-  const {letter, ...of} = await placeOfLetter(ctx, deps)
-  if (!letter) throw notFound()
-  return {...of, letter}
-}
-
-async function showLetter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {visit, ...of} = await placeOfLetter(ctx, deps)
-  const page = letterFormPage({...of, visitId: visit?.id ?? null}, formState, readerOf(ctx, deps))
-  show(ctx, deps, 'form', page, formState.status)
+  return {project, committee, letter, visit}
 }

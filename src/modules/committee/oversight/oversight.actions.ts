@@ -3,19 +3,16 @@ import {notFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {editableCommittee} from '../committee/committee.actions.ts'
+import type {ProjectInput, VisitInput} from './oversight.fields.ts'
 import {projects, visits, visitsOf} from './oversight.store.ts'
-import {oversees, type ProjectInput, type VisitInput, visitorsOf, visitSubject} from './oversight.ts'
+import {oversees, visitorsOf, visitSubject} from './oversight.ts'
 import type {OversightProjectTable} from './tables.ts'
 
 /**
  * Adds a project to the plan of its fiscal year.
  * @returns its id @throws Refusal not-found, forbidden; conflict when the committee is closed
  */
-export async function chooseProject(
-  tx: Tx,
-  committeeId: string,
-  {version: _, ...input}: ProjectInput,
-): Promise<string> {
+export async function chooseProject(tx: Tx, committeeId: string, input: ProjectInput): Promise<string> {
   const committee = await editableCommittee(tx, committeeId)
   if (!oversees(committee)) throw notFound()
   return projects.add(tx, 'edit', {...input, committeeId, unitId: committee.unitId}, 'project-chosen')
@@ -32,7 +29,7 @@ export async function editableProject(tx: Tx, id: string): Promise<OversightProj
   return row
 }
 
-export async function changeProject(tx: Tx, id: string, {version, ...changes}: ProjectInput): Promise<void> {
+export async function changeProject(tx: Tx, id: string, changes: ProjectInput, version: number): Promise<void> {
   const row = await editableProject(tx, id)
   assertUnchanged(row, version)
   await projects.change(tx, row, changes, 'project-changed')
@@ -55,7 +52,7 @@ export async function changeVisit(
   tx: Tx,
   projectId: string,
   id: string,
-  input: VisitInput,
+  input: VisitInput & {version: number},
   pictures: readonly Upload[],
 ): Promise<void> {
   await editableProject(tx, projectId)

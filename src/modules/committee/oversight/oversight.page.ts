@@ -2,12 +2,12 @@ import {can, type Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {confirmButton} from '#web'
+import {committeeCrumbs} from '../committee/committee.ts'
 import type {PageReader} from '../committee/committees.page.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {dutyOf, letterShown} from './letter.page.ts'
 import {untold} from './letter.ts'
 import {namesIn, planPath, projectPath, projectSubject, yearPath} from './oversight.ts'
-import {crumbsOf} from './oversight-form.page.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Whether this reader keeps the records of the committee's work. */
@@ -36,7 +36,7 @@ export function planPage({committee, year, years, projects, visits, letters}: Pl
   const visited = Map.groupBy(visits, ({projectId}) => projectId)
   return {
     title: t('oversight.title'),
-    crumbs: [...crumbsOf(committee, reader), {label: t('oversight.title'), href: null}],
+    crumbs: [...committeeCrumbs(committee, t), {label: t('oversight.title'), href: null}],
     lead: t('oversight.lead', {year, count: projects.length, visited: visited.size}),
     add,
     menu: ([1, 2] as const).map((half) => ({
@@ -118,7 +118,7 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
   return {
     title: project.name,
     crumbs: [
-      ...crumbsOf(committee, reader),
+      ...committeeCrumbs(committee, t),
       {label: t('oversight.title'), href: yearPath(committee.id, project.fiscalYear)},
       {label: project.name, href: null},
     ],

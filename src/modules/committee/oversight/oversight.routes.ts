@@ -1,76 +1,101 @@
-import {can, type Deps, transact} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {showDocument} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
 import {committeeOf, readerOf} from '../committee/committee.routes.ts'
 import {committees} from '../committee/committee.store.ts'
+import {committeeCrumbs} from '../committee/committee.ts'
 import {membersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type Half, halfYearSheet} from './half-year.paper.ts'
 import {lettersOf} from './letter.store.ts'
 import {changeProject, changeVisit, chooseProject, recordVisit} from './oversight.actions.ts'
+import {checkVisit, membersField, projectFields, visitFields} from './oversight.fields.ts'
 import {keepsWork, planPage, projectPage} from './oversight.page.ts'
 import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
-import {oversees, planPath, projectForm, projectPath, projectSubject, visitForm, visitSubject} from './oversight.ts'
-import {changeForm, choiceForm, visitFormPage} from './oversight-form.page.ts'
-import type {OversightProjectTable} from './tables.ts'
+import {namesIn, oversees, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
 
 const plan = planPath(':id')
 const one = projectPath(':id')
-/** Changes the project of the address and leads back to its page. */
-export const changeOfProject = changing(projectOf, projectPath, 'oversight.said.')
+
+const keyOf = (name: string) => `oversight.${name}`
+
+const planCrumbs = (committee: CommitteeTable, year: number, t: Translate) => [
+  ...committeeCrumbs(committee, t),
+  {label: t('oversight.title'), href: yearPath(committee.id, year)},
+]
+
+/** The forms below a project. */
+export const projectForms = (router: Routes, deps: Deps) =>
+  formGroup(router, deps, {
+    messages: 'oversight',
+    keyOf,
+    load: (ctx) => editableProjectOf(ctx, deps),
+    above: ({committee, project}, t) => [
+      ...planCrumbs(committee, project.fiscalYear, t),
+      {label: project.name, href: projectPath(project.id)},
+    ],
+  })
 
 export function oversightRoutes(router: Routes, deps: Deps): void {
   router.get(plan, (ctx) => showPlan(ctx as Ctx, deps))
-  formRoute(router, {
+  const planForm = formGroup(router, deps, {
+    messages: 'oversight',
+    keyOf,
+    load: (ctx) => editablePlanOf(ctx, deps),
+    above: ({committee, year}, t) => planCrumbs(committee, year, t),
+  })
+  planForm('choose', {
     path: `${plan}/new`,
-    action: plan,
-    show: async (ctx, formState) => {
-      const committee = await overseerOf(ctx, deps)
-      const reader = readerOf(ctx, deps)
-      if (!keepsWork(committee, reader)) throw forbidden()
-      show(ctx, deps, 'form', choiceForm(committee, requestedYear(ctx, deps), formState, reader), formState.status)
-    },
-    submit: (ctx) => submitChoice(ctx, deps),
+    postTo: plan,
+    fields: projectFields,
+    values: ({year}) => ({fiscalYear: year}),
+    run: (tx, {committee}, input) => chooseProject(tx, committee.id, input),
+    redirect: projectPath,
+    flash: 'oversight.said.chosen',
+    created: true,
   })
   router.get(`${plan}/report`, (ctx) => showHalfYear(ctx as Ctx, deps))
   router.get(one, (ctx) => showProject(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = projectForms(router, deps)
+  form('change', {
     path: `${one}/edit`,
-    show: async (ctx, formState) => {
-      const page = changeForm(await editableProjectOf(ctx, deps), formState, readerOf(ctx, deps))
-      show(ctx, deps, 'form', page, formState.status)
-    },
-    submit: (ctx) =>
-      changeOfProject(ctx, deps, 'changed', (tx, id) => changeProject(tx, id, readForm(projectForm, ctx.state.body))),
+    fields: projectFields,
+    values: ({project}) => project,
+    version: ({project}) => project.version,
+    run: (tx, {project}, input, {version}) => changeProject(tx, project.id, input, version),
+    flash: 'oversight.said.changed',
   })
-  formRoute(router, {
-    path: `${one}/visits/new`,
-    action: `${one}/visits`,
-    show: (ctx, formState) => showVisit(ctx, deps, formState),
-    submit: async (ctx) => {
-      const input = await visitInput(ctx, deps)
-      return changeOfProject(ctx, deps, 'visited', (tx, id) => recordVisit(tx, id, input, picturesOf(ctx)))
-    },
-  })
-  formRoute(router, {
-    path: `${one}/visits/:visit`,
-    show: (ctx, formState) => showVisit(ctx, deps, formState),
-    submit: async (ctx) => {
-      const input = await visitInput(ctx, deps)
-      const {visit} = ctx.params
-      return changeOfProject(ctx, deps, 'visitChanged', (tx, id) =>
-        changeVisit(tx, id, String(visit), input, picturesOf(ctx)),
-      )
-    },
-  })
+  for (const [name, path, postTo, flash] of [
+    ['visit', `${one}/visits/new`, `${one}/visits`, 'oversight.said.visited'],
+    ['visitChange', `${one}/visits/:visit`, `${one}/visits/:visit`, 'oversight.said.visitChanged'],
+  ] as const)
+    form(name, {
+      path,
+      postTo,
+      load: (ctx) => projectWithVisit(ctx, deps),
+      fields: {...visitFields, pictures: field.files({accept: acceptedFiles()})},
+      adapt: ({members}) => ({members: membersField(members)}),
+      widgets: ({members}) => (members.length > 0 ? {} : {members: null}),
+      values({visit, members}) {
+        if (!visit) return {}
+        const visitors = namesIn(visit.visitors)
+        const others = visitors.filter((name) => !members.includes(name)).join('\n')
+        return {...visit, members: visitors.filter((name) => members.includes(name)), others}
+      },
+      version: ({visit}) => visit?.version,
+      check: (input) => checkVisit(input, deps.clock.today()),
+      run: (tx, {project, visit}, {pictures, ...input}, {version}) =>
+        visit
+          ? changeVisit(tx, project.id, visit.id, {...input, version}, pictures)
+          : recordVisit(tx, project.id, input, pictures),
+      flash,
+    })
 }
-
-const picturesOf = (ctx: Ctx) => ctx.state.uploads.filter((upload) => upload.field === 'pictures')
 
 /** The committee of the address, if it is one of good governance and the reader may see its work. */
 async function overseerOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
@@ -106,7 +131,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
   const projects = await projectsOf(deps.db, ability, {committeeId: committee.id, fiscalYear: null})
   const ids = projects.map(({id}) => id)
   const members = await membersOn(deps.db, [committee.id], deps.clock.today())
-  const read = {
+  const details = {
     committee,
     year: requestedYear(ctx, deps),
     half,
@@ -115,27 +140,20 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
     letters: await lettersOf(deps.db, ids),
     chair: members.find(({capacity}) => capacity === 'chair')?.name ?? null,
   }
-  await showDocument(ctx, deps, 'committee/oversight/half-year', halfYearSheet(read))
+  await showDocument(ctx, deps, 'committee/oversight/half-year', halfYearSheet(details))
 }
 
-async function submitChoice(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await overseerOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    projectPath(await chooseProject(tx, id, readForm(projectForm, ctx.state.body))),
-  )
-  return {location, flash: {key: 'oversight.said.chosen'}, created: true}
+async function editablePlanOf(ctx: Ctx, deps: Deps) {
+  const committee = await overseerOf(ctx, deps)
+  if (!keepsWork(committee, ctx.state.caller)) throw forbidden()
+  return {committee, year: requestedYear(ctx, deps)}
 }
 
 /** The project of the address, if the reader may see it. */
-async function projectOf(ctx: Ctx, deps: Deps): Promise<OversightProjectTable> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleProject(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
-}
-
 async function projectWithCommittee(ctx: Ctx, deps: Deps) {
-  const project = await projectOf(ctx, deps)
+  const {id = ''} = ctx.params
+  const project = idPattern.test(id) ? await visibleProject(deps.db, ctx.state.caller.ability, id) : undefined
+  if (!project) throw notFound()
   const committee = await committees.one(deps.db, ctx.state.caller.ability, project.committeeId)
   if (!committee) throw notFound()
   return {project, committee}
@@ -143,43 +161,35 @@ async function projectWithCommittee(ctx: Ctx, deps: Deps) {
 
 /** The same, for the forms of whoever keeps it. */
 export async function editableProjectOf(ctx: Ctx, deps: Deps) {
-  const of = await projectWithCommittee(ctx, deps)
-  if (!keepsWork(of.committee, ctx.state.caller)) throw forbidden()
-  return of
+  const {project, committee} = await projectWithCommittee(ctx, deps)
+  if (!keepsWork(committee, ctx.state.caller)) throw forbidden()
+  return {project, committee}
 }
 
 async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
-  const of = await projectWithCommittee(ctx, deps)
+  const {project, committee} = await projectWithCommittee(ctx, deps)
   const reader = readerOf(ctx, deps)
-  const visits = await visitsOf(deps.db, reader.ability, [of.project.id])
+  const visits = await visitsOf(deps.db, reader.ability, [project.id])
   const ids = visits.map(({id}) => id)
-  const read = {
-    ...of,
+  const details = {
+    project,
+    committee,
     visits,
-    letters: await lettersOf(deps.db, [of.project.id]),
+    letters: await lettersOf(deps.db, [project.id]),
     pictures: await filesForMany(deps, visitSubject, ids, reader.t),
-    history: await timelineFor(deps, ctx.state.caller, projectSubject, of.project.id, reader.lang),
+    history: await timelineFor(deps, ctx.state.caller, projectSubject, project.id, reader.lang),
   }
-  show(ctx, deps, 'committee/oversight/show', projectPage(read, reader))
+  show(ctx, deps, 'committee/oversight/show', projectPage(details, reader))
 }
 
-/** The names of today's members. */
-async function namesOf(deps: Deps, committeeId: string): Promise<string[]> {
-  const members = await membersOn(deps.db, [committeeId], deps.clock.today())
-  return [...new Set(members.flatMap(({name}) => name ?? []))]
-}
-
-async function visitInput(ctx: Ctx, deps: Deps) {
-  const {committee} = await editableProjectOf(ctx, deps)
-  return readForm(visitForm(await namesOf(deps, committee.id), deps.clock.today()), ctx.state.body)
-}
-
-async function showVisit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const of = await editableProjectOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
+/** `members`: the names of today's members. `visit` is null for a new one. */
+async function projectWithVisit(ctx: Ctx, deps: Deps) {
+  const {project, committee} = await editableProjectOf(ctx, deps)
   const {visit: id} = ctx.params
-  const visit = id ? (await visitsOf(deps.db, reader.ability, [of.project.id])).find((each) => each.id === id) : null
+  const visit = id
+    ? (await visitsOf(deps.db, ctx.state.caller.ability, [project.id])).find((each) => each.id === id)
+    : null
   if (visit === undefined) throw notFound()
-  const page = visitFormPage({...of, members: await namesOf(deps, of.committee.id), visit}, formState, reader)
-  show(ctx, deps, 'form', page, formState.status)
+  const members = await membersOn(deps.db, [committee.id], deps.clock.today())
+  return {project, committee, visit, members: [...new Set(members.flatMap(({name}) => name ?? []))]}
 }

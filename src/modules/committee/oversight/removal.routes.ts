@@ -1,37 +1,25 @@
 import type {Deps} from '#core'
-import {actionRoute, formPage, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {readerOf} from '../committee/committee.routes.ts'
-import {reasonForm} from '../meeting/meeting.ts'
-import {changeOfProject, editableProjectOf} from './oversight.routes.ts'
+import {field, type Routes} from '#web'
+import {projectForms} from './oversight.routes.ts'
 import {planPath, projectPath} from './oversight.ts'
-import {placeOf} from './oversight-form.page.ts'
 import {removePicture, removeProject} from './removal.actions.ts'
 
 const one = projectPath(':id')
 
 /** Removes projects, pictures and papers that were added by mistake. */
 export function removalRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = projectForms(router, deps)
+  form('removal', {
     path: `${one}/removal`,
-    show: async (ctx, formState) => {
-      const of = await editableProjectOf(ctx, deps)
-      const reader = readerOf(ctx, deps)
-      const place = {...placeOf(of, 'removal', 'removal', reader), version: of.project.version}
-      const fields = [{name: 'reason', kind: 'textarea', label: 'oversight.removal.reason', max: 2000}] as const
-      show(ctx, deps, 'form', formPage(place, fields, formState, reader.t), formState.status)
-    },
-    submit: async (ctx) => {
-      const {committee} = await editableProjectOf(ctx, deps)
-      const done = await changeOfProject(ctx, deps, 'removed', (tx, id) =>
-        removeProject(tx, id, readForm(reasonForm, ctx.state.body)),
-      )
-      return {...done, location: planPath(committee.id)}
-    },
+    fields: {reason: field.textarea(2000, {label: 'oversight.removal.reason'})},
+    version: ({project}) => project.version,
+    run: (tx, {project}, {reason}, {version}) => removeProject(tx, project.id, {reason, version}),
+    redirect: (_, {committee}) => planPath(committee.id),
+    flash: 'oversight.said.removed',
   })
-  actionRoute(router, `${one}/visits/:visit/pictures/:file/removal`, (ctx) =>
-    changeOfProject(ctx, deps, 'pictureRemoved', (tx, id) =>
-      removePicture(tx, id, String(ctx.params.visit), String(ctx.params.file)),
-    ),
-  )
+  form('pictureRemoval', {
+    postTo: `${one}/visits/:visit/pictures/:file/removal`,
+    run: (tx, {project}, _, {param}) => removePicture(tx, project.id, param('visit'), param('file')),
+    flash: 'oversight.said.pictureRemoved',
+  })
 }

@@ -1,12 +1,5 @@
-import {z} from 'zod'
 import {type Day, formatDay} from '#thai'
-import {optionalText} from '#web/fields'
 import {afterWord} from '../committee/committee.ts'
-
-export const citationForm = z.object({
-  resolutionId: optionalText(26),
-  version: z.coerce.number().int().catch(0),
-})
 
 type Cited = {committeeName: string; number: number; year: number; resolvedOn: Day}
 

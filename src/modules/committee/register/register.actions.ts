@@ -2,8 +2,8 @@ import type {Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {tasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import type {DoneInput} from './register.fields.ts'
 import {visibleTask} from './register.store.ts'
-import type {DoneInput} from './register.ts'
 
 /**
  * Records the outcome of a task.

@@ -1,5 +1,4 @@
 import {can, canSome, type Translate} from '#core'
-import {type FormState, formPage} from '#web'
 import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
 import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {decidedIn} from '../resolution/decided.ts'
@@ -18,8 +17,8 @@ const tabsOf = (current: 'resolutions' | 'tasks', t: Translate) => ({
 type RegisterParams = {q: string; committee: string; kind: string; after: string}
 
 const pathWith = (params: Partial<RegisterParams>): string => {
-  const given = Object.entries(params).filter(([, value]) => value !== '')
-  return given.length === 0 ? resolutionsPath : `${resolutionsPath}?${new URLSearchParams(given)}`
+  const filled = Object.entries(params).filter(([, value]) => value !== '')
+  return filled.length === 0 ? resolutionsPath : `${resolutionsPath}?${new URLSearchParams(filled)}`
 }
 
 type Found = {rows: ResolutionRow[]; more: boolean; asked: RegisterParams; committees: {id: string; name: string}[]}
@@ -109,22 +108,3 @@ export function tasksPage(rows: TaskRow[], {ability, today, t}: MeetingReader) {
     empty: {why: t('resolutions.tasks.none'), todo: t('resolutions.tasks.noneTodo'), action: null},
   }
 }
-
-export const donePage = (row: TaskRow, formState: FormState, {t}: MeetingReader) =>
-  formPage(
-    {
-      title: t('resolutions.done.title'),
-      lead: `${row.what} · ${row.who}`,
-      verb: t('resolutions.done.submit'),
-      above: [{label: t('resolutions.tasks.title'), href: tasksPath}],
-      action: taskPath(row.id),
-      back: tasksPath,
-      version: row.version,
-    },
-    [
-      {name: 'doneOn', kind: 'date', label: 'resolutions.field.doneOn'},
-      {name: 'outcome', kind: 'textarea', label: 'resolutions.field.outcome', max: 8000, rows: 4},
-    ],
-    formState,
-    t,
-  )

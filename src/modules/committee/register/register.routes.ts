@@ -1,29 +1,34 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type FormState, formRoute, queryOf, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, queryOf, type Routes, show} from '#web'
 import {itemKinds} from '../agenda/agenda-item.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
 import {meetingReader} from '../meeting/meeting-reading.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {recordDone} from './register.actions.ts'
-import {donePage, resolutionsPage, tasksPage} from './register.page.ts'
+import {doneFields} from './register.fields.ts'
+import {resolutionsPage, tasksPage} from './register.page.ts'
 import {openTasks, resolutionsAtOnce, visibleResolutions, visibleTask} from './register.store.ts'
-import {doneForm, resolutionsPath, taskPath, tasksPath} from './register.ts'
+import {resolutionsPath, taskPath, tasksPath} from './register.ts'
 
 const mostTasks = 200
 
 export function registerRoutes(router: Routes, deps: Deps): void {
   router.get(resolutionsPath, (ctx) => showResolutions(ctx as Ctx, deps))
   router.get(tasksPath, (ctx) => showTasks(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'resolutions',
+    keyOf: (name) => `resolutions.${name}`,
+    load: (ctx) => editableTaskOf(ctx, deps),
+    above: (_, t) => [{label: t('resolutions.tasks.title'), href: tasksPath}],
+  })
+  form('done', {
     path: taskPath(':id'),
-    show: (ctx, formState) => showDone(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {id} = await taskOf(ctx, deps)
-      await transact(deps, callerOf(ctx), (tx) => recordDone(tx, id, readForm(doneForm, ctx.state.body)))
-      return {location: tasksPath, flash: {key: 'resolutions.said.done'}}
-    },
+    fields: doneFields,
+    version: (row) => row.version,
+    page: ({what, who}) => ({lead: `${what} · ${who}`}),
+    run: (tx, {id}, input, {version}) => recordDone(tx, id, {...input, version}),
+    flash: 'resolutions.said.done',
   })
 }
 
@@ -64,15 +69,10 @@ async function showTasks(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'committee/register/tasks', tasksPage(await openTasks(deps.db, reader.ability, mostTasks), reader))
 }
 
-async function taskOf(ctx: Ctx, deps: Deps) {
+async function editableTaskOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
   const row = idPattern.test(id) ? await visibleTask(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
-  return row
-}
-
-async function showDone(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await taskOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'edit', resolutionSubject, row)) throw forbidden()
-  show(ctx, deps, 'form', donePage(row, formState, meetingReader(ctx, deps)), formState.status)
+  return row
 }

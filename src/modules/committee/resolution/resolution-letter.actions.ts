@@ -3,9 +3,9 @@ import {notFound} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {meetings} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from './resolution.ts'
+import type {LetterInput} from './resolution-letter.fields.ts'
 import {resolutionLetter} from './resolution-letter.page.ts'
 import {letters, lettersOf, resolutionToTell, type ToldResolution} from './resolution-letter.store.ts'
-import type {LetterInput} from './resolution-letter.ts'
 
 /** Locks the resolution, so that two people do not write about it at once. @throws Refusal not-found, forbidden */
 async function editableResolution(tx: Tx, id: string): Promise<ToldResolution> {
@@ -21,7 +21,7 @@ export async function writeLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
-  {reason: _, version: _version, ...input}: LetterInput,
+  {reason: _, ...input}: LetterInput,
 ): Promise<void> {
   const {unitId} = await editableResolution(tx, resolutionId)
   const id = await letters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
@@ -37,7 +37,7 @@ export async function changeLetter(
   deps: Deps,
   resolutionId: string,
   id: string,
-  {version, reason, ...input}: LetterInput,
+  {version, reason, ...input}: LetterInput & {version: number},
 ): Promise<void> {
   const {unitId} = await editableResolution(tx, resolutionId)
   const row = (await lettersOf(tx.db, resolutionId)).find((each) => each.id === id)

@@ -1,35 +1,52 @@
-import {can, type Deps, type Tx, transact} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {itemPath} from '../agenda/agenda-item.ts'
-import {meetingReader} from '../meeting/meeting-reading.ts'
+import {type Ctx, formGroup, queryOf, type Routes} from '#web'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {changeLetter, writeLetter} from './resolution-letter.actions.ts'
-import {letterFormPage, resolutionLetter} from './resolution-letter.page.ts'
+import {checkLetter, letterFields} from './resolution-letter.fields.ts'
+import {draftLetter, itemOf, resolutionLetter} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
-import {type LetterInput, letterForm, lettersPath} from './resolution-letter.ts'
+import {lettersPath} from './resolution-letter.ts'
 
 const base = lettersPath(':id')
 const one = `${base}/:letter`
 
 export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: `${base}/new`,
-    action: base,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => submit(ctx, deps, 'written', (tx, id, input) => writeLetter(tx, deps, id, input)),
+  const form = formGroup(router, deps, {
+    messages: 'resolutionLetter',
+    keyOf: (name) => `resolutionLetter.${name}`,
+    load: (ctx) => letterOf(ctx, deps),
+    above: ({resolution}) => [{label: resolution.title, href: itemOf(resolution)}],
   })
-  formRoute(router, {
-    path: one,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      submit(ctx, deps, 'changed', (tx, id, input) => changeLetter(tx, deps, id, String(ctx.params.letter), input)),
-  })
+  for (const [name, path, postTo, flash] of [
+    ['new', `${base}/new`, base, 'resolutionLetter.said.written'],
+    ['change', one, one, 'resolutionLetter.said.changed'],
+  ] as const)
+    form(name, {
+      path,
+      postTo,
+      fields: letterFields,
+      widgets: ({letter}) => (letter?.sentOn ? {} : {reason: null}),
+      async values({resolution, letter}, ctx) {
+        if (letter) return letter
+        const concerned = concernedIn(ctx, null)
+        const draft = draftLetter(resolution, await tasksOf(deps.db, resolution.id), concerned)
+        return {...draft, addressee: (await headOf(deps, concerned)) ?? concerned}
+      },
+      version: ({letter}) => letter?.version,
+      page: ({resolution, letter}, _, ctx) => ({
+        lead: resolution.title,
+        hidden: [{name: 'concerned', value: concernedIn(ctx, letter)}],
+      }),
+      check: (input, {resolution}) => checkLetter(input, resolution.resolvedOn, deps.clock.today()),
+      run: (tx, {resolution: {id}, letter}, input, {version}) =>
+        letter ? changeLetter(tx, deps, id, letter.id, {...input, version}) : writeLetter(tx, deps, id, input),
+      flash,
+    })
   router.get(`${one}/print`, async (ctx) => {
     const {letter} = await letterOf(ctx as Ctx, deps)
     if (!letter) throw notFound()
@@ -50,29 +67,12 @@ async function letterOf(ctx: Ctx, deps: Deps) {
   return {resolution, letter}
 }
 
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {resolution, letter} = await letterOf(ctx, deps)
-  const tasks = await tasksOf(deps.db, resolution.id)
-  const concerned = (queryOf(ctx).to ?? '').slice(0, 255)
-  const unit = concerned === '' ? null : await unitNamed(deps.db, concerned)
-  const office = unit?.kind === 'province' ? 'governor' : 'unit-head'
-  const head = unit && postOf(office, await officeNames(deps, deps.db, unit.id))
-  const page = letterFormPage({resolution, tasks, letter, concerned, head}, formState, meetingReader(ctx, deps))
-  show(ctx, deps, 'form', page, formState.status)
-}
+const concernedIn = (ctx: Ctx, letter: {concerned: string | null} | null): string =>
+  String(ctx.state.body.concerned ?? letter?.concerned ?? (queryOf(ctx).to ?? '').slice(0, 255))
 
-async function submit(
-  ctx: Ctx,
-  deps: Deps,
-  flashKey: string,
-  act: (tx: Tx, id: string, input: LetterInput) => Promise<void>,
-): Promise<Done> {
-  const {resolution} = await letterOf(ctx, deps)
-  const {id, itemId, meetingId, resolvedOn} = resolution
-  const input = readForm(letterForm({today: deps.clock.today(), resolvedOn}), ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, id, input)
-    return itemPath({id: itemId, meetingId})
-  })
-  return {location, flash: {key: `resolutionLetter.said.${flashKey}`}}
+/** The title of its head, where the name is that of a unit. */
+async function headOf(deps: Deps, name: string): Promise<string | null> {
+  const unit = name === '' ? null : await unitNamed(deps.db, name)
+  if (!unit) return null
+  return postOf(unit.kind === 'province' ? 'governor' : 'unit-head', await officeNames(deps, deps.db, unit.id))
 }

@@ -1,4 +1,3 @@
-import type {z} from 'zod'
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
@@ -11,9 +10,10 @@ import {roomOf} from '../room/room.actions.ts'
 import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import type {RecusalTable} from '../tables.ts'
 import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
+import type {DissentInput, TaskInput, VoteInput} from './resolution.fields.ts'
 import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasks} from './resolution.store.ts'
-import {choicesIn, type dissentForm, resolutionSubject, type taskForm, type VoteInput} from './resolution.ts'
-import {tallyOf} from './vote.ts'
+import {resolutionSubject} from './resolution.ts'
+import {choicesIn, tallyOf} from './vote.ts'
 
 /**
  * Records how the meeting decided the open item, and closes it.
@@ -96,7 +96,7 @@ async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
  * Records why a member voted against; the minutes name him with his reason (s.83).
  * @throws Refusal invalid at `memberId`: he took no part or did not vote against, or all who did are already named
  */
-export async function recordDissent(tx: Tx, meetingId: string, itemId: string, input: z.output<typeof dissentForm>) {
+export async function recordDissent(tx: Tx, meetingId: string, itemId: string, input: DissentInput) {
   const {room, item, resolution} = await editableResolution(tx, meetingId, itemId)
   await assertUnconfirmed(tx, meetingId)
   const seat = room.seats.find(({id, counts}) => counts && id === input.memberId)
@@ -134,7 +134,7 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
 }
 
 /** Records who is to do what by when. */
-export async function addTask(tx: Tx, meetingId: string, itemId: string, input: z.output<typeof taskForm>) {
+export async function addTask(tx: Tx, meetingId: string, itemId: string, input: TaskInput) {
   const {resolution} = await editableResolution(tx, meetingId, itemId)
   if (input.dueOn !== null && input.dueOn < resolution.resolvedOn)
     throw invalidField('dueOn', 'resolution.problem.dueBefore', {day: resolution.resolvedOn})

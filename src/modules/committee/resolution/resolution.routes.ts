@@ -1,72 +1,84 @@
-import {type Deps, transact} from '#core'
+import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, done, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {changeOfItem} from '../agenda/agenda-item.routes.ts'
+import {type Ctx, done, field, type Routes, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
-import {meetingPath, roomPath} from '../meeting/meeting.ts'
-import {editableMeetingOf, isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
+import {itemForms, itemInRoom, itemRoute, titleAsLead} from '../agenda/item-reading.ts'
+import {roomPath} from '../meeting/meeting.ts'
+import {seatOptions} from '../meeting/meeting-reading.ts'
 import {confirmAsResolved} from '../minutes/minutes.actions.ts'
 import {minutesToConfirm, remarksToAnswer} from '../minutes/minutes.store.ts'
-import {itemInRoom} from '../room/room.routes.ts'
-import type {AgendaItemTable} from '../tables.ts'
+import {quorumIn, takingPart, tookPart} from '../room/sitting.ts'
+import {decidesPenalty} from './penalty.ts'
 import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
-import {dissentFormPage, taskFormPage, votePage} from './resolution.page.ts'
+import {answerRows, choiceRows, countWidgets, dissentFields, taskFields, voteFields} from './resolution.fields.ts'
+import {draftOf, voteHead} from './resolution.page.ts'
 import {ballotsOf, resolutions} from './resolution.store.ts'
-import {answersForm, answersIn, correctedForm, dissentForm, resolutionPath, taskForm, voteForm} from './resolution.ts'
+import {resolutionPath} from './resolution.ts'
 import {voteWays} from './vote.ts'
-
-const item = `${meetingPath(':id')}/items/:item`
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
   router.get(resolutionPath(':id'), (ctx) => leadToItem(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${item}/resolution`,
-    show: (ctx, formState) => showVote(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {id} = await editableMeetingOf(ctx, deps)
-      const itemId = String(ctx.params.item)
-      const {remarks} = await confirmedBy(deps, ctx, await itemInRoom(ctx, deps))
-      let flashKey = 'resolution.said.taken'
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await resolve(tx, id, itemId, readForm(voteForm, ctx.state.body))
-        const {corrected} = readForm(correctedForm, ctx.state.body)
-        const answers = answersIn(readForm(answersForm(remarks), ctx.state.body))
-        const minutes = await confirmAsResolved(tx, deps, {meetingId: id, itemId, corrected, answers})
-        if (minutes) flashKey = `resolution.said.minutes.${minutes}`
-        return roomPath(id)
-      })
-      return {location, flash: {key: flashKey}, created: true}
+  const form = itemForms(router, deps, 'resolution')
+  form('vote', {
+    path: `${itemRoute}/resolution`,
+    load: (ctx) => itemToVoteOn(ctx, deps),
+    requireOpen({item: {state}}) {
+      if (state !== 'open')
+        throw conflict(state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
     },
+    fields: {
+      ...voteFields,
+      answers: answerRows([]),
+      corrected: field.checkbox({help: 'resolution.field.correctedHelp'}),
+    },
+    adapt: ({way, voters, remarks}) => ({choices: choiceRows(way, voters), answers: answerRows(remarks)}),
+    widgets: ({item, way, confirmsMinutes}) => ({
+      ...countWidgets(way),
+      ...(!decidesPenalty(item) && {penalty: null}),
+      ...(!confirmsMinutes && {corrected: null}),
+    }),
+    values: ({item}, ctx) => ({text: draftOf(item, translatorFor(ctx))}),
+    version: ({item}) => item.version,
+    page: ({row, item, way}) => ({lead: item.title, back: roomPath(row.id), hidden: [{name: 'way', value: way}]}),
+    view: 'committee/resolution/vote',
+    model: async (record, {page}, ctx) => ({...(await page()), ...voteHead(record, translatorFor(ctx))}),
+    async run(tx, {row, item}, {answers: rows, corrected, ...vote}) {
+      await resolve(tx, row.id, item.id, vote)
+      const answers = new Map(rows.flatMap(({key, answer}) => (answer ? [[key, answer]] : [])))
+      return confirmAsResolved(tx, deps, {meetingId: row.id, itemId: item.id, corrected, answers})
+    },
+    redirect: (_, {row}) => roomPath(row.id),
+    flash: (minutes) => (minutes ? `resolution.said.minutes.${minutes}` : 'resolution.said.taken'),
+    created: true,
   })
-  formRoute(router, {
-    path: `${item}/dissents`,
-    show: async (ctx, formState) => {
-      const read = await decidedItem(ctx, deps)
-      const ballots = await ballotsOf(deps.db, read.resolution.id)
-      const page = dissentFormPage({...read, ballots}, formState, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, formState.status)
+  form('dissent', {
+    path: `${itemRoute}/dissents`,
+    load: (ctx) => decidedItem(ctx, deps),
+    fields: dissentFields,
+    // after a vote by name, only those who voted against are offered
+    async widgets({sitting, item, resolution}) {
+      const ballots = await ballotsOf(deps.db, resolution.id)
+      const seats = tookPart(sitting, item, sitting.recusals).filter(({id}) =>
+        ballots.every(({memberId, choice}) => memberId !== id || choice === 'against'),
+      )
+      return {memberId: {options: seatOptions(seats)}}
     },
-    submit: (ctx) =>
-      changeOfItem(ctx, deps, 'resolution.said.dissented', (tx, id, itemId) =>
-        recordDissent(tx, id, itemId, readForm(dissentForm, ctx.state.body)),
-      ),
+    page: titleAsLead,
+    run: (tx, {row, item}, input) => recordDissent(tx, row.id, item.id, input),
+    flash: 'resolution.said.dissented',
   })
-  actionRoute(router, `${item}/dissents/:ballot/removal`, (ctx) =>
-    changeOfItem(ctx, deps, 'resolution.said.dissentRemoved', (tx, id, itemId) =>
-      removeDissent(tx, id, itemId, String(ctx.params.ballot)),
-    ),
-  )
-  formRoute(router, {
-    path: `${item}/tasks`,
-    show: async (ctx, formState) => {
-      const page = taskFormPage(await decidedItem(ctx, deps), formState, meetingReader(ctx, deps))
-      show(ctx, deps, 'form', page, formState.status)
-    },
-    submit: (ctx) =>
-      changeOfItem(ctx, deps, 'resolution.said.tasked', (tx, id, itemId) =>
-        addTask(tx, id, itemId, readForm(taskForm, ctx.state.body)),
-      ),
+  form('dissentRemoval', {
+    postTo: `${itemRoute}/dissents/:ballot/removal`,
+    run: (tx, {row, item}, _, {param}) => removeDissent(tx, row.id, item.id, param('ballot')),
+    flash: 'resolution.said.dissentRemoved',
+  })
+  form('task', {
+    path: `${itemRoute}/tasks`,
+    load: (ctx) => decidedItem(ctx, deps),
+    fields: taskFields,
+    page: titleAsLead,
+    run: (tx, {row, item}, input) => addTask(tx, row.id, item.id, input),
+    flash: 'resolution.said.tasked',
   })
 }
 
@@ -78,32 +90,25 @@ async function leadToItem(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 export async function decidedItem(ctx: Ctx, deps: Deps) {
-  const read = await itemInRoom(ctx, deps)
-  const resolution = read.sitting.resolutions.find(({itemId}) => itemId === read.item.id)
+  const {row, item, sitting} = await itemInRoom(ctx, deps)
+  const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   if (!resolution) throw notFound()
-  return {...read, resolution}
+  return {row, item, sitting, resolution}
 }
 
-async function showVote(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const read = await itemInRoom(ctx, deps)
-  if (isFirstShown(formState) && read.item.state !== 'open')
-    throw conflict(read.item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
-  const asked = formState.values?.way ?? ctx.query.way
-  const way = voteWays.find((each) => each === asked) ?? 'assent'
-  const reader = meetingReader(ctx, deps)
-  const confirmed = await confirmedBy(deps, ctx, read)
-  show(
-    ctx,
-    deps,
-    'committee/resolution/vote',
-    votePage({...read, ...confirmed, way}, formState, reader),
-    formState.status,
-  )
-}
-
-/** Whether a resolution on this item confirms minutes that were sent to the members, and their remarks without an answer. */
-async function confirmedBy(deps: Deps, ctx: Ctx, {item}: {item: AgendaItemTable}) {
+/** `remarks`: those without an answer, if a resolution on this item confirms minutes that were sent to the members. */
+async function itemToVoteOn(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
+  const {row, item, sitting} = await itemInRoom(ctx, deps)
+  const recusals = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const minutes = (await minutesToConfirm(deps.db, ability, [item])).find(({state}) => state === 'sent')
-  return {confirms: minutes !== undefined, remarks: minutes ? await remarksToAnswer(deps.db, ability, minutes.id) : []}
+  return {
+    row,
+    item,
+    way: voteWays.find((way) => way === (ctx.state.body.way ?? ctx.query.way)) ?? 'assent',
+    voters: takingPart(sitting, recusals),
+    quorum: quorumIn(sitting, recusals),
+    confirmsMinutes: minutes !== undefined,
+    remarks: minutes ? await remarksToAnswer(deps.db, ability, minutes.id) : [],
+  }
 }

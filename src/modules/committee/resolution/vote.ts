@@ -14,6 +14,10 @@ export type Vote = {
   choices: ReadonlyMap<string, Choice | null>
 }
 
+/** Each member's vote, from the rows of the form. */
+export const choicesIn = ({choices}: {choices: readonly {key: string; choice: Choice | null}[]}): Vote['choices'] =>
+  new Map(choices.map(({key, choice}) => [key, choice]))
+
 export type Tally = Count & {abstained: number; carried: boolean}
 
 /** Why the count cannot be right. `field`: the field of the form; `key`: the message. */
@@ -25,8 +29,8 @@ export function tallyOf(vote: Vote, present: readonly string[]): {tally: Tally} 
   if (vote.way === 'by-name') {
     const silent = present.filter((id) => !vote.choices.get(id))
     if (silent.length > 0) return {problems: silent.map((id) => ({field: `choice-${id}`, key: 'form.choiceRequired'}))}
-    const said = (choice: Choice) => present.filter((id) => vote.choices.get(id) === choice).length
-    return decided(said('for'), said('against'), vote.casting, present.length)
+    const votesOf = (choice: Choice) => present.filter((id) => vote.choices.get(id) === choice).length
+    return decided(votesOf('for'), votesOf('against'), vote.casting, present.length)
   }
   const missing = (['for', 'against'] as const).filter((side) => vote[side] === null)
   if (missing.length > 0) return {problems: missing.map((side) => ({field: side, key: 'form.required'}))}

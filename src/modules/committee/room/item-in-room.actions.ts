@@ -1,20 +1,19 @@
-import {z} from 'zod'
 import type {Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {sameText} from '#thai'
-import {choice, optionalText} from '#web/fields'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
 import {recusals, recusalsOf} from '../agenda/recusal.store.ts'
-import {isOut, personOf, type RecusalInput} from '../agenda/recusal.ts'
+import {isOut, personOf} from '../agenda/recusal.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
 import {meetingAfter, meetings} from '../meeting/meeting.store.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import type {RecusalTable} from '../tables.ts'
 import {refused, roomOf} from './room.actions.ts'
+import type {RecusalInput} from './room.fields.ts'
 import {quorumIn, type Room, takingPart} from './sitting.ts'
 
 /** The item being dealt with. @throws Refusal conflict: the meeting is not open, or the item is not the open one */
@@ -51,11 +50,7 @@ export async function assertUnconfirmed({db, ability}: Tx, meetingId: string): P
 }
 
 /** `was`: what was saved before, as far as the page knows; without it, the item's version decides. */
-export const discussionForm = z.object({
-  discussion: optionalText(60_000),
-  version: z.coerce.number().int().catch(0),
-  was: z.undefined().or(optionalText(60_000)).optional(),
-})
+type Discussion = {discussion: string | null; version: number; was?: string | null | undefined}
 
 /**
  * Saves notes while they are typed, and afterwards until the minutes are confirmed.
@@ -65,7 +60,7 @@ export async function noteDiscussion(
   tx: Tx,
   meetingId: string,
   id: string,
-  {discussion, version, was}: z.output<typeof discussionForm>,
+  {discussion, version, was}: Discussion,
 ): Promise<void> {
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   await assertUnconfirmed(tx, meetingId)
@@ -75,8 +70,6 @@ export async function noteDiscussion(
   if (item.openedAt === null) throw conflict('room.problem.itemNotOpen')
   await items.change(tx, item, {discussion}, 'noted')
 }
-
-export const closingForm = z.object({as: choice(['noted', 'deferred'])})
 
 /**
  * Closes an item without a vote: the meeting took note of it, or deferred it. Deferring needs no quorum.

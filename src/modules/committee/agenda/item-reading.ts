@@ -1,0 +1,58 @@
+// Helpers shared by all pages of an agenda item.
+import type {Deps} from '#core'
+import {idPattern, notFound} from '#lib'
+import {type Ctx, done, formGroup, type Routes} from '#web'
+import type {MeetingRow} from '../meeting/meeting.store.ts'
+import {meetingPath} from '../meeting/meeting.ts'
+import {readSitting} from '../meeting/meeting-file.ts'
+import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {visibleItem} from './agenda-item.store.ts'
+import {itemPath} from './agenda-item.ts'
+
+export type MeetingItem = {row: MeetingRow; item: AgendaItemTable}
+
+export const itemRoute = itemPath({meetingId: ':id', id: ':item'})
+
+async function withItem(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<MeetingItem> {
+  const {item: id = ''} = ctx.params
+  const item = idPattern.test(id) ? await visibleItem(deps.db, ctx.state.caller.ability, row.id, id) : undefined
+  if (!item) throw notFound()
+  return {row, item}
+}
+
+/** The item of the address, if the reader may see it. */
+export const itemOf = async (ctx: Ctx, deps: Deps) => withItem(ctx, deps, await meetingOf(ctx, deps))
+
+/** The same for whoever keeps the meeting. */
+export const editableItemOf = async (ctx: Ctx, deps: Deps) => withItem(ctx, deps, await editableMeetingOf(ctx, deps))
+
+/** The same with what goes on in the room. */
+export async function itemInRoom(ctx: Ctx, deps: Deps) {
+  const {row, item} = await editableItemOf(ctx, deps)
+  return {row, item, sitting: await readSitting(deps, row, ctx.state.caller)}
+}
+
+/** The forms below an item. A form's own messages are under `<messages>.<name>`. */
+export const itemForms = (router: Routes, deps: Deps, messages: string) =>
+  formGroup(router, deps, {
+    messages,
+    keyOf: (name) => `${messages}.${name}`,
+    load: (ctx) => editableItemOf(ctx, deps),
+    above: ({row, item}, t) => [...meetingCrumbs(row, t), {label: item.title, href: itemPath(item)}],
+  })
+
+export const titleAsLead = ({item}: Pick<MeetingItem, 'item'>) => ({lead: item.title})
+
+/** A secretary who enters himself as concerned loses the item at once. He is told so and led to the meeting instead. */
+export async function leadToSavedItem(
+  ctx: Ctx,
+  deps: Deps,
+  item: Pick<AgendaItemTable, 'id' | 'meetingId'>,
+  {flash, created, location}: {flash: string; created?: true; location?: string},
+): Promise<void> {
+  const ability = await deps.abilityOf(ctx.state.caller.actor)
+  if (await visibleItem(deps.db, ability, item.meetingId, item.id))
+    await done(ctx, location ?? itemPath(item), {key: flash}, created)
+  else await done(ctx, location ?? meetingPath(item.meetingId), {key: 'agenda.said.concernsYou'}, created)
+}

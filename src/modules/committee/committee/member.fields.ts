@@ -1,0 +1,77 @@
+// The fields of a member's forms. They depend on how he is named, on his capacity and on the kind of committee.
+import type {Day} from '#thai'
+import {field, type Input} from '#web'
+import {choices, problemAt} from '#web/fields'
+import {letterField, reasonField, versionField} from './committee.fields.ts'
+import type {KindVersion} from './committee-kind.ts'
+import type {Seating} from './member.ts'
+
+const {omissible} = field
+
+const expertise = (values: readonly string[]) =>
+  field.parsedBy(
+    field.checkboxes(values, 'committee.field', {label: 'committee.fields', help: 'committee.fieldsHelp'}),
+    choices(values).refine((chosen) => chosen.length > 0, 'form.required'),
+  )
+
+const detailFields = {
+  name: omissible(field.text(255, {label: 'committee.personName'})),
+  post: field.text(255, {label: 'committee.post', help: 'committee.postHelp', optional: true}),
+  inspector: omissible(field.checkbox({label: 'committee.inspector', optional: true})),
+  accountName: field.text(40, {label: 'committee.accountName', help: 'committee.accountNameHelp', optional: true}),
+  fields: omissible(expertise([])),
+  otherCommittees: omissible(
+    field.integer(0, 99, {label: 'committee.otherCommittees', help: 'committee.otherCommitteesHelp'}),
+  ),
+  ministry: field.text(255, {label: 'committee.ministry', help: 'committee.ministryHelp', optional: true}),
+  localExecutive: omissible(
+    field.radios(['yes', 'no'], 'layout', {label: 'committee.localExecutive', help: 'committee.localExecutiveHelp'}),
+  ),
+}
+
+/** Leaves out the details that this seat does not have. The personnel register knows the ministry of an official. */
+export function detailsFor({way, capacity}: Seating, {expertFields}: KindVersion) {
+  const isExpert = capacity === 'expert' && expertFields.length > 0
+  const ministry = way === 'person' ? field.text(255, {label: 'committee.ministry'}) : detailFields.ministry
+  return {
+    ...(way !== 'person' && {name: null, post: null, accountName: null}),
+    ...(!(way === 'person' && capacity === 'chair') && {inspector: null}),
+    ...(isExpert ? {fields: expertise(expertFields)} : {fields: null, otherCommittees: null}),
+    ministry: capacity === 'elected' ? ministry : null,
+    ...(capacity !== 'local-council' && {localExecutive: null}),
+  }
+}
+
+const toDay = field.date({label: 'committee.toDay', help: 'committee.toDayHelp', optional: true})
+const termFields = {letter: letterField, fromDay: field.date({label: 'committee.fromDay'}), toDay}
+
+export const checkTerm = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
+  fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'committee.problem.endsBeforeItBegins')] : []
+
+export const newMemberFields = {
+  officialId: omissible(field.reference({label: 'committee.officialId'})),
+  positionId: omissible(field.reference({label: 'committee.positionId'})),
+  ...detailFields,
+  replacesId: field.reference({label: 'committee.replacesId', help: 'committee.replacesHelp', optional: true}),
+  ...termFields,
+}
+export type NewMember = Partial<Input<typeof newMemberFields>> & Input<typeof termFields> & {replacesId: string | null}
+
+/** A change cannot replace the person. Only the name of somebody from outside can be corrected. */
+export const memberChangeFields = {...detailFields, ...termFields, version: versionField}
+export type MemberChange = Input<typeof memberChangeFields>
+
+export const renewalFields = {
+  fromDay: field.date({label: 'committee.fromDay', help: 'committee.renewedFromHelp'}),
+  toDay,
+  letter: letterField,
+  version: versionField,
+}
+export type TermRenewal = Input<typeof renewalFields>
+
+export const endFields = {
+  lastDay: field.date({label: 'committee.lastDay', help: 'committee.lastDayHelp'}),
+  reason: reasonField,
+  version: versionField,
+}
+export type MemberEnd = Input<typeof endFields>

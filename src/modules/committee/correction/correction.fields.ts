@@ -1,0 +1,19 @@
+// The fields by which the record of a meeting and a vote are corrected.
+import {field, type Versioned} from '#web'
+import {ticked} from '#web/fields'
+import {hour} from '../meeting/meeting.ts'
+import {countFields, textField} from '../resolution/resolution.fields.ts'
+
+const reason = field.textarea(2000, {label: 'correction.reason'})
+const hourField = (label: string) => field.custom({kind: 'text', label, width: 'short', max: 20}, hour)
+
+export const recordFields = {
+  opened: hourField('correction.record.opened'),
+  ended: hourField('correction.record.ended'),
+  came: field.custom({kind: 'checkboxes', label: 'correction.record.came'}, ticked()),
+  reason,
+}
+export type RecordInput = Versioned<typeof recordFields>
+
+export const voteCorrectionFields = {...countFields, text: textField, reason}
+export type VoteCorrection = Versioned<typeof voteCorrectionFields>

@@ -1,0 +1,53 @@
+// The fields of a watched project, of a visit to it and of a letter about it.
+import type {Problem} from '#lib'
+import type {Day} from '#thai'
+import {field, type Input, type Versioned} from '#web'
+import {choice, choices, problemAt} from '#web/fields'
+import {addressees} from './letter.ts'
+import {findings} from './oversight.ts'
+
+export const projectFields = {
+  fiscalYear: field.integer(2500, 2700),
+  name: field.text(255),
+  agency: field.text(255, {help: 'oversight.field.agencyHelp'}),
+  budgetSource: field.text(255, {help: 'oversight.field.budgetSourceHelp', optional: true}),
+  budget: field.money({}, {optional: true, width: 'medium'}),
+  reason: field.textarea(8000, {help: 'oversight.field.reasonHelp', optional: true, rows: 3}),
+}
+export type ProjectInput = Input<typeof projectFields>
+
+/** Members are ticked by their names. */
+export const membersField = (names: readonly string[]) =>
+  field.custom(
+    {kind: 'checkboxes', options: names.map((value) => ({value, label: value})), optional: true},
+    choices(names),
+  )
+
+export const visitFields = {
+  visitedOn: field.date(),
+  members: membersField([]),
+  others: field.textarea(4000, {help: 'oversight.field.othersHelp', optional: true, rows: 2}),
+  observations: field.textarea(20_000, {help: 'oversight.field.observationsHelp', rows: 8}),
+  found: field.radios(findings, 'oversight.found'),
+}
+export type VisitInput = Input<typeof visitFields>
+
+export const checkVisit = ({visitedOn, members, others}: Partial<VisitInput>, today: Day): Problem[] => [
+  ...(visitedOn && visitedOn > today ? [problemAt('visitedOn', 'oversight.problem.notYet')] : []),
+  ...(members?.length === 0 && others === null ? [problemAt('others', 'oversight.problem.nobodyWent')] : []),
+]
+
+export const letterFields = {
+  addressee: field.custom({kind: 'radios'}, choice(addressees)),
+  letter: field.text(255, {help: 'oversight.field.letterHelp'}),
+  sentOn: field.date(),
+  text: field.textarea(20_000, {rows: 8}),
+}
+export type LetterInput = Input<typeof letterFields>
+
+export const answerFields = {
+  answeredOn: field.date(),
+  answerLetter: field.text(255, {optional: true}),
+  answer: field.textarea(20_000, {rows: 8}),
+}
+export type AnswerInput = Versioned<typeof answerFields>

@@ -1,0 +1,84 @@
+// The fields of a vote, of a dissent and of a task.
+import {field, type Input} from '#web'
+import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
+import type {Seat} from '../meeting/seat.store.ts'
+import type {Remark} from '../minutes/minutes.store.ts'
+import {penaltyChoices} from './penalty.ts'
+import {type VoteWay, voteWays} from './vote.ts'
+
+const choices = ['for', 'against', 'abstain'] as const
+
+/** Each member's vote, in a vote by name. `tallyOf` says whose is missing. */
+export const choiceRows = (way: VoteWay, seats: readonly Seat[]) =>
+  field.rows({
+    keys: way === 'by-name' ? seats.map(({id}) => id) : [],
+    nameOf: (_, memberId) => `choice-${memberId}`,
+    fieldsOf(memberId) {
+      const values = {name: seats.find(({id}) => id === memberId)?.name ?? ''}
+      const radios = field.radios(choices, 'resolution.choice', {label: 'resolution.field.member', values})
+      return {choice: field.parsedBy(radios, optionalChoice(choices).catch(null))}
+    },
+  })
+
+/** Which of them must be filled in depends on the way of voting, so `tallyOf` checks that. */
+export const countFields = {
+  way: field.hidden(choice(voteWays)),
+  choices: choiceRows('assent', []),
+  for: field.custom({kind: 'number', label: 'resolution.choice.for'}, optionalWholeNumber(0, 200)),
+  against: field.custom(
+    {kind: 'number', label: 'resolution.choice.against', help: 'resolution.field.abstainHelp'},
+    optionalWholeNumber(0, 200),
+  ),
+  casting: field.select(['for', 'against'], 'resolution.choice', {
+    help: 'resolution.field.castingHelp',
+    blank: 'resolution.field.noCasting',
+    optional: true,
+  }),
+}
+
+/** Hides the fields that a way of voting does not have. */
+export const countWidgets = (way: VoteWay) => ({
+  ...((way === 'assent' || way === 'by-name') && {for: null, against: null}),
+  ...(way === 'assent' && {casting: null}),
+})
+
+export const textField = field.textarea(20_000, {rows: 5})
+
+export const voteFields = {
+  ...countFields,
+  text: field.parsedBy(textField, optionalText(20_000)),
+  penalty: field.custom(
+    {
+      kind: 'radios',
+      help: 'resolution.field.penaltyHelp',
+      options: penaltyChoices.map((value) => ({value, label: value})),
+    },
+    optionalChoice(penaltyChoices),
+  ),
+}
+export type VoteInput = Input<typeof voteFields>
+
+/** What the meeting answers to each remark on the minutes that it confirms. */
+export const answerRows = (remarks: readonly Remark[]) =>
+  field.rows({
+    keys: remarks.map(({id}) => id),
+    nameOf: (_, remarkId) => `answer-${remarkId}`,
+    fieldsOf(remarkId) {
+      const {memberName: name = '', text = ''} = remarks.find(({id}) => id === remarkId) ?? {}
+      const messages = {label: 'resolution.field.remark', help: 'resolution.field.remarkHelp', values: {name, text}}
+      return {answer: field.textarea(8000, {...messages, optional: true, rows: 2})}
+    },
+  })
+
+export const dissentFields = {
+  memberId: field.reference({label: 'resolution.dissent.member'}),
+  reason: field.textarea(8000, {label: 'resolution.dissent.reason'}),
+}
+export type DissentInput = Input<typeof dissentFields>
+
+export const taskFields = {
+  what: field.textarea(2000, {label: 'resolution.task.what'}),
+  who: field.text(240, {label: 'resolution.task.who'}),
+  dueOn: field.date({label: 'resolution.task.dueOn', optional: true}),
+}
+export type TaskInput = Input<typeof taskFields>
