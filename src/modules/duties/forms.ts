@@ -1,18 +1,18 @@
 // What the forms of this module share.
+
 import type {Deps, Translate} from '#core'
 import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
-import {itemPath} from './duty.ts'
+import {choices} from '#web/fields'
+import {type ItemTable, itemPath} from './duty.ts'
 import {type OpenedItem, openedItem} from './year/opened.ts'
 
 /** The forms below a year or an item. @param messages where the labels of their fields are */
 export const dutyForms = (router: Routes, deps: Deps, messages: 'duty' | 'dutyItem') =>
-  formGroup<{above: Crumb[]}>(router, deps, {messages, above: ({above}) => above})
+  formGroup<{above: Crumb[]}>(router, deps, {messages, flashOf: () => 'dutyItem.said', above: ({above}) => above})
 
 export const reasonFields = (extras?: {help: string; values?: {title: string}}) => ({
   reason: field.textarea(2000, extras),
 })
-
-export const saved = () => ({key: 'dutyItem.said'})
 
 /** The part of a form that puts it at the address of an item. */
 export const ofItem = (deps: Deps, name: string, action: 'answer' | 'edit') => ({
@@ -24,5 +24,23 @@ export const ofItem = (deps: Deps, name: string, action: 'answer' | 'edit') => (
     lead: `${item.code} ${item.title}`,
     verb: t('dutyItem.save'),
   }),
-  flash: saved,
 })
+
+export const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
+
+/** The demands of an item, ticked by their places. Its value lists those that are met. */
+export function metField(demands: readonly string[]) {
+  const options = demands.map((label, at) => ({value: String(at), label}))
+  return field.custom(
+    {kind: 'checkboxes', label: 'dutyItem.field.met', options, optional: true},
+    choices(options.map(({value}) => value)).transform((ticks) =>
+      demands.filter((_, at) => ticks.includes(String(at))),
+    ),
+  )
+}
+
+/** The places of the demands that are met. */
+export function ticksOf(item: ItemTable): number[] {
+  const met: string[] = JSON.parse(item.met)
+  return demandsOf(item).flatMap((demand, at) => (met.includes(demand) ? [at] : []))
+}

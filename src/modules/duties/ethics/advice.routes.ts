@@ -4,7 +4,6 @@ import {notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
 import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
 import {provinceFor} from '../duty.store.ts'
-import {saved} from '../forms.ts'
 import {advise, ask} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
 import {ethicsPath, questionPath, questionSubject, standardsOn} from './ethics.ts'
@@ -31,7 +30,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => ({title: t('advice.ask'), lead: t('advice.askLead'), verb: t('advice.ask')}),
     fields: {question: field.textarea(most, {label: 'advice.question', rows: 6})},
     run: (tx, unitId, {question}) => ask(tx, unitId, question),
-    flash: () => ({key: 'advice.asked'}),
+    flash: 'advice.asked',
     created: true,
   })
   router.get(questionPath(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
@@ -47,7 +46,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
     values: (row) => row,
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => advise(tx, id, version, input),
-    flash: saved,
+    flash: 'dutyItem.said',
   })
 }
 

@@ -6,7 +6,6 @@ import {officialPath} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {type Ctx, field, formGroup, listPage, type Routes, show, translatorFor} from '#web'
 import {choice, thaiDate} from '#web/fields'
-import {saved} from '../forms.ts'
 import {breaches, officialsNamed} from './ethics.store.ts'
 import {type BreachTable, breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 
@@ -70,11 +69,11 @@ export function breachRoutes(router: Routes, deps: Deps): void {
       values: ({row}) => row ?? {},
       async run(tx, {row, of}, {reason, ...input}, {version}) {
         if (!row) return breaches.add(tx, 'edit', {...input, ...of})
-        const held = await breaches.lockForUpdate(tx, row.id, 'edit', version)
-        return breaches.change(tx, held, {...input, reason, retractedOn: reason && (held.retractedOn ?? tx.today)})
+        const locked = await breaches.lockForUpdate(tx, row.id, 'edit', version)
+        return breaches.change(tx, locked, {...input, reason, retractedOn: reason && (locked.retractedOn ?? tx.today)})
       },
       redirect: () => breachesPath,
-      flash: saved,
+      flash: 'dutyItem.said',
     })
 }
 

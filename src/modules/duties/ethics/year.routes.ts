@@ -5,7 +5,7 @@ import {showIssued} from '#services/documents'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
 import {flag, thaiDate} from '#web/fields'
-import {dutyForms, saved} from '../forms.ts'
+import {dutyForms} from '../forms.ts'
 import {dueIn} from '../list/list.ts'
 import {type OpenedYear, openedYear} from '../year/opened.ts'
 import {
@@ -35,7 +35,6 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       lead: t(`ethics.lead.${name}`),
       verb: t('dutyItem.save'),
     }),
-    flash: saved,
   })
   /** A day that fits the year and does not lie ahead. */
   const pastDay = (fits: (day: Day) => boolean, error: string) =>

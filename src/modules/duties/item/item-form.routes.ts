@@ -1,14 +1,13 @@
-import {z} from 'zod'
-import {assertUnchanged, type Deps, type Reader, transact} from '#core'
+import {assertUnchanged, type Deps, type Reader} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearEnd} from '#thai'
-import {callerOf, type FieldDefinition, field, formPage, formRoute, type Routes, show} from '#web'
-import {choices, flag, optionalText, readForm, requiredText} from '#web/fields'
-import {dutyPath, type ItemTable, itemPath} from '../duty.ts'
-import {dutyForms, ofItem, reasonFields, saved} from '../forms.ts'
+import {type Ctx, field, type Routes} from '#web'
+import {optionalText, requiredText} from '#web/fields'
+import {dutyPath, itemPath} from '../duty.ts'
+import {demandsOf, dutyForms, metField, ofItem, reasonFields, ticksOf} from '../forms.ts'
 import {doubted} from '../list/doubt.ts'
 import {works} from '../works.ts'
-import {type OpenedItem, type OpenedYear, openedYear} from '../year/opened.ts'
+import {type OpenedItem, type OpenedYear, openedItem, openedYear} from '../year/opened.ts'
 import {addItem, answerItem, changeItem, reopenItem, waiveItem} from './item.actions.ts'
 import {type Owner, ownerOptions, possibleOwners} from './owner.store.ts'
 
@@ -33,32 +32,6 @@ const withOwners = async ({deps, duty}: OpenedYear) => ({
   ownerId: ownerField(await possibleOwners(deps.db, duty.unitId, deps.clock.today())),
 })
 
-const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
-
-async function answerForm(opened: OpenedItem, db: Reader = opened.deps.db) {
-  if (await hasOwnAnswer(db, opened)) throw notFound()
-  const {item} = opened
-  const demands = demandsOf(item)
-  const met = JSON.parse(item.met) as string[]
-  const options = demands.map((label, at) => ({value: String(at), label}))
-  const check = {name: 'met', kind: 'checkboxes', label: 'dutyItem.field.met', options, optional: true} as const
-  const done = {
-    name: 'done',
-    kind: 'checkbox',
-    label: 'dutyItem.done',
-    help: 'dutyItem.doneHelp',
-    optional: true,
-  } as const
-  const fields: FieldDefinition[] = [
-    ...(demands.length > 0 ? [check] : []),
-    {name: 'answer', kind: 'textarea', label: 'dutyItem.field.answer', optional: true, max: 8000, rows: 6},
-    ...(item.recordOn ? [] : [done]),
-  ]
-  const ticks = options.filter(({label}) => met.includes(label)).map(({value}) => value)
-  const input = z.object({met: choices(options.map(({value}) => value)), answer: optionalText(8000), done: flag()})
-  return {fields, input, values: {met: ticks, answer: item.answer, done: item.state === 'done' ? 'yes' : null}}
-}
-
 export function itemFormRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'dutyItem')
   form('item', {
@@ -70,15 +43,14 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
     values: ({duty}) => ({dueOn: fiscalYearEnd(duty.fiscalYear)}),
     run: (tx, {duty}, input) => addItem(tx, duty.id, input),
     redirect: itemPath,
-    flash: saved,
     created: true,
   })
   form('edit', {
     ...ofItem(deps, 'edit', 'edit'),
     fields: {
       ...itemFields,
-      title: itemFields.title as field.Field<string | null>,
-      demands: itemFields.demands as field.Field<string[] | null>,
+      title: field.omissible(itemFields.title),
+      demands: field.omissible(itemFields.demands),
     },
     adapt: async (opened) => ({
       ...(await withOwners(opened)),
@@ -88,7 +60,28 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {item}, {title, demands, ...input}, {version}) =>
       changeItem(tx, item.id, version, {...input, title: title ?? item.title, demands: demands ?? []}),
   })
-  answerRoute(router, deps)
+  form('answer', {
+    ...ofItem(deps, 'answer', 'answer'),
+    async load(ctx: Ctx) {
+      const opened = await openedItem(ctx, deps, 'answer')
+      if (await hasOwnAnswer(deps.db, opened)) throw notFound()
+      return opened
+    },
+    fields: {
+      met: metField([]),
+      answer: field.textarea(8000, {optional: true, rows: 6}),
+      done: field.checkbox({label: 'dutyItem.done', help: 'dutyItem.doneHelp', optional: true}),
+    },
+    adapt: ({item}) => ({met: metField(demandsOf(item))}),
+    widgets: ({item}) => ({met: demandsOf(item).length > 0 ? {} : null, done: item.recordOn ? null : {}}),
+    values: ({item}) => ({met: ticksOf(item), answer: item.answer, done: item.state === 'done'}),
+    model: async ({item, duty, t}, {page}) => (demandsOf(item).length > 0 ? doubted(await page(), duty, t) : page()),
+    run(tx, {item}, input, {version}) {
+      // the ticks count the demands as they were on the page
+      assertUnchanged(item, version)
+      return answerItem(tx, item.id, item.version, input)
+    },
+  })
   form('waiver', {
     ...ofItem(deps, 'waiver', 'edit'),
     fields: reasonFields({help: 'dutyItem.waiverHelp'}),
@@ -97,34 +90,5 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
   form('reopening', {
     ...ofItem(deps, 'reopening', 'answer'),
     run: (tx, {item}, _, {version}) => reopenItem(tx, item.id, version),
-  })
-}
-
-/** Not a declared form, since a doubt about the list stands above it. */
-function answerRoute(router: Routes, deps: Deps): void {
-  const {path, load, page} = ofItem(deps, 'answer', 'answer')
-  formRoute(router, {
-    path,
-    async show(ctx, formState) {
-      const opened = await load(ctx)
-      const {item, duty, t, above} = opened
-      const {fields, values} = await answerForm(opened)
-      const place = {...page(opened, t), above, action: ctx.path, back: itemPath(item.id), version: item.version}
-      const shown = formPage(place, fields, formState, t, values)
-      show(ctx, deps, 'form', demandsOf(item).length > 0 ? doubted(shown, duty, t) : shown, formState.status)
-    },
-    async submit(ctx) {
-      const opened = await load(ctx)
-      const {item} = opened
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        const {met, ...input} = readForm((await answerForm(opened, tx.db)).input, ctx.state.body)
-        // the ticks count the demands as they were on the page
-        assertUnchanged(item, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
-        const ticked = demandsOf(item).filter((_, at) => met.includes(String(at)))
-        await answerItem(tx, item.id, item.version, {...input, met: ticked})
-        return itemPath(item.id)
-      })
-      return {location, flash: saved()}
-    },
   })
 }

@@ -1,91 +1,97 @@
 // All items of a year at once: their addresses and scores, and publishing those that are ready.
-import {z} from 'zod'
-import {type Deps, transact} from '#core'
+
+import type {Deps} from '#core'
+import {once} from '#lib'
 import {formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  listPage,
-  type Routes,
-  show,
-} from '#web'
-import {choices, flag, optionalText, readForm} from '#web/fields'
+import {type Ctx, field, listPage, type Routes, show} from '#web'
+import {choices, optionalText} from '#web/fields'
 import {itemsOf} from '../duty.store.ts'
-import {dutyPath, type ItemTable, itemPath} from '../duty.ts'
+import {type ItemTable, itemPath} from '../duty.ts'
+import {demandsOf, dutyForms} from '../forms.ts'
 import {doubtOf} from '../list/doubt.ts'
-import {openedYear} from '../year/opened.ts'
+import {type OpenedYear, openedYear} from '../year/opened.ts'
 import {produce, publishAll, seenField} from './disclosure.actions.ts'
 import {standingOf} from './disclosure.store.ts'
 import {disclosurePath, disclosuresPath, isOwed, openPath, publicationPath} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
+const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
+
+const itemsField = (codes: readonly string[]) =>
+  field.custom(
+    {kind: 'checkboxes', label: 'openness.ready'},
+    choices(codes).refine((chosen) => chosen.length > 0, 'openness.problem.none'),
+  )
+
 export function opennessYearRoutes(router: Routes, deps: Deps): void {
   router.get(disclosuresPath(':id'), (ctx) => showAll(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = dutyForms(router, deps, 'duty')
+  form('publication', {
     path: publicationPath(':id'),
-    show: (ctx, formState) => showReady(ctx, deps, formState),
-    async submit(ctx) {
-      const {duty} = await openedYear(ctx, deps, 'edit', 'openness')
-      const some = choices((await itemsOf(deps.db, duty.id)).map(({code}) => code))
-      const input = z.object({
-        items: some.refine((codes) => codes.length > 0, 'openness.problem.none'),
-        checked: flag(),
-        seen: optionalText(20_000),
-      })
-      const {items: codes, ...values} = readForm(input, ctx.state.body)
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        const ids = (await itemsOf(tx.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
-        await publishAll(tx, deps, ids, values)
-        return dutyPath(duty.id)
-      })
-      return {location, flash: {key: 'openness.said.all', values: {count: codes.length}}}
+    async load(ctx) {
+      const year = await openedYear(ctx, deps, 'edit', 'openness')
+      // drawn only when the form is shown
+      return {...year, previews: once(() => previewsOf(year))}
     },
+    fields: {
+      items: itemsField([]),
+      checked: field.checkbox({label: 'openness.checked', help: 'openness.help.checked', optional: true}),
+      seen: field.hidden(optionalText(20_000)),
+    },
+    adapt: async ({duty}) => ({items: itemsField((await itemsOf(deps.db, duty.id)).map(({code}) => code))}),
+    async widgets({previews}) {
+      const {ready} = await previews()
+      const options = ready.map(({item}) => ({
+        value: item.code,
+        label: nameOf(item),
+        help: demandsOf(item).join(' · '),
+      }))
+      return {items: {options}}
+    },
+    // what was withdrawn goes out again only when somebody ticks it
+    values: async ({previews}) => ({
+      items: (await previews()).ready.filter(({latest}) => !latest).map(({item}) => item.code),
+    }),
+    async page({previews}, t) {
+      const {ready} = await previews()
+      return {
+        title: t('openness.way.all'),
+        lead: t(ready.length > 0 ? 'openness.lead.all' : 'openness.noneReady'),
+        verb: t('openness.verb.pages'),
+        hidden: [seenField(ready.map(({parts}) => parts))],
+      }
+    },
+    view: 'duties/openness/publish-all',
+    async model({previews, duty, t}, {page}) {
+      const {ready, empty} = await previews()
+      const items = empty.map(({item}) => ({text: nameOf(item), href: disclosurePath(item.id, 'pages')}))
+      return {
+        ...(await page()),
+        doubt: doubtOf(duty, t),
+        ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
+        lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
+      }
+    },
+    async run(tx, {duty}, {items: codes, ...input}) {
+      const ids = (await itemsOf(tx.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
+      await publishAll(tx, deps, ids, input)
+      return codes.length
+    },
+    flash: (count) => ({key: 'openness.said.all', values: {count}}),
   })
 }
 
-const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
-
-async function showReady(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {duty, above, t} = await openedYear(ctx, deps, 'edit', 'openness')
+/** What would be published today of the items that are still owed. */
+async function previewsOf({deps, duty}: OpenedYear) {
   const waiting = (await standingOf(deps.db, duty.id)).filter(
     ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
   )
-  const made = []
-  for (const each of waiting) made.push({...each, parts: await produce(deps, deps.db, each.item, duty.fiscalYear)})
-  const ready = made.filter(({parts}) => parts.length > 0)
-  const empty = made.filter(({parts}) => parts.length === 0)
-  const options = ready.map(({item}) => ({
-    value: item.code,
-    label: nameOf(item),
-    help: (JSON.parse(item.demands) as string[]).join(' · '),
-  }))
-  const fields: FieldDefinition[] = [
-    {name: 'items', kind: 'checkboxes', label: 'openness.ready', options},
-    {name: 'checked', kind: 'checkbox', label: 'openness.checked', help: 'openness.help.checked', optional: true},
-  ]
-  const place = {
-    title: t('openness.way.all'),
-    above,
-    lead: t(ready.length > 0 ? 'openness.lead.all' : 'openness.noneReady'),
-    verb: t('openness.verb.pages'),
-    action: ctx.path,
-    back: dutyPath(duty.id),
-    hidden: [seenField(ready.map(({parts}) => parts))],
+  const previews = []
+  for (const each of waiting) previews.push({...each, parts: await produce(deps, deps.db, each.item, duty.fiscalYear)})
+  return {
+    ready: previews.filter(({parts}) => parts.length > 0),
+    empty: previews.filter(({parts}) => parts.length === 0),
   }
-  // what was withdrawn goes out again only when somebody ticks it
-  const values = {items: ready.filter(({latest}) => !latest).map(({item}) => item.code)}
-  const items = empty.map(({item}) => ({text: nameOf(item), href: disclosurePath(item.id, 'pages')}))
-  const page = {
-    ...formPage(place, fields, formState, t, values),
-    doubt: doubtOf(duty, t),
-    ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
-    lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
-  }
-  show(ctx, deps, 'duties/openness/publish-all', page, formState.status)
 }
 
 async function showAll(ctx: Ctx, deps: Deps): Promise<void> {

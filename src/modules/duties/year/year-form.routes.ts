@@ -2,22 +2,8 @@ import {z} from 'zod'
 import {can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {
-  type Ctx,
-  changing,
-  type FieldDefinition,
-  type FormPlace,
-  type FormState,
-  type FormValues,
-  field,
-  formPage,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {optionalThaiDate, readForm, requiredText, ticked} from '#web/fields'
+import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {ticked} from '#web/fields'
 import {itemsOf, provinceFor} from '../duty.store.ts'
 import {type DutyKind, dutiesPath, dutyKinds, dutyPath, dutySubject} from '../duty.ts'
 import {dutyForms, reasonFields} from '../forms.ts'
@@ -25,14 +11,9 @@ import {assignItems} from '../item/item.actions.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 import {isOrphan} from '../item/standing.ts'
-import {differences, listFor} from '../list/list.ts'
+import {differences, type List, listFor} from '../list/list.ts'
 import {type OpenedYear, openedYear} from './opened.ts'
 import {closeDuty, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
-
-const version = z.coerce.number().int().catch(0)
-const change = changing(async (ctx, deps) => (await openedYear(ctx, deps, 'edit')).duty, dutyPath, 'duty.said.')
-
-type Form = {fields?: FieldDefinition[]; values?: FormValues; place?: Partial<FormPlace>; told?: string[]}
 
 const wordsOf = (name: string, t: Translate) => ({
   title: t(`duty.way.${name}`),
@@ -40,21 +21,12 @@ const wordsOf = (name: string, t: Translate) => ({
   verb: t(`duty.way.${name}`),
 })
 
-/** A form at the year's address; `told` stands above it. */
-const shown = (deps: Deps, name: string, of: (opened: OpenedYear) => Promise<Form>) => ({
-  path: `${dutyPath(':id')}/${name}`,
-  async show(ctx: Ctx, formState: FormState) {
-    const opened = await openedYear(ctx, deps, 'edit')
-    const {duty, t, above} = opened
-    const {fields = [], values, place, told = []} = await of(opened)
-    const back = dutyPath(duty.id)
-    const usual = {...wordsOf(name, t), above, action: `${back}/${name}`, back}
-    const page = formPage({...usual, ...place}, fields, formState, t, values)
-    const notice = {tone: 'attention', title: null, text: null, items: told.map((text) => ({text, href: null}))}
-    const refused = page.refused ?? (told.length > 0 && formState.problems.length === 0 ? notice : null)
-    show(ctx, deps, 'form', {...page, refused}, formState.status)
-  },
-})
+/** Puts notes above a form, unless that was refused. */
+async function withNotes({page, state}: ShownForm, notes: readonly string[]) {
+  const model = await page()
+  const notice = {tone: 'attention', title: null, text: null, items: notes.map((text) => ({text, href: null}))}
+  return {...model, refused: model.refused ?? (notes.length > 0 && state.problems.length === 0 ? notice : null)}
+}
 
 export function yearFormRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'duty')
@@ -77,38 +49,71 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
     }),
     run: (tx, {unitId}, input) => openDuty(tx, deps, {...input, unitId}),
     redirect: dutyPath,
-    flash: () => ({key: 'duty.said.opened'}),
+    flash: 'duty.said.opened',
     created: true,
   })
-  formRoute(router, {
-    ...shown(deps, 'owners', (opened) => ownersForm(opened)),
-    submit: (ctx) =>
-      change(ctx, deps, 'assigned', (tx, id) => {
-        const input = z.object({items: ticked(), ownerId: requiredText(26), dueOn: optionalThaiDate()})
-        const {items, ownerId, dueOn} = readForm(input, ctx.state.body)
-        return assignItems(tx, id, items, ownerId, dueOn)
-      }),
+  const ofYear = (name: string) => ({
+    path: `${dutyPath(':id')}/${name}`,
+    load: (ctx: Ctx) => openedYear(ctx, deps, 'edit'),
+    page: (_: unknown, t: Translate) => wordsOf(name, t),
   })
-  formRoute(router, {
-    ...shown(deps, 'list', (opened) => listForm(opened)),
-    submit: (ctx) => change(ctx, deps, 'relisted', (tx, id) => takeOverList(tx, deps, id, `${ctx.state.body.seen}`)),
+  const itemsToAssign = async ({duty}: OpenedYear) =>
+    (await standingOfYear(deps.db, duty.id)).filter(({state}) => state !== 'dropped')
+  form('owners', {
+    ...ofYear('owners'),
+    fields: {
+      ownerId: field.reference({label: 'dutyItem.field.owner'}),
+      dueOn: field.date({label: 'dutyItem.field.dueOn', help: 'duty.keepsDays', optional: true}),
+      items: field.custom({kind: 'checkboxes', label: 'duty.items'}, ticked()),
+    },
+    widgets: async (year) => ({
+      ownerId: {options: ownerOptions(await possibleOwners(deps.db, year.duty.unitId, deps.clock.today()))},
+      items: {
+        options: (await itemsToAssign(year)).map(({id, code, title, owner}) => ({
+          value: id,
+          label: `${code} ${title}`,
+          ...(owner && {help: owner}),
+        })),
+      },
+    }),
+    async values(year) {
+      const items = await itemsToAssign(year)
+      return {items: items.every(isOrphan) ? [] : items.filter(isOrphan).map(({id}) => id)}
+    },
+    run: (tx, {duty}, {items, ownerId, dueOn}) => assignItems(tx, duty.id, items, ownerId, dueOn),
+    flash: 'duty.said.assigned',
   })
-  formRoute(router, {
-    ...shown(deps, 'closing', async ({duty, t}) => ({
-      told: (await hindrancesOf(deps, deps.db, duty)).map(({key, values}) => t(key, values)),
-      place: {version: duty.version},
-    })),
-    submit: (ctx) =>
-      change(ctx, deps, 'closed', (tx, id) => closeDuty(tx, deps, id, version.parse(ctx.state.body.version))),
+  form('list', {
+    ...ofYear('list'),
+    fields: {seen: field.hidden(z.unknown().transform(String))},
+    async model(year, shown) {
+      const list = listFor(deps, year.duty.kind, year.duty.fiscalYear)
+      // a refused form shows the list as it is now, so it must not carry the mark that was sent
+      const hidden = [{name: 'seen', value: list.head.listHash}]
+      return {...(await withNotes(shown, await listChanges(year, list))), hidden}
+    },
+    run: (tx, {duty}, {seen}) => takeOverList(tx, deps, duty.id, seen),
+    flash: 'duty.said.relisted',
+  })
+  form('closing', {
+    ...ofYear('closing'),
+    version: ({duty}) => duty.version,
+    async model({duty, t}, shown) {
+      const hindrances = await hindrancesOf(deps, deps.db, duty)
+      return withNotes(
+        shown,
+        hindrances.map(({key, values}) => t(key, values)),
+      )
+    },
+    run: (tx, {duty}, _, {version}) => closeDuty(tx, deps, duty.id, version),
+    flash: 'duty.said.closed',
   })
   form('reopening', {
-    path: `${dutyPath(':id')}/reopening`,
-    load: (ctx) => openedYear(ctx, deps, 'edit'),
-    page: (_, t) => wordsOf('reopening', t),
+    ...ofYear('reopening'),
     fields: reasonFields(),
     version: ({duty}) => duty.version,
     run: (tx, {duty}, {reason}, {version}) => reopenDuty(tx, duty.id, version, reason),
-    flash: () => ({key: 'duty.said.reopened'}),
+    flash: 'duty.said.reopened',
   })
 }
 
@@ -120,34 +125,12 @@ async function editableKinds(ctx: Ctx, {db}: Deps) {
   return {unitId, kinds, above: [{label: translatorFor(ctx)('duty.many'), href: dutiesPath}]}
 }
 
-async function ownersForm({deps: {db, clock}, duty}: OpenedYear): Promise<Form> {
-  const all = (await standingOfYear(db, duty.id)).filter(({state}) => state !== 'dropped')
-  const options = all.map(({id, code, title, owner}) => ({
-    value: id,
-    label: `${code} ${title}`,
-    ...(owner && {help: owner}),
-  }))
-  const owners = ownerOptions(await possibleOwners(db, duty.unitId, clock.today()))
-  return {
-    fields: [
-      {name: 'ownerId', kind: 'select', label: 'dutyItem.field.owner', options: owners},
-      {name: 'dueOn', kind: 'date', label: 'dutyItem.field.dueOn', help: 'duty.keepsDays', optional: true},
-      {name: 'items', kind: 'checkboxes', label: 'duty.items', options},
-    ],
-    values: {items: all.every(isOrphan) ? [] : all.filter(isOrphan).map(({id}) => id)},
-  }
-}
-
-async function listForm({deps, duty, t}: OpenedYear): Promise<Form> {
-  const list = listFor(deps, duty.kind, duty.fiscalYear)
+async function listChanges({deps, duty, t}: OpenedYear, list: List): Promise<string[]> {
   const {added, kept, gone} = differences(await itemsOf(deps.db, duty.id), list)
   const say = (what: string) => (item: {code: string; title: string}) =>
     t(`duty.change.${what}`, {code: item.code, title: item.title})
   const changed = kept.flatMap(({otherwise, listed}) => (otherwise ? [listed] : []))
-  const told = [...added.map(say('added')), ...changed.map(say('changed')), ...gone.map(say('gone'))]
-  const others = list.head.more === duty.more ? [] : [t('duty.change.more')]
-  return {
-    told: told.length + others.length > 0 ? [...told, ...others] : [t('duty.change.none')],
-    place: {hidden: [{name: 'seen', value: list.head.listHash}]},
-  }
+  const changes = [...added.map(say('added')), ...changed.map(say('changed')), ...gone.map(say('gone'))]
+  if (list.head.more !== duty.more) changes.push(t('duty.change.more'))
+  return changes.length > 0 ? changes : [t('duty.change.none')]
 }

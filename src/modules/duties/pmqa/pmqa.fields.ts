@@ -1,0 +1,87 @@
+// The fields of the self-assessment's forms.
+import {hash} from 'node:crypto'
+import {z} from 'zod'
+import {optionalDecimal} from '#modules/performance'
+import {field, type Option} from '#web'
+import {optionalChoice, optionalText} from '#web/fields'
+import {type Profile, profileParts} from './pmqa.ts'
+import {formatScore, highestScore} from './score.ts'
+import type {Criterion, Standing} from './standing.ts'
+
+export const profileFields = Object.fromEntries(
+  profileParts.map((name) => [name, field.textarea(4000, {optional: name !== 'mission'})]),
+) as Record<keyof Profile, field.Field<string | null>>
+
+const numbersOf = (list: readonly unknown[]) => list.map((_, at) => String(at + 1))
+
+/** A row for each category, by its number. */
+export const ownerRows = (categories: readonly string[], options: readonly Option[]) =>
+  field.rows({
+    keys: numbersOf(categories),
+    nameOf: (_, number) => `category-${number}`,
+    fieldsOf(key) {
+      const values = {number: Number(key), title: categories[Number(key) - 1] ?? ''}
+      const widget = {kind: 'select', label: 'pmqa.categoryNamed', blank: 'pmqa.asItIs', options, values} as const
+      return {ownerId: field.custom(widget, optionalChoice(options.map(({value}) => value)))}
+    },
+  })
+
+/** A row for each item, in the order of the list. */
+export const scoreRows = (year?: Pick<Standing, 'marks' | 'own'>) =>
+  field.rows({
+    keys: numbersOf(year?.marks.items ?? []),
+    nameOf: (_, number) => `score-${number}`,
+    fieldsOf(key) {
+      const {code = '', title = ''} = year?.marks.items[Number(key) - 1] ?? {}
+      const values = {code, title, score: formatScore(year?.own.items.get(code) ?? 0)}
+      const widget = {kind: 'number', label: 'pmqa.itemNamed', help: 'pmqa.help.score', values, optional: true} as const
+      const max = year ? highestScore(year.marks.levels) : 0
+      return {score: field.custom(widget, optionalDecimal({places: 2, min: 0, max}))}
+    },
+  })
+
+export const assessorFields = {
+  assessedOn: field.date(),
+  assessorNote: field.textarea(4000, {optional: true}),
+  scores: scoreRows(),
+}
+
+const markOf = (point: string): string => hash('sha256', point).slice(0, 8)
+
+/** By its words, so that a form sent after the list has changed ticks no other check point. */
+export const pointField = (point: string): string => `point-${markOf(point)}`
+
+/** A row for each check point, in the order of the levels. The action checks what was chosen. */
+export function claimRows(checks: Criterion['checks'], levels: Standing['levels']) {
+  const points = checks.flatMap((level, at) => level.map(({point}) => ({point, level: levels[at]?.name ?? ''})))
+  return field.rows({
+    keys: points.map(({point}) => markOf(point)),
+    nameOf: (_, mark) => `point-${mark}`,
+    fieldsOf(mark) {
+      const values = points.find(({point}) => markOf(point) === mark) ?? {}
+      const widget = {kind: 'select', label: 'pmqa.check', values, blank: 'pmqa.point.unmet'} as const
+      return {
+        by: field.custom(
+          widget,
+          z.unknown().transform((by) => String(by ?? '')),
+        ),
+      }
+    },
+  })
+}
+
+/** It may stay empty until the item is done. */
+const answerPart = (name: string) =>
+  field.parsedBy(
+    field.textarea(8000, {label: `pmqa.part.${name}`, help: `pmqa.help.${name}`, rows: 7}),
+    optionalText(8000),
+  )
+
+export const answerFields = {
+  approach: answerPart('approach'),
+  deployment: answerPart('deployment'),
+  outcome: answerPart('outcome'),
+  claims: claimRows([], []),
+  ties: field.checkboxes(profileParts, 'duty.field', {optional: true}),
+  done: field.checkbox({label: 'pmqa.done', optional: true}),
+}
