@@ -23,7 +23,7 @@ test('the secretary finds a remark on minutes on his first page until he has ans
 })
 
 test('a remark on an item that concerns the secretary does not wait for him, because he may not read it', async (t) => {
-  const {secretary, members, meeting} = await heldMeeting(t, {items: []})
+  const {deps, secretary, members, meeting} = await heldMeeting(t, {items: []})
   const [chair] = members
   if (!chair) return t.fail()
   const minutes = `${meeting}/minutes`
@@ -35,4 +35,7 @@ test('a remark on an item that concerns the secretary does not wait for him, bec
   const itemId = (await chair.client.getJson(minutes)).json().document.parts[3].items[0].itemId
   await send(t, chair.client, `${minutes}/remarks`, {itemId, text: 'ขอให้เพิ่มเหตุผล'})
   t.false((await secretary.get('/')).text.includes('#remarks'))
+  const {id} = await deps.db.selectFrom('minutesComment').select('id').executeTakeFirstOrThrow()
+  const answered = await secretary.post(`${minutes}/remarks/${id}/answer`, {answer: 'ไม่แก้ไข', version: '1'})
+  t.is(answered.status, 404, 'nor can he answer it unseen')
 })

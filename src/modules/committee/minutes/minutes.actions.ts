@@ -108,6 +108,7 @@ export async function answerRemark(
   const {row} = await editableMinutes(tx, meetingId, null)
   const remark = await remarks.locked(tx, commentId, null)
   if (remark.minutesId !== row.id) throw notFound()
+  if (remark.itemId && !(await visibleItem(tx.db, tx.ability, meetingId, remark.itemId))) throw notFound()
   assertUnchanged(remark, version)
   await remarks.change(tx, remark, {answer}, 'answered', {unitId: row.unitId})
 }
