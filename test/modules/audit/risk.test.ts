@@ -8,14 +8,14 @@ import {
   type Factor,
   factorKeys,
   levelOf,
-  newBasis,
   riskOf,
   shippedBasis,
 } from '#modules/audit/plan/planning-basis.ts'
 import {workingDaysOf} from '#modules/audit/plan/working-days.ts'
-import {meanRisk, newOpinion, sayRisk} from '#modules/audit/risk/risk-assessment.ts'
+import {basisFields, checkBasis, type NewBasis, opinionFields} from '#modules/audit/risk/risk-assessment.fields.ts'
+import {meanRisk, sayRisk} from '#modules/audit/risk/risk-assessment.ts'
 import {calendarOf} from '#thai'
-import {zodProblems} from '#web/fields'
+import {readInput} from '#web/forms/field-set.ts'
 
 type Scores = Record<(typeof factorKeys)[number], number>
 
@@ -95,10 +95,15 @@ const typedBasis = (of: readonly number[], more: Record<string, unknown> = {}) =
   ...more,
 })
 
-const told = (input: object) => {
-  const read = newBasis.safeParse(input)
-  return read.success ? [] : zodProblems(read.error)
+const told = (body: Record<string, unknown>) => {
+  const {partial, problemsWith} = readInput<NewBasis>(basisFields, {body})
+  return problemsWith(checkBasis(partial))
 }
+
+const wrongInOpinion = (scale: 3 | 5, body: Record<string, unknown>) =>
+  readInput(opinionFields({scale}), {body})
+    .problemsWith([])
+    .map(({field}) => field)
 
 test('weights make exactly one, or are refused with what they make', (t) => {
   fc.assert(fc.property(weights, (of) => t.deepEqual(told(typedBasis(of)), [])))
@@ -127,11 +132,10 @@ test('weights make exactly one, or are refused with what they make', (t) => {
 
 test('every factor is scored from one to the scale, and all that is missing is told', (t) => {
   const input = {strategy: '1', operations: '3', finance: '2', compliance: '3', knowledge: '1', reason: 'ก'}
-  t.true(newOpinion({scale: 3}).safeParse(input).success)
+  t.deepEqual(wrongInOpinion(3, input), [])
   for (const odd of ['0', '4', '1.5', '-1', 'สูง', ' ', '1e0x', ['1', '2']])
-    t.false(newOpinion({scale: 3}).safeParse({...input, finance: odd}).success, String(odd))
-  const none = newOpinion({scale: 5}).safeParse({})
-  t.deepEqual(none.success ? [] : zodProblems(none.error).map(({field}) => field), [...factorKeys, 'reason'])
+    t.deepEqual(wrongInOpinion(3, {...input, finance: odd}), ['finance'], String(odd))
+  t.deepEqual(wrongInOpinion(5, {}), [...factorKeys, 'reason'])
 })
 
 test('a fiscal year is planned by what was settled last of all that begins with it or before', (t) => {

@@ -6,8 +6,9 @@ import {auditorsToJudge, auditUnits} from '../auditor/auditor.store.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {freezeAssessment, thawAssessment} from '../risk/risk-freeze.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
+import type {PlanFoundation} from './annual-audit-plan.fields.ts'
 import {editions, editionsOfPlans, plans, supersedeEditions} from './annual-audit-plan.store.ts'
-import {type PlanFoundation, planMatter} from './annual-audit-plan.ts'
+import {planMatter} from './annual-audit-plan.ts'
 import {insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
 
 /**

@@ -6,11 +6,9 @@ import type {PlanItemTable} from '../tables.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems} from '../universe/subject-choice.ts'
 import {type DraftPlan, draftOf} from './annual-audit-plan.actions.ts'
+import type {PlanItemInput, PlanItemValues} from './annual-audit-plan.fields.ts'
 import {plans} from './annual-audit-plan.store.ts'
-import type {PlanItemInput} from './annual-audit-plan.ts'
 import {deleteOmission, insertOmissions, items, itemsOf} from './plan-item.store.ts'
-
-type PlanItemValues = Omit<PlanItemInput, 'version'>
 
 /** Checks what the form alone cannot tell. @throws Refusal invalid, with all fields at once */
 async function assertKnown(

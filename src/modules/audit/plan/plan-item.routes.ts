@@ -1,89 +1,108 @@
-import type {Deps} from '#core'
+import {z} from 'zod'
+import type {Deps, Translate} from '#core'
 import {idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
-import {agencies} from '../agencies.ts'
+import {type Ctx, field, type Routes} from '#web'
+import {agencies, agencyOptions} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
+import type {PlanItemTable} from '../tables.ts'
 import {auditablesOfYear, visibleAuditable} from '../universe/auditable.store.ts'
-import {readWithSubject} from '../universe/subject-choice.routes.ts'
-import {subjectField} from '../universe/subject-choice.ts'
-import {editionsOfPlans} from './annual-audit-plan.store.ts'
-import {omission, planItem, planPath, plansPath} from './annual-audit-plan.ts'
-import {itemForm, omissionForm} from './plan-form.page.ts'
+import {agencyProblems, filledFrom, subjectField} from '../universe/subject-choice.ts'
+import {checkOrder, itemFields, type PlanItemValues} from './annual-audit-plan.fields.ts'
+import {planPath} from './annual-audit-plan.ts'
+import {type LoadedPlan, loadPlan, planForms, requireDraft, yearOfPlan} from './plan-forms.ts'
 import {addItem, changeItem, leaveOut, removeItem} from './plan-item.actions.ts'
 import {itemsOf, omissionsOf} from './plan-item.store.ts'
-import {draftedPlan, planOf} from './read-plan.ts'
 
-/** Runs a change on the record named by the address. */
-const change = changing(planOf, planPath)
+const one = planPath(':id')
 
-const one = `${plansPath}/:id`
+const thingOf = async (ctx: Ctx, {db}: Deps, id: unknown) =>
+  idPattern.test(String(id)) ? visibleAuditable(db, ctx.state.caller.ability, String(id)) : undefined
+
+/** What the forms of a new and of an existing item share. */
+const itemForm = (deps: Deps) => ({
+  requireOpen: requireDraft,
+  fields: itemFields,
+  lead: yearOfPlan,
+  async adapt(_: LoadedPlan, ctx: Ctx) {
+    const {body} = ctx.state
+    const filled = filledFrom(await thingOf(ctx, deps, body.auditableId), body)
+    const filledField = (name: 'what' | 'agencyId') =>
+      field.parsedBy(
+        itemFields[name],
+        z.preprocess(() => filled[name], itemFields[name].schema),
+      )
+    return {what: filledField('what'), agencyId: filledField('agencyId')}
+  },
+  async widgets({unitId, fiscalYear, item}: LoadedPlan & {item?: PlanItemTable}, _: Translate, ctx: Ctx) {
+    const {ability} = ctx.state.caller
+    const known = await agencies(deps.db, ability)
+    const selected = [ctx.query.thing, item?.auditableId, ctx.state.body.auditableId]
+    return {
+      auditableId: subjectField(await auditablesOfYear(deps.db, unitId, fiscalYear), selected, known),
+      agencyId: {options: agencyOptions(known, item?.agencyId ?? null)},
+      auditors: {
+        options: (await visibleAuditors(deps.db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
+      },
+    }
+  },
+  check: async (input: Partial<PlanItemValues>, _: LoadedPlan, ctx: Ctx) => [
+    ...checkOrder(input),
+    ...agencyProblems(await thingOf(ctx, deps, input.auditableId), input.agencyId),
+  ],
+})
 
 /** The items of the draft edition, and the reasons for leaving out high risks. */
 export function planItemRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = planForms(router, deps)
+  const draftable = loadPlan(deps, 'draft')
+  form('item', {
     path: `${one}/items/new`,
-    action: `${one}/items`,
-    show: (ctx, formState) => showItem(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.said.itemAdded', async (tx, id) =>
-        addItem(tx, id, await readWithSubject(tx, planItem, ctx.state.body)),
-      ),
+    postTo: `${one}/items`,
+    ...itemForm(deps),
+    async values({unitId, fiscalYear}, ctx) {
+      const thing = await thingOf(ctx, deps, ctx.query.thing)
+      const isOfYear = thing?.unitId === unitId && thing.fiscalYear === fiscalYear
+      const subject = isOfYear && {auditableId: thing.id, what: thing.name.slice(0, 240), agencyId: thing.agencyId}
+      return {times: 1, budget: '0', ...subject}
+    },
+    version: () => 0,
+    run: (tx, {id}, input, {version}) => addItem(tx, id, {...input, version}),
+    flash: 'audit.said.itemAdded',
   })
-  formRoute(router, {
+  form('edit', {
     path: `${one}/items/:item/edit`,
-    show: (ctx, formState) => showItem(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.said.edited', async (tx, id) =>
-        changeItem(tx, id, String(ctx.params.item), await readWithSubject(tx, planItem, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const plan = await draftable(ctx)
+      const item = (await itemsOf(deps.db, plan.edition.id)).find(({id}) => id === ctx.params.item)
+      if (!item) throw notFound()
+      return {...plan, item}
+    },
+    ...itemForm(deps),
+    values: ({item}) => ({...item, months: JSON.parse(item.months), auditors: JSON.parse(item.auditors)}),
+    version: ({item}) => item.version,
+    run: (tx, {id, item}, input, {version}) => changeItem(tx, id, item.id, {...input, version}),
+    flash: 'audit.said.edited',
   })
-  actionRoute(router, `${one}/items/:item/removal`, (ctx) =>
-    change(ctx, deps, 'audit.said.itemRemoved', (tx, id) => removeItem(tx, id, String(ctx.params.item))),
-  )
-  formRoute(router, {
+  form('removal', {
+    postTo: `${one}/items/:item/removal`,
+    run: (tx, {id}, _, {param}) => removeItem(tx, id, param('item')),
+    flash: 'audit.said.itemRemoved',
+  })
+  form('omission', {
     path: `${one}/omissions/:thing`,
-    show: (ctx, formState) => showOmission(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'audit.said.explained', (tx, id) =>
-        leaveOut(tx, id, String(ctx.params.thing), readForm(omission, ctx.state.body)),
-      ),
+    requireOpen: requireDraft,
+    fields: {
+      reason: field.textarea(2000, {label: 'audit.planForm.omission.reason', help: 'audit.planForm.omission.help'}),
+    },
+    values: async ({edition}, {params}) =>
+      (await omissionsOf(deps.db, edition.id)).find(({auditableId}) => auditableId === params.thing),
+    async page(_plan, _t, ctx) {
+      const thing = await thingOf(ctx, deps, ctx.params.thing)
+      if (!thing) throw notFound()
+      return {lead: thing.name}
+    },
+    run: (tx, {id}, input, {param}) => leaveOut(tx, id, param('thing'), input),
+    flash: 'audit.said.explained',
   })
-}
-
-async function showItem(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {db} = deps
-  const {ability} = ctx.state.caller
-  const plan = await draftedPlan(ctx, deps, formState)
-  const [edition] = await editionsOfPlans(db, [plan.id])
-  const items = edition ? await itemsOf(db, edition.id) : []
-  const item = ctx.params.item ? items.find(({id}) => id === ctx.params.item) : null
-  if (item === undefined) throw notFound()
-  const asked = String(ctx.query.thing ?? '')
-  const all = await auditablesOfYear(db, plan.unitId, plan.fiscalYear)
-  const known = await agencies(db, ability)
-  const choices = {
-    agencies: known,
-    subject: subjectField(all, [asked, item?.auditableId, formState.values?.auditableId], known),
-    auditors: (await visibleAuditors(db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
-  }
-  const thing = all.find(({id}) => id === asked) ?? null
-  show(ctx, deps, 'form', itemForm({plan, item, thing, choices}, formState, translatorFor(ctx)), formState.status)
-}
-
-async function showOmission(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const plan = await draftedPlan(ctx, deps, formState)
-  const id = String(ctx.params.thing)
-  const thing = idPattern.test(id) ? await visibleAuditable(deps.db, ctx.state.caller.ability, id) : undefined
-  const [edition] = await editionsOfPlans(deps.db, [plan.id])
-  if (!thing || !edition) throw notFound()
-  const before = (await omissionsOf(deps.db, edition.id)).find(({auditableId}) => auditableId === id)
-  show(
-    ctx,
-    deps,
-    'form',
-    omissionForm(plan, thing, before?.reason ?? '', formState, translatorFor(ctx)),
-    formState.status,
-  )
 }

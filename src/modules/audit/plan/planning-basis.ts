@@ -1,8 +1,3 @@
-// The basis of planning: risk factors and their weights, the scale, the limit for high risk, and the money the unit may
-// audit.
-import {z} from 'zod'
-import {arabicDigits} from '#thai'
-import {choice, choices, problemAt, requiredText, wholeNumber, withCrossChecks} from '#web/fields'
 import type {PlanningBasisTable} from '../tables.ts'
 
 /** The default factors, with weights in hundredths. Each office can change them from a fiscal year on. */
@@ -58,44 +53,6 @@ export function basisFor(
     .sort((a, b) => b.fromYear - a.fromYear || (a.id < b.id ? 1 : -1))
   return latest ? basisOf(latest) : shippedBasis
 }
-
-const decimals = /^\d(\.\d{1,2})?$/
-
-/** A number with at most two decimals, read as hundredths. */
-const hundredths = requiredText(6).transform((typed, context) => {
-  const text = arabicDigits(typed)
-  if (decimals.test(text)) return Math.round(Number(text) * 100)
-  context.addIssue({code: 'custom', message: 'audit.problem.decimals'})
-  return z.NEVER
-})
-
-const basisFields = z.object({
-  fromYear: wholeNumber(2550, 2650),
-  scale: choice(scales),
-  highFrom: hundredths,
-  strategy: hundredths,
-  operations: hundredths,
-  finance: hundredths,
-  compliance: hundredths,
-  knowledge: hundredths,
-  sources: choices(budgetSources),
-  reason: requiredText(2000),
-})
-
-/** The weights must add up to 100, and the limit for high risk must be on the scale. */
-export const newBasis = withCrossChecks(basisFields, (input) => {
-  const problems = []
-  const weights = factorKeys.map((key) => input[key])
-  const sum = weights.reduce<number>((total, weight) => total + (weight ?? 0), 0)
-  if (weights.every((weight) => weight !== undefined) && sum !== 100)
-    problems.push(problemAt('knowledge', 'audit.problem.weights', {sum: (sum / 100).toFixed(2)}))
-  const {highFrom, scale} = input
-  if (highFrom !== undefined && scale !== undefined && (highFrom < 100 || highFrom > Number(scale) * 100))
-    problems.push(problemAt('highFrom', 'audit.problem.highFrom'))
-  return problems
-})
-
-export type NewBasis = z.output<typeof newBasis>
 
 /**
  * The weighted mean of the scores, in hundredths. Exact, because weights are whole hundredths and scores whole numbers.

@@ -3,12 +3,13 @@ import {conflict, invalidField, newId, notFound} from '#lib'
 import {countYear, emptyYear} from '../audit-year.store.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import {bases, basesOf, isAssessedSince} from '../plan/planning-basis.store.ts'
-import {factorKeys, type NewBasis, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
+import {factorKeys, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import {openYear} from '../universe/auditable.actions.ts'
 import {auditables, remitAnew} from '../universe/auditable.store.ts'
+import type {NewBasis, NewOpinion} from './risk-assessment.fields.ts'
 import {insertAssessment, keepOpinion, lockedAssessment, opinionsOf, riskAssessments} from './risk-assessment.store.ts'
-import {meanRisk, type NewOpinion} from './risk-assessment.ts'
+import {meanRisk} from './risk-assessment.ts'
 
 /**
  * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.

@@ -25,8 +25,8 @@ export async function carryScores(tx: Tx, unitId: string, input: {year: number; 
     else if (!last) wrong('risk.problem.noLast', thing.name)
     else {
       const carried = {risk: last.risk, carriedFromYear: last.fiscalYear, carriedReason: reason}
-      const told = {after: {risk: last.risk / 100, fiscalYear: last.fiscalYear}, reason}
-      await auditables.change(tx, await auditables.locked(tx, id, null), carried, 'risk-carried', told)
+      const event = {after: {risk: last.risk / 100, fiscalYear: last.fiscalYear}, reason}
+      await auditables.change(tx, await auditables.locked(tx, id, null), carried, 'risk-carried', event)
     }
   }
   if (problems.length > 0) throw invalid(problems)

@@ -1,93 +1,70 @@
-import {can, type Deps, transact} from '#core'
-import {conflict, forbidden} from '#lib'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import type {Deps} from '#core'
+import {conflict} from '#lib'
+import {field, type Routes} from '#web'
+import {ticked} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
-import {ownAuditUnit} from '../own-unit.ts'
-import {assertYearOpen} from '../universe/auditable.routes.ts'
+import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import {trackText} from '../universe/track-record.ts'
 import {lastScores} from './last-score.store.ts'
-import {requestedYear} from './risk-assessment.routes.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
-import {carrying, carryPath, riskPath, sayRisk} from './risk-assessment.ts'
+import {carryPath, sayRisk} from './risk-assessment.ts'
 import {carryScores} from './risk-carry.actions.ts'
-
-export function riskCarryRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: carryPath,
-    show: (ctx, formState) => showCarry(ctx, deps, formState),
-    submit: (ctx) => submitCarry(ctx, deps),
-  })
-}
+import {riskForms} from './risk-forms.ts'
 
 /** The rest are offered once these are done. */
 const mostOffered = 500
 
-async function showCarry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {db} = deps
-  const {ability} = ctx.state.caller
-  const {unit, year} = await requestedYear(ctx, deps)
-  if (!can(ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
-  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
-  if (!formState.values && (await assessmentOf(db, unit.id, year))?.completedOn)
-    throw conflict('audit.problem.concluded')
-  const t = translatorFor(ctx)
-  const unscored = (await auditablesOfYear(db, unit.id, year)).filter(({risk}) => risk === null)
-  const lastOf = await lastScores(db, unit.id, year)
-  const trackOf = await readTrackRecords(db, unit.id)
-  const agencies = await agenciesById(db, ability)
+/** The things without a score that had one in an earlier year, and how many never had. */
+async function readUnscored({db}: Deps, unitId: string, year: number) {
+  const unscored = (await auditablesOfYear(db, unitId, year)).filter(({risk}) => risk === null)
+  const lastOf = await lastScores(db, unitId, year)
   const scoredOnce = unscored.flatMap((thing) => [lastOf(thing) ?? []].flat().map((last) => ({thing, last})))
-  const options = scoredOnce.slice(0, mostOffered).map(({thing, last}) => ({
-    value: thing.id,
-    label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,
-    help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: sayRisk(last.risk)})} · ${trackText(trackOf(thing), t)}`,
-  }))
-  const never = unscored.length - scoredOnce.length
-  const back = `${riskPath}?year=${year}`
-  const place = {
-    title: t('risk.carry.title'),
-    lead: [
-      t(options.length > 0 ? 'risk.carry.lead' : 'risk.carry.none', {year}),
-      ...(never > 0 ? [t('risk.carry.never', {count: never})] : []),
-    ].join(' '),
-    verb: t('risk.carry.submit'),
-    above: [{label: t('audit.risk.title'), href: back}],
-    action: carryPath,
-    back,
-    hidden: [{name: 'year', value: String(year)}],
-  }
-  const fields: FieldDefinition[] = [
-    {name: 'things', kind: 'checkboxes', label: 'risk.carry.things', options},
-    {name: 'reason', kind: 'textarea', label: 'audit.risk.reason', help: 'risk.carry.reasonHelp', max: 2000},
-  ]
-  show(
-    ctx,
-    deps,
-    'form',
-    formPage(place, fields, formState, t, {things: options.map(({value}) => value)}),
-    formState.status,
-  )
+  return {offered: scoredOnce.slice(0, mostOffered), never: unscored.length - scoredOnce.length}
 }
 
-async function submitCarry(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
-  const input = readForm(carrying, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await carryScores(tx, unit.id, input)
-    return `${riskPath}?year=${input.year}`
+export function riskCarryRoutes(router: Routes, deps: Deps): void {
+  const form = riskForms(router, deps, 'conclude', 'RiskAssessment')
+  // Read once for each showing of the form, and not at all when it is sent.
+  const cache = new WeakMap<object, ReturnType<typeof readUnscored>>()
+  const unscoredOf = (record: {unit: {id: string}; year: number}) =>
+    cache.getOrInsertComputed(record, () => readUnscored(deps, record.unit.id, record.year))
+  form('risk.carry', {
+    path: carryPath,
+    async requireOpen({unit, year}) {
+      const assessment = await assessmentOf(deps.db, unit.id, year)
+      if (assessment?.frozenAt) throw conflict('audit.problem.frozen')
+      if (assessment?.completedOn) throw conflict('audit.problem.concluded')
+    },
+    fields: {
+      ...yearField,
+      things: field.custom({kind: 'checkboxes', label: 'risk.carry.things'}, ticked()),
+      reason: field.textarea(2000, {label: 'audit.risk.reason', help: 'risk.carry.reasonHelp'}),
+    },
+    async widgets(record, t, {state}) {
+      const trackOf = await readTrackRecords(deps.db, record.unit.id)
+      const agencies = await agenciesById(deps.db, state.caller.ability)
+      const options = (await unscoredOf(record)).offered.map(({thing, last}) => ({
+        value: thing.id,
+        label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,
+        help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: sayRisk(last.risk)})} · ${trackText(trackOf(thing), t)}`,
+      }))
+      return {things: {options}}
+    },
+    values: async (record) => ({things: (await unscoredOf(record)).offered.map(({thing}) => thing.id)}),
+    async page(record, t) {
+      const {offered, never} = await unscoredOf(record)
+      const lead = t(offered.length > 0 ? 'risk.carry.lead' : 'risk.carry.none', {year: record.year})
+      return {
+        lead: never > 0 ? `${lead} ${t('risk.carry.never', {count: never})}` : lead,
+        hidden: hiddenYear(record.year),
+      }
+    },
+    async run(tx, {unit}, input) {
+      await carryScores(tx, unit.id, input)
+      return input.things.length
+    },
+    flash: (count) => ({key: 'risk.carry.said', values: {count}}),
   })
-  return {location, flash: {key: 'risk.carry.said', values: {count: input.things.length}}}
 }

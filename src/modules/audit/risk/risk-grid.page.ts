@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
-import {type FieldDefinition, type FormState, formModel} from '#web'
+import {type FormState, formModel} from '#web'
 import type {Agency} from '../agencies.ts'
 import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
@@ -85,11 +85,13 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
 
 /** The summary of a refused grid, which names the thing and the column of each problem. */
 function errorsOf(rows: readonly Grounded[], {problems}: FormState, t: Translate) {
-  const fields = problems.flatMap(({field}): FieldDefinition[] => {
+  const fields = problems.flatMap(({field}) => {
     const [id, key = ''] = field.split('.')
     const name = rows.find(({thing}) => thing.id === id)?.thing.name
     const column = key === 'was' ? '' : t(key === 'reason' ? 'audit.risk.reason' : `audit.factor.${key || 'title'}`)
-    return name ? [{name: field, kind: 'text', label: 'risk.grid.at', values: {name: `${name} ${column}`.trim()}}] : []
+    return name
+      ? [{name: field, kind: 'text' as const, label: 'risk.grid.at', values: {name: `${name} ${column}`.trim()}}]
+      : []
   })
   return {summary: formModel({fields, submission: null}, {}, problems, t).summary}
 }

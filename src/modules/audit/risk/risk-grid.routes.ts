@@ -1,34 +1,43 @@
-import {can, type Deps, transact} from '#core'
+import {can, type Deps} from '#core'
 import {searchText} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, type FormState, formGroup, queryOf, type Routes} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {auditYearOf, auditYears} from '../audit-year.store.ts'
-import {ownAuditUnit} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
 import type {AuditableTable} from '../tables.ts'
+import {yearField} from '../universe/auditable.fields.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
-import {yearForm} from '../universe/auditable.ts'
-import {requestedYear, riskPanels} from './risk-assessment.routes.ts'
 import {opinionsOfYear} from './risk-assessment.store.ts'
 import {gridPath} from './risk-assessment.ts'
+import {type requestedYear, riskPanels, yearOfForm} from './risk-forms.ts'
 import {scoreGrid} from './risk-grid.actions.ts'
 import {gridPage} from './risk-grid.page.ts'
 import {differing, type GridFilter, gridPageSize, gridPathOf, readGridFilter, thingsSent} from './risk-grid.ts'
 import {groundsOf} from './risk-grounds.store.ts'
 
 export function riskGridRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'risk'})('grid', {
     path: gridPath,
-    show: (ctx, formState) => showGrid(ctx, deps, formState),
-    submit: (ctx) => submitGrid(ctx, deps),
+    load: (ctx) => yearOfForm(ctx, deps, 'draft', 'Auditable'),
+    fields: yearField,
+    view: 'audit/risk/grid',
+    model: (requested, {state}, ctx) => gridModel(ctx, deps, requested, state),
+    // The action reads the rows itself, by the scale of the locked year, and skips those that were left empty.
+    async run(tx, {unit}, {year}, {ctx}) {
+      const {body} = ctx.state
+      await scoreGrid(tx, unit.id, year, body)
+      return readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
+    },
+    redirect: (filter, {year}) => gridPathOf(year, filter),
+    flash: ({thing}) => (thing === '' ? 'audit.said.scored' : null),
   })
 }
 
-async function showGrid(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+type Requested = Awaited<ReturnType<typeof requestedYear>>
+
+async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: Requested, formState: FormState) {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const {unit, year, basis} = await requestedYear(ctx, deps)
   const filter = readGridFilter(queryOf(ctx))
   const years = await auditYears(db, unit.id)
   const things = await auditablesOfYear(db, unit.id, year)
@@ -49,7 +58,7 @@ async function showGrid(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   // a refused grid comes back with the rows that were sent, whatever the filter finds by now
   const sent = formState.values && new Set(thingsSent(formState.values))
   const shown = sent ? things.filter(({id}) => sent.has(id)) : found.slice(0, gridPageSize)
-  const read = {
+  const grid = {
     assessment: auditYearOf(years, unit.id, year),
     years: years.map(({fiscalYear}) => fiscalYear),
     basis,
@@ -62,14 +71,5 @@ async function showGrid(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
   const panels = await riskPanels(ctx, deps, 'RiskAssessment', unit.id)
-  show(ctx, deps, 'audit/risk/grid', {...gridPage(read, formState, readerOf(ctx, deps)), panels}, formState.status)
-}
-
-async function submitGrid(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {body} = ctx.state
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
-  const {year} = readForm(yearForm, body)
-  const filter = readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
-  await transact(deps, callerOf(ctx), (tx) => scoreGrid(tx, unit.id, year, body))
-  return {location: gridPathOf(year, filter), ...(filter.thing === '' && {flash: {key: 'audit.said.scored'}})}
+  return {...gridPage(grid, formState, readerOf(ctx, deps)), panels}
 }

@@ -1,45 +1,65 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import type {Day} from '#thai'
 import {fiscalYearOf} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes} from '#web'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
 import {changeLeave, recordLeave, removeLeave} from './leave.actions.ts'
 import {leaveById} from './leave.store.ts'
-import {leaveChange, leavesPath, newLeave} from './leave.ts'
+import {leaveKinds, leavesPath} from './leave.ts'
+import {aboveSchedule, auditorChoice, auditorField, checkSpan, onlyAuditor, spanFields} from './schedule-forms.ts'
 import {scheduleOf} from './slot.ts'
-import {leaveForm, newLeaveForm} from './slot-form.page.ts'
 
 const one = `${leavesPath}/:leave`
 
+const leaveFields = {
+  kind: field.radios(leaveKinds, 'schedule.leave.kind', {label: 'schedule.leave.kindLabel'}),
+  ...spanFields,
+  note: field.text(240, {label: 'schedule.leave.note', help: 'schedule.leave.noteHelp', optional: true}),
+}
+
+const scheduleOn = (day: Day) => scheduleOf(fiscalYearOf(day))
+
 export function leaveRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {messages: 'schedule', above: (_, t) => aboveSchedule(t)})
+  const load = (ctx: Ctx) => leaveOf(ctx, deps)
+  form('leave', {
     path: `${leavesPath}/new`,
-    action: leavesPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
-  })
-  formRoute(router, {
-    path: `${one}/edit`,
-    action: one,
-    show: async (ctx, formState) => {
-      const leave = await leaveOf(ctx, deps)
-      show(ctx, deps, 'form', leaveForm(leave, formState, translatorFor(ctx)), formState.status)
+    postTo: leavesPath,
+    async load(ctx) {
+      const {ability} = ctx.state.caller
+      if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
+      return (await visibleAuditors(deps.db, ability)).filter((row) => can(ability, 'leave', 'Auditor', row))
     },
-    submit: (ctx) => submitChange(ctx, deps),
+    fields: {...auditorField, ...leaveFields},
+    widgets: auditorChoice,
+    values: onlyAuditor,
+    check: checkSpan,
+    run: (tx, _, input) => recordLeave(tx, input).then(() => input.fromDay),
+    redirect: scheduleOn,
+    flash: 'schedule.said.leaveRecorded',
+    created: true,
   })
-  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
+  form('leaveChange', {
+    path: `${one}/edit`,
+    postTo: one,
+    load,
+    fields: leaveFields,
+    values: (leave) => leave,
+    version: (leave) => leave.version,
+    check: checkSpan,
+    run: (tx, {id}, input, {version}) => changeLeave(tx, id, {...input, version}).then(() => input.fromDay),
+    redirect: scheduleOn,
+    flash: 'schedule.said.leaveChanged',
+  })
+  form('leaveRemoval', {
+    postTo: `${one}/removal`,
+    load,
+    run: (tx, {id}, _, {version}) => removeLeave(tx, id, version),
+    redirect: (_, {fromDay}) => scheduleOn(fromDay),
+    flash: 'schedule.said.leaveRemoved',
+  })
 }
 
 /** @throws Refusal not-found; forbidden: another auditor's, and the reader does not head the unit */
@@ -51,41 +71,4 @@ async function leaveOf(ctx: Ctx, {db}: Deps): Promise<AuditorLeaveTable> {
   if (!leave || !auditor) throw notFound()
   if (!can(ability, 'leave', 'Auditor', auditor)) throw forbidden('schedule.problem.notOwnLeave')
   return leave
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
-  const all = await visibleAuditors(deps.db, ability)
-  const own = all.filter((row) => can(ability, 'leave', 'Auditor', row))
-  show(ctx, deps, 'form', newLeaveForm(own, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'leave', 'Auditor')) throw forbidden()
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const input = readForm(newLeave, ctx.state.body)
-    await recordLeave(tx, input)
-    return scheduleOf(fiscalYearOf(input.fromDay))
-  })
-  return {location, flash: {key: 'schedule.said.leaveRecorded'}, created: true}
-}
-
-async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await leaveOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const input = readForm(leaveChange, ctx.state.body)
-    await changeLeave(tx, id, input)
-    return scheduleOf(fiscalYearOf(input.fromDay))
-  })
-  return {location, flash: {key: 'schedule.said.leaveChanged'}}
-}
-
-async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id, fromDay} = await leaveOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await removeLeave(tx, id, Number(ctx.state.body.version))
-    return scheduleOf(fiscalYearOf(fromDay))
-  })
-  return {location, flash: {key: 'schedule.said.leaveRemoved'}}
 }

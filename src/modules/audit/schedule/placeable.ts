@@ -1,11 +1,14 @@
 // What the form of the schedule offers to place, with the dates from the plan.
 import type {Translate} from '#core'
+import type {Day} from '#thai'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {nameOf} from '../engagement/engagement.page.ts'
 import type {UnopenedItem} from '../engagement/engagement-list.store.ts'
 import type {ToPlace} from './schedule.store.ts'
-import type {Placeable} from './slot-form.page.ts'
 import {monthsIn} from './working-time.ts'
+
+/** Something that can be placed, as the form offers it. */
+type Placeable = {value: string; label: string; fromDay: Day | null; toDay: Day | null; personDays: number}
 
 export const placeablesOf = (
   engagements: readonly ToPlace[],

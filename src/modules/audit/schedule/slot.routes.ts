@@ -1,19 +1,9 @@
-import {can, canSome, type Deps, type Tx, transact} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {forbidden, idPattern, notFound, Refusal} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Input, type Routes, show, translatorFor} from '#web'
+import {choices, optionalText, problemAt, requiredText} from '#web/fields'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {unopenedItems} from '../engagement/engagement-list.store.ts'
@@ -21,46 +11,128 @@ import {ownAuditUnit} from '../own-unit.ts'
 import {readerOf} from '../reader.ts'
 import {placeablesOf} from './placeable.ts'
 import {engagementsToPlace} from './schedule.store.ts'
+import {aboveSchedule, auditorChoice, auditorField, checkSpan, onlyAuditor, spanFields} from './schedule-forms.ts'
 import {moveSlot, placeSlot, removeSlot, splitSlot} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
-import {newSlot, schedulePath, slotChange, slotSplit} from './slot.ts'
-import {moveForm, newSlotForm, splitForm} from './slot-form.page.ts'
+import {schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
+import {lengthOf} from './working-time.ts'
 
 const slots = `${schedulePath}/slots`
 const one = `${slots}/:slot`
 
+const slotFields = {
+  ...auditorField,
+  ...spanFields,
+  personDays: field.integer(1, 400, {label: 'schedule.slot.personDays', help: 'schedule.slot.personDaysHelp'}),
+  accept: field.custom(
+    {kind: 'checkboxes', label: 'schedule.slot.accept', help: 'schedule.slot.acceptHelp'},
+    choices(warningKinds),
+  ),
+  reason: field.parsedBy(field.textarea(2000, {label: 'schedule.slot.reason', rows: 2}), optionalText(2000)),
+}
+
+function checkDays({fromDay, toDay, personDays = 0}: Partial<Input<typeof slotFields>>) {
+  if (!fromDay || !toDay) return []
+  if (toDay < fromDay) return checkSpan({fromDay, toDay})
+  const count = lengthOf({fromDay, toDay})
+  return personDays > count ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : []
+}
+
+/** The warnings with which a request was refused, for the form that comes back. */
+const warnings = new WeakMap<Ctx, Warning[]>()
+
+const keepWarnings = (ctx: Ctx) => (error: unknown) => {
+  if (error instanceof Refusal && Array.isArray(error.detail.warnings)) warnings.set(ctx, error.detail.warnings)
+  throw error
+}
+
+/** Each warning has to be ticked, and a reason given. */
+function warningWidgets(ctx: Ctx, t: Translate) {
+  const options = (warnings.get(ctx) ?? []).map(({kind, message}) => ({
+    value: kind,
+    label: t(message.key, message.values),
+  }))
+  return options.length > 0 ? {accept: {options}} : {accept: null, reason: null}
+}
+
 export function slotRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'schedule', above: (_, t) => aboveSchedule(t)})('place', {
     path: `${slots}/new`,
-    action: slots,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: slots,
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
+      // Read once when the form is shown, and not at all when it is sent.
+      let offer: ReturnType<typeof readChoices> | undefined
+      return () => (offer ??= readChoices(ctx, deps))
+    },
+    // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
+    fields: {what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)), ...slotFields},
+    async widgets(offer, t, ctx) {
+      const {placeables, auditors} = await offer()
+      return {what: {options: placeables}, ...auditorChoice(auditors), ...warningWidgets(ctx, t)}
+    },
+    async values(offer, {query}) {
+      const {placeables, auditors} = await offer()
+      const chosen = placeables.find(
+        ({value}) => value === `engagement.${query.engagement}` || value === `item.${query.item}`,
+      )
+      return {...chosen, what: chosen?.value, ...onlyAuditor(auditors)}
+    },
+    check: checkDays,
+    run: (tx, _, input, {ctx}) => placeSlot(tx, input).catch(keepWarnings(ctx)),
+    redirect: (location) => location,
+    flash: 'schedule.said.placed',
+    created: true,
   })
   router.get(one, (ctx) => showSlot(ctx as Ctx, deps))
-  formRoute(router, {
+  changeRoutes(router, deps)
+}
+
+function changeRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<SlotRow>(router, deps, {
+    messages: 'schedule',
+    async load(ctx) {
+      const slot = await slotOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'lead', 'Engagement', slot)) throw forbidden()
+      return slot
+    },
+    above: (slot, t) => [...aboveSchedule(t), {label: slot.title, href: slotPath(slot.id)}],
+  })
+  const ofSlot = {
+    requireOpen(slot: SlotRow) {
+      if (isOver(slot)) throw forbidden('engagement.problem.over')
+    },
+    version: (slot: SlotRow) => slot.version,
+    redirect: (location: string) => location,
+  }
+  form('move', {
     path: `${one}/edit`,
-    action: one,
-    show: async (ctx, formState) => {
-      const slot = await slotToChange(ctx, deps, formState)
-      const auditors = await auditorsOf(ctx, deps, slot.unitId)
-      show(ctx, deps, 'form', moveForm(slot, auditors, formState, translatorFor(ctx)), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'schedule.said.moved', (tx, id) => moveSlot(tx, id, readForm(slotChange, ctx.state.body))),
+    postTo: one,
+    ...ofSlot,
+    fields: slotFields,
+    widgets: async ({unitId}, t, ctx) => ({
+      ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
+      ...warningWidgets(ctx, t),
+    }),
+    values: (slot) => slot,
+    check: checkDays,
+    run: (tx, {id}, input, {version, ctx}) => moveSlot(tx, id, {...input, version}).catch(keepWarnings(ctx)),
+    flash: 'schedule.said.moved',
   })
-  formRoute(router, {
+  form('split', {
     path: `${one}/split`,
-    show: async (ctx, formState) => {
-      const slot = await slotToChange(ctx, deps, formState)
-      show(ctx, deps, 'form', splitForm(slot, formState, translatorFor(ctx)), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'schedule.said.split', (tx, id) => splitSlot(tx, id, readForm(slotSplit, ctx.state.body))),
+    ...ofSlot,
+    fields: {onDay: field.date({label: 'schedule.slot.splitDay', help: 'schedule.slot.splitHelp'})},
+    run: (tx, {id}, {onDay}, {version}) => splitSlot(tx, id, {onDay, version}),
+    flash: 'schedule.said.split',
   })
-  actionRoute(router, `${one}/removal`, (ctx) =>
-    change(ctx, deps, 'schedule.said.removed', (tx, id) => removeSlot(tx, id, Number(ctx.state.body.version))),
-  )
+  form('removal', {
+    postTo: `${one}/removal`,
+    ...ofSlot,
+    run: (tx, {id}, _, {version}) => removeSlot(tx, id, version),
+    flash: 'schedule.said.removed',
+  })
 }
 
 async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
@@ -68,14 +140,6 @@ async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
   const row = idPattern.test(slot) ? await visibleSlot(db, ctx.state.caller.ability, slot) : undefined
   if (!row) throw notFound()
   return row
-}
-
-/** The form, for those who may submit it. A refused form is always shown again with what was typed. */
-async function slotToChange(ctx: Ctx, deps: Deps, {values}: FormState): Promise<SlotRow> {
-  const slot = await slotOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'lead', 'Engagement', slot)) throw forbidden()
-  if (values === null && isOver(slot)) throw forbidden('engagement.problem.over')
-  return slot
 }
 
 async function auditorsOf(ctx: Ctx, {db}: Deps, ofUnit: string) {
@@ -88,36 +152,16 @@ async function showSlot(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+/** What can be placed in this year, the next and the one that the address names, and who can do it. */
+async function readChoices(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
-  if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
   const unit = await ownAuditUnit(db, ability, 'lead', 'Engagement')
-  const {year, engagement, item} = ctx.query as Record<string, string>
-  const asked = Number.isInteger(Number(year)) && Number(year) > 2400 ? Number(year) : fiscalYearOf(clock.today())
-  const years = [...new Set([asked, fiscalYearOf(clock.today()), fiscalYearOf(clock.today()) + 1])].slice(0, 3)
+  const now = fiscalYearOf(clock.today())
+  const requested = Number(ctx.query.year)
   const unopened = []
-  for (const each of years)
-    unopened.push(...(await unopenedItems(db, unit.id, each)).map((row) => ({...row, year: each})))
+  for (const year of new Set([Number.isInteger(requested) && requested > 2400 ? requested : now, now, now + 1]))
+    unopened.push(...(await unopenedItems(db, unit.id, year)).map((row) => ({...row, year})))
   const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, translatorFor(ctx))
-  const chosen = placeables.find(({value}) => value === `engagement.${engagement}` || value === `item.${item}`) ?? null
-  const read = {placeables, chosen, auditors: await auditorsOf(ctx, deps, unit.id)}
-  show(ctx, deps, 'form', newSlotForm(read, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
-  const location = await transact(deps, callerOf(ctx), (tx) => placeSlot(tx, readForm(newSlot, ctx.state.body)))
-  return {location, flash: {key: 'schedule.said.placed'}, created: true}
-}
-
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  flashKey: string,
-  act: (tx: Tx, id: string) => Promise<string>,
-): Promise<Done> {
-  const {id} = await slotOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), (tx) => act(tx, id))
-  return {location, flash: {key: flashKey}}
+  return {placeables, auditors: await auditorsOf(ctx, deps, unit.id)}
 }

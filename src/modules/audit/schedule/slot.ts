@@ -1,8 +1,6 @@
-// A slot: the time an auditor works on an engagement. Some conditions forbid it, others only raise a warning.
-import {z} from 'zod'
 import type {Message, Problem} from '#lib'
 import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthOf} from '#thai'
-import {choices, optionalText, problemAt, requiredText, thaiDate, wholeNumber, withCrossChecks} from '#web/fields'
+import {problemAt} from '#web/fields'
 import type {EngagementSlotTable} from '../engagement/tables.ts'
 import {
   lengthOf,
@@ -23,33 +21,6 @@ export const scheduleOf = (year: number): string => `${schedulePath}?year=${year
 export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'] as const
 export type WarningKind = (typeof warningKinds)[number]
 export type Warning = {kind: WarningKind; message: Message}
-
-const placing = {
-  officialId: requiredText(26),
-  fromDay: thaiDate(),
-  toDay: thaiDate(),
-  personDays: wholeNumber(1, 400),
-  accept: choices(warningKinds),
-  reason: optionalText(2000),
-}
-
-type Days = {fromDay?: Day; toDay?: Day; personDays?: number}
-
-const betweenDays = ({fromDay, toDay, personDays}: Days): Problem[] => {
-  if (!fromDay || !toDay) return []
-  if (toDay < fromDay) return [problemAt('toDay', 'audit.problem.endsBeforeItBegins')]
-  const days = lengthOf({fromDay, toDay})
-  if (personDays === undefined || personDays <= days) return []
-  return [problemAt('personDays', 'schedule.problem.moreThanDays', {count: days})]
-}
-
-/** `what`: `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement. */
-export const newSlot = withCrossChecks(z.object({what: requiredText(60), ...placing}), betweenDays)
-export const slotChange = withCrossChecks(
-  z.object({...placing, version: z.coerce.number().int().catch(0)}),
-  betweenDays,
-)
-export const slotSplit = z.object({onDay: thaiDate(), version: z.coerce.number().int().catch(0)})
 
 export type Placing = Pick<EngagementSlotTable, 'officialId' | 'fromDay' | 'toDay' | 'personDays'>
 export type Accepted = {accept: readonly WarningKind[]; reason: string | null}

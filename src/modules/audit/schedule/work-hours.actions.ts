@@ -3,8 +3,9 @@ import {conflict, forbidden, invalid, type Problem} from '#lib'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {isMember} from '../team/team.store.ts'
+import type {HoursInput} from './work-hours.fields.ts'
 import {minutesOn, workHours} from './work-hours.store.ts'
-import {type HoursInput, isRemovable} from './work-hours.ts'
+import {isRemovable} from './work-hours.ts'
 
 const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)
 

@@ -1,35 +1,53 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
-import {engagementsPath} from '../engagement/engagement.ts'
-import {assertWorks, engagementOf, engagementReaderOf, type FileRead, fileOf} from '../programme/programme-reading.ts'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {above, assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
 import {recordHours, removeHours} from './work-hours.actions.ts'
-import {hoursPage, hoursRemovalPage, newHoursPage} from './work-hours.page.ts'
-import {hoursForm, hoursPath, hoursRemoval} from './work-hours.ts'
+import {hoursFields} from './work-hours.fields.ts'
+import {hoursPage} from './work-hours.page.ts'
+import {hoursPath, sayHours} from './work-hours.ts'
 
-/** Runs a change on the record named by the address. */
-const change = changing(engagementOf, hoursPath, 'programme.hours.said.')
-
-const base = `${engagementsPath}/:id/hours`
+const base = hoursPath(':id')
 
 /** The hours worked on an engagement by each person, beside the person-days planned. */
 export function hoursRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showHours(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${base}/new`,
-    action: base,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'recorded', (tx, id) => recordHours(tx, id, readForm(hoursForm, ctx.state.body))),
+  const form = formGroup(router, deps, {
+    messages: 'programme.hours',
+    keyOf: (name) => `programme.hours.${name}`,
+    load: (ctx: Ctx) => engagementOf(ctx, deps),
+    above: (engagement, t) => [
+      ...above(engagement, t),
+      {label: t('programme.hours.title'), href: hoursPath(engagement.id)},
+    ],
   })
-  formRoute(router, {
+  form('new', {
+    path: `${base}/new`,
+    postTo: base,
+    fields: hoursFields,
+    async widgets(engagement, _, ctx) {
+      const {member} = await recordsForTeam(ctx, deps)
+      const {ability, actor} = ctx.state.caller
+      const names = new Map(member.map(({who, whoName}) => [who ?? '', whoName ?? '']))
+      if (actor.officialId !== null && !names.has(actor.officialId)) names.set(actor.officialId, actor.name)
+      const chooses = names.size > 0 && can(ability, 'lead', 'Engagement', engagement)
+      return {officialId: chooses ? {options: [...names].map(([value, label]) => ({value, label}))} : null}
+    },
+    values: (_, {state}) => ({officialId: state.caller.actor.officialId, workedOn: deps.clock.today()}),
+    lead: ({title}) => ({title}),
+    run: (tx, {id}, input) => recordHours(tx, id, input),
+    flash: 'programme.hours.said.recorded',
+  })
+  form('removal', {
     path: `${base}/:hours/removal`,
-    show: (ctx, formState) => showRemoval(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'removed', (tx, id) =>
-        removeHours(tx, id, String(ctx.params.hours), readForm(hoursRemoval, ctx.state.body)),
-      ),
+    fields: {reason: field.textarea(2000, {label: 'programme.field.reason'})},
+    async lead(_engagement, _t, ctx) {
+      const row = (await recordsForTeam(ctx, deps)).hours.find(({id}) => id === ctx.params.hours)
+      if (!row) throw notFound()
+      return {name: row.whoName ?? '', day: row.fromDay ?? '', hours: sayHours(Number(row.amount ?? 0))}
+    },
+    run: (tx, {id}, input, {param}) => removeHours(tx, id, param('hours'), input),
+    flash: 'programme.hours.said.removed',
   })
 }
 
@@ -37,34 +55,9 @@ async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), engagementReaderOf(ctx, deps)))
 }
 
-async function workedOn(ctx: Ctx, deps: Deps): Promise<FileRead> {
-  const read = await fileOf(ctx, deps)
-  assertWorks(read, engagementReaderOf(ctx, deps))
-  return read
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, deps)
-  const {ability, actor} = ctx.state.caller
-  const names = new Map(file.small.member.map(({who, whoName}) => [who ?? '', whoName ?? '']))
-  const own = actor.officialId
-  if (own !== null && !names.has(own)) names.set(own, actor.name)
-  const leads = can(ability, 'lead', 'Engagement', engagement)
-  const people = leads ? [...names].map(([value, label]) => ({value, label})) : []
-  const page = newHoursPage({engagement, people, own, today: deps.clock.today()}, formState, translatorFor(ctx))
-  show(ctx, deps, 'form', page, formState.status)
-}
-
-async function showRemoval(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, deps)
-  const row = file.small.hours.find(({id}) => id === ctx.params.hours)
-  if (!row) throw notFound()
-  const taken = {
-    engagement,
-    id: row.id,
-    workedOn: row.fromDay ?? '',
-    minutes: Number(row.amount ?? 0),
-    name: row.whoName ?? '',
-  }
-  show(ctx, deps, 'form', hoursRemovalPage(taken, formState, translatorFor(ctx)), formState.status)
+/** Shows a form only to the team. When it is sent, the action checks that without reading the whole file. */
+async function recordsForTeam(ctx: Ctx, deps: Deps) {
+  const opened = await fileOf(ctx, deps)
+  assertWorks(opened, engagementReaderOf(ctx, deps))
+  return opened.file.small
 }

@@ -2,16 +2,14 @@ import {can, type Translate} from '#core'
 import {cacheFor} from '#lib'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {confirmButton, type FieldDefinition, type FormState, formPage, type Option} from '#web'
-import {type Agency, agencyOptions} from '../agencies.ts'
+import {confirmButton} from '#web'
 import {planPath} from '../plan/annual-audit-plan.ts'
-import {budgetSources, factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
+import {factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
 import {sayRisk} from '../risk/risk-assessment.ts'
 import type {AuditableTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from './auditable.store.ts'
-import {auditableKinds, auditablePath, universePath} from './auditable.ts'
-import {dutyWords} from './office-duties.ts'
+import {auditablePath, universePath} from './auditable.ts'
 import {trackCards} from './track-record.page.ts'
 import type {TrackRecord} from './track-record.ts'
 
@@ -33,9 +31,6 @@ const cachedBadges = cacheFor<Translate, ({tone: string; label: string} | undefi
 
 const baht = (satang: number | null, t: Translate) =>
   satang === null ? null : t('audit.baht', {amount: formatBaht(satang)})
-
-export const options = (values: readonly string[], key: string, t: Translate): Option[] =>
-  values.map((value) => ({value, label: t(`${key}.${value}`)}))
 
 type OneRead = {
   row: AuditableRow
@@ -134,100 +129,4 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
     history: history.events,
     allHistory: history.all,
   }
-}
-
-/** The fields of an item's form. */
-const fieldsOf = (agencies: readonly Agency[], current: string | null, t: Translate): FieldDefinition[] => [
-  {name: 'agencyId', kind: 'select', label: 'audit.agency', options: agencyOptions(agencies, current)},
-  {
-    name: 'kind',
-    kind: 'select',
-    label: 'audit.auditable.kindLabel',
-    options: options(auditableKinds, 'audit.auditable.kind', t),
-  },
-  {
-    name: 'name',
-    kind: 'text',
-    label: 'audit.auditable.name',
-    help: 'audit.auditable.nameHelp',
-    max: 240,
-    suggestions: dutyWords,
-  },
-  {
-    name: 'budgetSource',
-    kind: 'select',
-    label: 'audit.sourceLabel',
-    help: 'audit.auditable.sourceHelp',
-    optional: true,
-    options: options(budgetSources, 'audit.source', t),
-  },
-  {name: 'budget', kind: 'money', label: 'audit.auditable.budget', optional: true},
-  {name: 'disbursed', kind: 'money', label: 'audit.auditable.disbursed', optional: true},
-  {
-    name: 'contract',
-    kind: 'text',
-    label: 'audit.auditable.contract',
-    help: 'audit.auditable.contractHelp',
-    optional: true,
-    max: 240,
-  },
-  {
-    name: 'lastAuditedOn',
-    kind: 'date',
-    label: 'audit.auditable.lastAuditedOn',
-    help: 'track.lastAuditedHelp',
-    optional: true,
-  },
-  {
-    name: 'openFindings',
-    kind: 'number',
-    label: 'audit.auditable.openFindings',
-    help: 'track.openFindingsHelp',
-    optional: true,
-  },
-  {name: 'detail', kind: 'textarea', label: 'audit.auditable.detail', optional: true, max: 4000},
-]
-
-/** An amount in satang, as it would be typed. */
-const typed = (satang: number | null) => (satang === null ? '' : formatBaht(satang))
-
-const typedDay = (day: string | null) => (day === null ? '' : formatDay(day, 'th', 'numeric'))
-
-export function auditableForm(
-  row: AuditableRow | null,
-  year: number,
-  agencies: readonly Agency[],
-  formState: FormState,
-  t: Translate,
-) {
-  const back = row ? auditablePath(row.id) : `${universePath}?year=${year}`
-  const above = [
-    {label: t('audit.universe.title'), href: `${universePath}?year=${year}`},
-    ...(row ? [{label: row.name, href: back}] : []),
-  ]
-  const key = row ? 'edit' : 'new'
-  const labels = {
-    title: t(`audit.auditable.${key}`),
-    lead: t(`audit.auditable.${key}Lead`, {year}),
-    verb: t(`audit.auditable.${key}Submit`),
-  }
-  const values: Record<string, string> = row
-    ? {
-        agencyId: row.agencyId,
-        kind: row.kind,
-        name: row.name,
-        budgetSource: row.budgetSource ?? '',
-        budget: typed(row.budget),
-        disbursed: typed(row.disbursed),
-        contract: row.contract ?? '',
-        lastAuditedOn: typedDay(row.lastAuditedOn),
-        openFindings: String(row.openFindings),
-        detail: row.detail ?? '',
-      }
-    : {}
-  const action = row ? auditablePath(row.id) : universePath
-  const version = row ? {version: row.version} : {}
-  const hidden = row ? [] : [{name: 'year', value: String(year)}]
-  const fields = fieldsOf(agencies, row?.agencyId ?? null, t)
-  return formPage({...labels, above, action, back, hidden, ...version}, fields, formState, t, values)
 }

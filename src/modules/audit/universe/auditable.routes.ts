@@ -1,23 +1,9 @@
-import {can, type Deps, transact} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import type {Translate} from '#core'
+import {can, type Deps} from '#core'
 import {takeSheet} from '#services/exports'
 import {timelineFor} from '#services/history'
-import {fiscalYearOf} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  isFetched,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import {agencies, agenciesById} from '../agencies.ts'
-import {ownAuditUnit} from '../own-unit.ts'
+import {type Ctx, isFetched, parseFields, type Routes, show, translatorFor} from '#web'
+import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
 import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {plansWith} from '../plan/plan-item.store.ts'
@@ -25,23 +11,22 @@ import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {readerOf} from '../reader.ts'
 import {assessmentOf, opinionsOf} from '../risk/risk-assessment.store.ts'
 import {addAuditable, changeAuditable, copyFromLastYear, removeAuditable} from './auditable.actions.ts'
-import {auditableForm, auditablePage} from './auditable.page.ts'
-import {type AuditableRow, sameElsewhere, visibleAuditable} from './auditable.store.ts'
+import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
+import {auditablePage} from './auditable.page.ts'
+import {sameElsewhere} from './auditable.store.ts'
 import {
-  auditableChange,
   auditablePath,
-  newAuditable,
-  readUniverseFilter,
   readUniversePlace,
   type UniversePlace,
   universeFiltersPath,
+  universeOf,
   universePath,
-  yearForm,
 } from './auditable.ts'
 import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
 import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
 import {universeFiltersPage, universePage} from './universe.page.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
+import {assertYearOpen, auditableForms, auditableOf, type OfYear, yearForms} from './universe-forms.ts'
 import {requestedUniverse} from './universe-params.ts'
 import {universeSheet} from './universe-workbook.ts'
 
@@ -52,21 +37,8 @@ export function universeRoutes(router: Routes, deps: Deps): void {
   router.get(universePath, (ctx) => showUniverse(ctx as Ctx, deps))
   router.get(universeFiltersPath, (ctx) => showFilters(ctx as Ctx, deps))
   router.get(`${universePath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
-  actionRoute(router, `${universePath}/copies/:year`, (ctx) => submitCopy(ctx, deps))
-  formRoute(router, {
-    path: `${universePath}/new`,
-    action: universePath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
-  })
+  formRoutes(router, deps)
   router.get(one, (ctx) => showAuditable(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${one}/edit`,
-    action: one,
-    show: (ctx, formState) => showEdit(ctx, deps, formState),
-    submit: (ctx) => submitEdit(ctx, deps),
-  })
-  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
 }
 
 async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
@@ -137,14 +109,6 @@ async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   ctx.body = taken?.bytes
 }
 
-/** The thing named by the address, if this reader may see it. */
-export async function auditableOf(ctx: Ctx, deps: Deps): Promise<AuditableRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAuditable(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
-}
-
 async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await auditableOf(ctx, deps)
@@ -168,70 +132,57 @@ async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/universe/show', model)
 }
 
-type OfYear = {unitId: string; fiscalYear: number}
+const wordsOf = (name: 'new' | 'edit', {fiscalYear: year}: OfYear, t: Translate) => ({
+  title: t(`audit.auditable.${name}`),
+  lead: t(`audit.auditable.${name}Lead`, {year}),
+  verb: t(`audit.auditable.${name}Submit`),
+})
 
-/**
- * Refuses to open a form for items once the plan of the year is proposed. A form that was refused is shown again with
- * what was typed.
- * @throws Refusal conflict
- */
-export async function assertYearOpen({db}: Deps, {unitId, fiscalYear}: OfYear, {values}: FormState): Promise<void> {
-  if (values === null && (await assessmentOf(db, unitId, fiscalYear))?.frozenAt) throw conflict('audit.problem.frozen')
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  const asksFor = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
-  const {year} = readUniverseFilter(asksFor, fiscalYearOf(deps.clock.today()))
-  const unit = await ownAuditUnit(deps.db, ability, 'draft', 'Auditable')
-  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, formState)
-  const page = auditableForm(null, year, await agencies(deps.db, ability), formState, translatorFor(ctx))
-  show(ctx, deps, 'form', page, formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const {year, ...input} = readForm(newAuditable, ctx.state.body)
-    return auditablePath(await addAuditable(tx, unit.id, year, input))
+function formRoutes(router: Routes, deps: Deps): void {
+  const yearForm = yearForms(router, deps)
+  const form = auditableForms(router, deps)
+  const agencyChoice = async (ctx: Ctx, current: string | null) => ({
+    agencyId: {options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), current)},
   })
-  return {location, flash: {key: 'audit.said.added'}, created: true}
-}
-
-async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  const row = await auditableOf(ctx, deps)
-  if (!can(ability, 'draft', 'Auditable', row)) throw forbidden()
-  await assertYearOpen(deps, row, formState)
-  const page = auditableForm(row, row.fiscalYear, await agencies(deps.db, ability), formState, translatorFor(ctx))
-  show(ctx, deps, 'form', page, formState.status)
-}
-
-async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await auditableOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await changeAuditable(tx, id, readForm(auditableChange, ctx.state.body))
-    return auditablePath(id)
+  yearForm('copy', {
+    postTo: `${universePath}/copies/:year`,
+    async run(tx, {unitId}, _, {param}) {
+      const {year} = parseFields(yearField, {year: param('year')})
+      return {year, count: await copyFromLastYear(tx, unitId, year)}
+    },
+    redirect: ({year}) => universeOf(year),
+    flash: ({count}) => ({key: 'audit.said.copied', values: {count}}),
   })
-  return {location, flash: {key: 'audit.said.edited'}}
-}
-
-async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id, fiscalYear} = await auditableOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await removeAuditable(tx, id)
-    return `${universePath}?year=${fiscalYear}`
+  yearForm('new', {
+    path: `${universePath}/new`,
+    postTo: universePath,
+    requireOpen: (year) => assertYearOpen(deps, year),
+    fields: {...auditableFields, ...yearField},
+    widgets: (_year, _t, ctx) => agencyChoice(ctx, null),
+    page: (year, t) => ({...wordsOf('new', year, t), hidden: hiddenYear(year.fiscalYear)}),
+    check: checkMoney,
+    run: (tx, {unitId}, {year, ...input}) => addAuditable(tx, unitId, year, input),
+    redirect: auditablePath,
+    flash: 'audit.said.added',
+    created: true,
   })
-  return {location, flash: {key: 'audit.said.removed'}}
-}
-
-async function submitCopy(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
-  let count = 0
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const {year} = readForm(yearForm, {year: String(ctx.params.year)})
-    count = await copyFromLastYear(tx, unit.id, year)
-    return `${universePath}?year=${year}`
+  form('edit', {
+    path: `${one}/edit`,
+    postTo: one,
+    requireOpen: (row) => assertYearOpen(deps, row),
+    fields: auditableFields,
+    widgets: (row, _, ctx) => agencyChoice(ctx, row.agencyId),
+    values: (row) => row,
+    version: (row) => row.version,
+    page: (row, t) => wordsOf('edit', row, t),
+    check: checkMoney,
+    run: (tx, {id}, input, {version}) => changeAuditable(tx, id, {...input, version}),
+    flash: 'audit.said.edited',
   })
-  return {location, flash: {key: 'audit.said.copied', values: {count}}}
+  form('removal', {
+    postTo: `${one}/removal`,
+    run: (tx, {id}) => removeAuditable(tx, id),
+    redirect: (_, row) => universeOf(row.fiscalYear),
+    flash: 'audit.said.removed',
+  })
 }

@@ -1,18 +1,5 @@
-// The audit universe: everything that can be audited in a fiscal year, with the sources of its money.
-import {z} from 'zod'
 import {idPattern} from '#lib'
-import {
-  choice,
-  optionalBaht,
-  optionalChoice,
-  optionalText,
-  optionalThaiDate,
-  optionalWholeNumber,
-  problemAt,
-  requiredText,
-  wholeNumber,
-  withCrossChecks,
-} from '#web/fields'
+import {wholeNumber} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
 
 export const auditableKinds = [
@@ -28,48 +15,13 @@ export const auditableKinds = [
 ] as const
 export type AuditableKind = (typeof auditableKinds)[number]
 
-/** For projects and funds, the source of the money must be given. */
-const withMoney: readonly AuditableKind[] = ['project', 'fund']
-
 export const universePath = '/audit/universe'
 export const universeFiltersPath = `${universePath}/filters`
+export const universeOf = (year: number): string => `${universePath}?year=${year}`
 export const auditablePath = (id: string): string => `${universePath}/${id}`
 
 /** The fiscal years (Buddhist Era) that can be planned for. */
 export const fiscalYear = () => wholeNumber(2550, 2650)
-
-const fields = {
-  agencyId: requiredText(26),
-  kind: choice(auditableKinds),
-  name: requiredText(240),
-  budgetSource: optionalChoice(budgetSources),
-  budget: optionalBaht({zero: true}),
-  disbursed: optionalBaht({zero: true}),
-  contract: optionalText(240),
-  detail: optionalText(4000),
-  lastAuditedOn: optionalThaiDate(),
-  openFindings: optionalWholeNumber(0, 9999),
-}
-
-type AuditableValues = Partial<z.output<z.ZodObject<typeof fields>>>
-
-function moneyProblems({kind, budgetSource, budget, disbursed}: AuditableValues) {
-  const problems = []
-  if (kind && withMoney.includes(kind) && budgetSource === null)
-    problems.push(problemAt('budgetSource', 'audit.problem.sourceNeeded'))
-  if (budget != null && disbursed != null && disbursed > budget)
-    problems.push(problemAt('disbursed', 'audit.problem.overBudget'))
-  return problems
-}
-
-export const newAuditable = withCrossChecks(z.object({...fields, year: fiscalYear()}), moneyProblems)
-export const auditableChange = withCrossChecks(
-  z.object({...fields, version: z.coerce.number().int().catch(0)}),
-  moneyProblems,
-)
-export const yearForm = z.object({year: fiscalYear()})
-
-export type AuditableInput = Omit<z.output<typeof auditableChange>, 'version'>
 
 export const unspaced = (name: string): string => name.replace(/\s/g, '')
 
@@ -127,8 +79,8 @@ export const filterFields = (filter: UniverseFilter, without?: keyof UniverseFil
     return value === undefined || key === without ? [] : [[key === 'text' ? 'q' : key, String(value)]]
   })
 
-export const pathWith = (path: string, of: [string, string][]): string =>
-  of.length === 0 ? path : `${path}?${new URLSearchParams(of)}`
+export const pathWith = (path: string, query: [string, string][]): string =>
+  query.length === 0 ? path : `${path}?${new URLSearchParams(query)}`
 
 /** A place in the list: a sort key and an id. */
 export type UniversePlace = {sortKey: string; id: string}

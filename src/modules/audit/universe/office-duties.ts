@@ -6,6 +6,8 @@ import table from './office-duties.json' with {type: 'json'}
 /** All duties, as suggestions for a text field. */
 export const dutyWords: readonly string[] = table.groups.flatMap(({duties}) => duties)
 
+export const dutyGroupKeys: readonly string[] = table.groups.map(({key}) => key)
+
 type OfficeDuty = {
   /** The value in the form: the group and the position within it. */
   key: string

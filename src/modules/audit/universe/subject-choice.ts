@@ -2,7 +2,7 @@
 
 import type {Problem} from '#lib'
 import {cleanLines} from '#thai'
-import type {FieldDefinition, State} from '#web'
+import type {State} from '#web'
 import type {Agency} from '../agencies.ts'
 import {sayRisk} from '../risk/risk-assessment.ts'
 import type {AuditableTable} from '../tables.ts'
@@ -16,7 +16,7 @@ export function subjectField(
   things: readonly AuditableTable[],
   wanted: readonly unknown[],
   agencies: readonly Agency[],
-): FieldDefinition {
+) {
   const byId = new Map(agencies.map((agency) => [agency.id, agency]))
   const offered = things
     .filter(({withinRemit}) => withinRemit === 1)
@@ -24,7 +24,7 @@ export function subjectField(
     .filter(({id}, at) => at < mostOffered || wanted.includes(id))
   return {
     name: 'auditableId',
-    kind: 'select',
+    kind: 'select' as const,
     label: 'audit.planForm.item.auditableId',
     help: 'audit.planForm.item.auditableHelp',
     blank: 'audit.planForm.item.noThing',

@@ -18,8 +18,8 @@ export async function tieAudits(tx: Tx, id: string, {engagements, was}: {engagem
   const offered = new Set((await auditsAt(tx.db, thing, [])).map((audit) => audit.id))
   if (fresh.some((each) => !offered.has(each))) throw invalidField('engagements', 'form.choiceUnknown')
   const gone = there.filter(({engagementId}) => was.includes(engagementId) && !engagements.includes(engagementId))
-  const told = {subjectId: id, unitId: thing.unitId}
-  for (const engagementId of fresh) await ties.add(tx, {auditableId: id, engagementId}, 'audit-tied', told)
-  for (const tie of gone) await ties.remove(tx, tie, 'audit-untied', told)
+  const event = {subjectId: id, unitId: thing.unitId}
+  for (const engagementId of fresh) await ties.add(tx, {auditableId: id, engagementId}, 'audit-tied', event)
+  for (const tie of gone) await ties.remove(tx, tie, 'audit-untied', event)
   if (fresh.length + gone.length > 0) await stampYears(tx.db, thing.unitId, 0)
 }

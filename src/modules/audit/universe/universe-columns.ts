@@ -1,6 +1,6 @@
 // The columns of a workbook of the audit universe, for export and import alike.
 import type {Column} from '#lib/tables'
-import type {AuditableInput} from './auditable.ts'
+import type {AuditableInput} from './auditable.fields.ts'
 
 export type UniverseField = keyof AuditableInput | 'followed'
 

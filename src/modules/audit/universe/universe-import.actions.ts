@@ -92,7 +92,7 @@ async function importFor(tx: Tx, id: string): Promise<UniverseImportTable> {
 }
 
 /** Adds the new items to the year, all or none. Items that the year has by now stay as they are. */
-export async function applyImport(tx: Tx, id: string, version: number | null): Promise<{year: number; count: number}> {
+export async function applyImport(tx: Tx, id: string, version: number | null): Promise<{count: number}> {
   const row = await importFor(tx, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
   const basis = await openYear(tx, row.unitId, row.fiscalYear)
@@ -108,14 +108,13 @@ export async function applyImport(tx: Tx, id: string, version: number | null): P
   await countYear(tx.db, row.unitId, row.fiscalYear)
   await updateUniverseImport(tx.db, row, {state: 'applied'})
   tx.record({...eventOf('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
-  return {year: row.fiscalYear, count: fresh.length}
+  return {count: fresh.length}
 }
 
-export async function discardImport(tx: Tx, id: string): Promise<number> {
+export async function discardImport(tx: Tx, id: string): Promise<void> {
   const row = await importFor(tx, id)
   tx.require('draft', 'Auditable', row)
   await dropTable(tx, id)
   await deleteUniverseImport(tx.db, id)
   tx.record({...eventOf('discarded', row), before: {file: row.fileName}})
-  return row.fiscalYear
 }

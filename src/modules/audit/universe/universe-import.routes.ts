@@ -1,26 +1,13 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {problemText, readingPanel, receiveTable, sentOf, tableField, versionSeen} from '#services/imports'
-import {fiscalYearOf} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  confirmButton,
-  type Done,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import {ownAuditUnit} from '../own-unit.ts'
+import {problemText, readingPanel, receiveTable, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {type Ctx, confirmButton, formGroup, type Routes, show, translatorFor} from '#web'
 import type {UniverseImportTable} from '../tables.ts'
-import {readUniverseFilter, universePath, yearForm} from './auditable.ts'
+import {hiddenYear, yearField} from './auditable.fields.ts'
+import {universeOf, universePath} from './auditable.ts'
 import {mostRows, universeColumns} from './universe-columns.ts'
+import {aboveYear, yearIn} from './universe-forms.ts'
 import {applyImport, countRows, discardImport, rowsOf} from './universe-import.actions.ts'
 import {visibleUniverseImport} from './universe-import.store.ts'
 
@@ -32,44 +19,42 @@ const one = `${universePath}/imports/:import`
  * `:id` would match these addresses too.
  */
 export function universeImportRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path,
-    show: (ctx, formState) => showUpload(ctx, deps, formState),
-    submit: (ctx) => submitUpload(ctx, deps),
+  const form = formGroup<{fiscalYear: number}>(router, deps, {
+    messages: 'audit',
+    keyOf: () => 'audit.import',
+    above: aboveYear,
   })
-  router.get(`${universePath}/import/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
-  router.get(one, (ctx) => showPreview(ctx as Ctx, deps))
-  actionRoute(router, `${one}/application`, (ctx) => submitApplication(ctx, deps))
-  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
-}
-
-async function showUpload(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'draft', 'Auditable')) throw forbidden()
-  const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
-  const {year} = readUniverseFilter(asks, fiscalYearOf(deps.clock.today()))
-  const t = translatorFor(ctx)
-  const back = `${universePath}?year=${year}`
-  const page = formPage(
-    {
-      title: t('audit.import.title'),
-      lead: t('audit.import.lead', {year, columns: universeColumns.map(({heading}) => heading).join(', ')}),
-      verb: t('audit.import.submit'),
-      above: [{label: t('audit.universe.title'), href: back}],
-      action: path,
-      back,
-      hidden: [{name: 'year', value: String(year)}],
+  const load = (ctx: Ctx) => importOf(ctx, deps)
+  form('upload', {
+    path,
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'draft', 'Auditable')) throw forbidden()
+      return {fiscalYear: yearIn(ctx, deps)}
     },
-    [tableField('audit.import.file', mostRows)],
-    formState,
-    t,
-  )
-  show(ctx, deps, 'audit/universe/upload', {...page, example: `${path}/example.xlsx`}, formState.status)
-}
-
-async function submitUpload(ctx: Ctx, deps: Deps): Promise<Done> {
-  await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
-  return receiveTable(ctx, deps, 'universe', {year: String(readForm(yearForm, ctx.state.body).year)})
+    fields: {file: tableUpload('audit.import.file', mostRows), ...yearField},
+    lead: ({fiscalYear}) => ({year: fiscalYear, columns: universeColumns.map(({heading}) => heading).join(', ')}),
+    page: ({fiscalYear}) => ({hidden: hiddenYear(fiscalYear)}),
+    view: 'audit/universe/upload',
+    model: async (_, {page}) => ({...(await page()), example: `${path}/example.xlsx`}),
+    handle: (_, {year}, {ctx}) => receiveTable(ctx, deps, 'universe', {year: String(year)}),
+    redirect: ({location}) => location,
+    flash: ({flash}) => flash ?? null,
+    created: true,
+  })
+  router.get(`${path}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
+  router.get(one, (ctx) => showPreview(ctx as Ctx, deps))
+  form('application', {
+    postTo: `${one}/application`,
+    load,
+    run: (tx, {id}, _, {ctx}) => applyImport(tx, id, versionSeen(ctx.state.body)),
+    flash: ({count}) => ({key: 'audit.said.imported', values: {count}}),
+  })
+  form('removal', {
+    postTo: `${one}/removal`,
+    load,
+    run: (tx, {id}) => discardImport(tx, id),
+    flash: 'audit.said.discarded',
+  })
 }
 
 async function sendExample(ctx: Ctx): Promise<void> {
@@ -101,7 +86,7 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
   const tones = {refused: 'danger', new: 'good', same: 'neutral'} as const
   const open = row.state === 'read' && can(ctx.state.caller.ability, 'draft', 'Auditable', row)
   const here = `${universePath}/imports/${row.id}`
-  const back = `${universePath}?year=${row.fiscalYear}`
+  const back = universeOf(row.fiscalYear)
   show(ctx, deps, 'audit/universe/preview', {
     title: t('audit.import.previewTitle', {file: row.fileName}),
     crumbs: [
@@ -152,25 +137,4 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
     total: rows.length,
     back,
   })
-}
-
-async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await importOf(ctx, deps)
-  let count = 0
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const done = await applyImport(tx, id, versionSeen(ctx.state.body))
-    count = done.count
-    return `${universePath}?year=${done.year}`
-  })
-  return {location, flash: {key: 'audit.said.imported', values: {count}}}
-}
-
-async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await importOf(ctx, deps)
-  const location = await transact(
-    deps,
-    callerOf(ctx),
-    async (tx) => `${universePath}?year=${await discardImport(tx, id)}`,
-  )
-  return {location, flash: {key: 'audit.said.discarded'}}
 }

@@ -2,12 +2,12 @@
 import type {Ability, Translate} from '#core'
 import {cacheFor} from '#lib'
 import {formatBaht, formatDay} from '#thai'
-import {confirmButton, filtersPage} from '#web'
+import {confirmButton, filtersPage, optionsOf} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {budgetSources, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {PageReader} from '../reader.ts'
-import {options, riskBadge} from './auditable.page.ts'
+import {riskBadge} from './auditable.page.ts'
 import {
   auditableKinds,
   auditablePath,
@@ -195,9 +195,9 @@ export function universeFiltersPage(filter: UniverseFilter, agencies: Agency[], 
   }
   const filters = [
     {name: 'agency', label: 'audit.agency', options: agencyOptions(agencies, filter.agency ?? null)},
-    {name: 'kind', label: 'audit.auditable.kindLabel', options: options(auditableKinds, 'audit.auditable.kind', t)},
-    {name: 'source', label: 'audit.sourceLabel', options: options(budgetSources, 'audit.source', t)},
-    {name: 'level', label: 'audit.risk.level', options: options(riskLevels, 'audit.level', t)},
+    {name: 'kind', label: 'audit.auditable.kindLabel', options: optionsOf(auditableKinds, 'audit.auditable.kind', t)},
+    {name: 'source', label: 'audit.sourceLabel', options: optionsOf(budgetSources, 'audit.source', t)},
+    {name: 'level', label: 'audit.risk.level', options: optionsOf(riskLevels, 'audit.level', t)},
   ]
   return filtersPage(place, filters, t)
 }

@@ -1,0 +1,50 @@
+// The fields of a thing of the universe, and those that the planning forms share.
+import {z} from 'zod'
+import {field, type Input} from '#web'
+import {problemAt} from '#web/fields'
+import {budgetSources} from '../plan/planning-basis.ts'
+import {type AuditableKind, auditableKinds, fiscalYear} from './auditable.ts'
+import {dutyWords} from './office-duties.ts'
+
+export const yearField = {year: field.hidden(fiscalYear())}
+
+/** Set by the page, so that a form that was refused for its year comes back with a valid one. */
+export const hiddenYear = (year: number) => [{name: 'year', value: String(year)}]
+
+/** Whatever was ticked, for an action that checks the values itself. */
+export const anyTicked = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((values) => [values ?? []].flat())
+
+const key = 'audit.auditable'
+
+export const auditableFields = {
+  agencyId: field.reference({label: 'audit.agency'}),
+  kind: field.select(auditableKinds, `${key}.kind`, {label: `${key}.kindLabel`}),
+  name: field.text(240, {label: `${key}.name`, help: `${key}.nameHelp`, suggestions: dutyWords}),
+  budgetSource: field.select(budgetSources, 'audit.source', {
+    label: 'audit.sourceLabel',
+    help: `${key}.sourceHelp`,
+    optional: true,
+  }),
+  budget: field.money({zero: true}, {label: `${key}.budget`, optional: true}),
+  disbursed: field.money({zero: true}, {label: `${key}.disbursed`, optional: true}),
+  contract: field.text(240, {label: `${key}.contract`, help: `${key}.contractHelp`, optional: true}),
+  lastAuditedOn: field.date({label: `${key}.lastAuditedOn`, help: 'track.lastAuditedHelp', optional: true}),
+  openFindings: field.integer(0, 9999, {label: `${key}.openFindings`, help: 'track.openFindingsHelp', optional: true}),
+  detail: field.textarea(4000, {label: `${key}.detail`, optional: true}),
+}
+export type AuditableInput = Input<typeof auditableFields>
+
+/** For projects and funds, the source of the money must be given. */
+const withMoney: readonly AuditableKind[] = ['project', 'fund']
+
+export function checkMoney({kind, budgetSource, budget, disbursed}: Partial<AuditableInput>) {
+  const problems = []
+  if (kind && withMoney.includes(kind) && budgetSource === null)
+    problems.push(problemAt('budgetSource', 'audit.problem.sourceNeeded'))
+  if (budget != null && disbursed != null && disbursed > budget)
+    problems.push(problemAt('disbursed', 'audit.problem.overBudget'))
+  return problems
+}
