@@ -7,13 +7,16 @@ import {fullName} from '#thai'
 /** Far more than a province's audit unit has. */
 const most = 500
 
-export type Colleague = {id: string; name: string}
+type Colleague = {id: string; name: string}
 
 /** The officials who are posted to the unit. */
 export async function colleaguesOf(db: Reader, unitId: string): Promise<Colleague[]> {
   const rows = await auditorsToJudge(db, {after: null, limit: most})
   return rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)}))
 }
+
+export const colleagueOptions = async (db: Reader, unitId: string) =>
+  (await colleaguesOf(db, unitId)).map(({id, name}) => ({value: id, label: name}))
 
 /** Whether an official may not verify a task because it is his own. He may if the unit has nobody else. */
 export const isHisOwn = async (

@@ -1,140 +1,131 @@
 // The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
-
-import {type Action, can, type Deps, transact} from '#core'
-import {conflict, forbidden} from '#lib'
-import {proposalForm, readerOf} from '#modules/audit'
-import {decisionPath, proposal} from '#services/approvals'
+import type {Deps, Translate} from '#core'
+import {conflict} from '#lib'
+import {auditProposal} from '#modules/audit'
 import {showIssued} from '#services/documents'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
+import {edition} from '../standard/standard.ts'
 import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
+import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
 import {assessmentPaper, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
-import {
-  assessmentPath,
-  assessmentsPath,
-  conclusionText,
-  givenUp,
-  isCompleted,
-  isHeard,
-  isOpen,
-  sending,
-} from './assessment.ts'
-import {conclusionForm, givenUpForm, sendingForm} from './assessment-course.page.ts'
+import {assessmentPath, assessmentsPath, isCompleted, isHeard, isOfPast, isOpen} from './assessment.ts'
+import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import {concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
+import {lacksOf} from './practice-rows.page.ts'
 import {returnAnswers, sendDraft} from './practice-score.actions.ts'
-import {aboveAssessment} from './practice-score.page.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
+import {concluded} from './practice-score.ts'
 
-const one = `${assessmentsPath}/:id`
-const change = changing(assessmentOf, assessmentPath, 'assessment.said.')
+const one = assessmentPath(':id')
+
+const nameOf = (row: LoadedAssessment, t: Translate) => assessmentName(row, row.lang, t)
+
+const named = {
+  version: (row: LoadedAssessment) => row.version,
+  lead: (row: LoadedAssessment, t: Translate) => ({name: nameOf(row, t)}),
+}
+
+const buttons = [
+  ['start', 'started', startAssessment],
+  ['edition', 'adopted', adoptEdition],
+  ['draft', 'draftSent', sendDraft],
+  ['answers', 'returned', returnAnswers],
+  ['reopening', 'reopened', reopenAssessment],
+] as const
 
 export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
-  const seen = (ctx: Ctx) => Number(ctx.state.body.version) || 0
-  actionRoute(router, `${one}/start`, (ctx) => change(ctx, deps, 'started', startAssessment))
-  actionRoute(router, `${one}/edition`, (ctx) =>
-    change(ctx, deps, 'adopted', (tx, id) => adoptEdition(tx, id, seen(ctx))),
-  )
-  actionRoute(router, `${one}/draft`, (ctx) => change(ctx, deps, 'draftSent', (tx, id) => sendDraft(tx, id, seen(ctx))))
-  actionRoute(router, `${one}/answers`, (ctx) => change(ctx, deps, 'returned', returnAnswers))
-  actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, deps, 'reopened', reopenAssessment))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'assessment',
+    keyOf: (name) => `assessment.${name}`,
+    load: loadAssessment(deps, 'read'),
+    above: assessmentCrumbs,
+  })
+  for (const [name, flash, change] of buttons)
+    form(name, {
+      postTo: `${one}/${name}`,
+      run: (tx, {id}, _, {version}) => change(tx, id, version),
+      flash: `assessment.said.${flash}`,
+    })
+  form('conclusionForm', {
     path: `${one}/conclusion`,
-    show: (ctx, formState) => showConclusion(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'concluded', (tx, id) => concludeAssessment(tx, id, readForm(conclusionText, ctx.state.body))),
+    load: loadAssessment(deps, 'conclude'),
+    requireOpen(row) {
+      if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
+      if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
+    },
+    fields: conclusionFields,
+    widgets: (row) => ({
+      improvementPlanOn: row.onPaper ? {} : null,
+      reportedOn: isOfPast(row, deps.clock.today()) ? {} : null,
+    }),
+    values: ({summary}) => ({summary, completedOn: deps.clock.today()}),
+    ...named,
+    view: 'quality/assessment/conclusion',
+    // Begins with what the scores amount to, or with what still prevents the conclusion.
+    async model(row, {page}, ctx) {
+      const t = translatorFor(ctx)
+      const by = edition(row.edition)
+      const scores = await scoresOfAssessments(deps.db, [row.id])
+      const result = concluded(scores, by.scale)
+      return {
+        ...(await page()),
+        lacks: lacksOf({row, by, scores}, t),
+        result: result && t('assessment.wouldBe', {percent: result.percent.toFixed(1), band: result.band[row.lang]}),
+      }
+    },
+    check: checkConclusion,
+    run: (tx, {id}, input, {version}) => concludeAssessment(tx, id, {...input, version}),
+    flash: 'assessment.said.concluded',
   })
-  formRoute(router, {
-    path: `${one}/removal`,
-    show: (ctx, formState) => showGivingUp(ctx, deps, formState),
-    submit: (ctx) => submitGivingUp(ctx, deps),
-  })
-  formRoute(router, {
+  form('proposal', {
     path: `${one}/proposal`,
-    show: (ctx, formState) => showProposal(ctx, deps, formState),
-    submit: (ctx) => submitProposal(ctx, deps),
+    load: loadAssessment(deps, 'propose'),
+    requireOpen({state}) {
+      if (state !== 'concluded') throw conflict('assessment.problem.notConcluded')
+    },
+    ...auditProposal(assessmentPaper.routes, nameOf),
+    run: (tx, {id}, input) => proposeAssessment(tx, deps, id, input),
+    flash: 'audit.said.proposed',
   })
-  formRoute(router, {
+  form('sendingForm', {
     path: `${one}/sending`,
-    show: (ctx, formState) => showSending(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'sent', (tx, id) => sendAssessment(tx, deps, id, readForm(sending, ctx.state.body))),
+    load: loadAssessment(deps, 'edit'),
+    requireOpen({reportedOn}) {
+      if (reportedOn === null) throw conflict('assessment.problem.notReported')
+    },
+    fields: sendingFields,
+    values: (row) => row,
+    ...named,
+    run: (tx, {id}, input, {version}) => sendAssessment(tx, deps, id, {...input, version}),
+    flash: 'assessment.said.sent',
   })
+  givingUpRoutes(router, deps)
   router.get(`${one}/print`, (ctx) => showPaper(ctx as Ctx, deps, 'print'))
   router.get(`${one}/letter`, (ctx) => showPaper(ctx as Ctx, deps, 'letter'))
 }
 
-async function visibleFor(ctx: Ctx, deps: Deps, action: Action<'QualityAssessment'>) {
-  const row = await assessmentOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, action, 'QualityAssessment', row)) throw forbidden()
-  return row
-}
-
-async function showConclusion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await visibleFor(ctx, deps, 'conclude')
-  if (formState.values === null && !isOpen(row)) throw conflict('assessment.problem.notScoring')
-  if (formState.values === null && !isHeard(row)) throw conflict('assessment.problem.notHeard')
-  const scores = await scoresOfAssessments(deps.db, [row.id])
-  show(
-    ctx,
-    deps,
-    'quality/assessment/conclusion',
-    conclusionForm({row, scores}, formState, readerOf(ctx, deps)),
-    formState.status,
-  )
-}
-
-async function showGivingUp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await visibleFor(ctx, deps, 'edit')
-  if (formState.values === null && isCompleted(row)) throw conflict('assessment.problem.reported')
-  show(ctx, deps, 'form', givenUpForm(row, formState, readerOf(ctx, deps)), formState.status)
-}
-
-async function submitGivingUp(ctx: Ctx, deps: Deps): Promise<Done> {
-  const id = String(ctx.params.id)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await giveUpAssessment(tx, id, readForm(givenUp, ctx.state.body))
-    return assessmentsPath
+/** It has no `load`: sent twice, it must lead to the list again, although the assessment is gone by then. */
+function givingUpRoutes(router: Routes, deps: Deps): void {
+  const editable = loadAssessment(deps, 'edit')
+  formGroup(router, deps, {messages: 'assessment', keyOf: () => 'assessment.giveUp'})('giveUp', {
+    path: `${one}/removal`,
+    async requireOpen(_, ctx) {
+      if (isCompleted(await editable(ctx))) throw conflict('assessment.problem.reported')
+    },
+    fields: givingUpFields,
+    async page(_, t, ctx) {
+      const row = await editable(ctx)
+      const lead = t('assessment.giveUp.lead', named.lead(row, t))
+      return {lead, above: assessmentCrumbs(row, t), back: assessmentPath(row.id), version: row.version, grave: true}
+    },
+    run: (tx, _, {reason}, {version, param}) => giveUpAssessment(tx, param('id'), {reason, version}),
+    redirect: () => assessmentsPath,
+    flash: 'assessment.said.givenUp',
   })
-  return {location, flash: {key: 'assessment.said.givenUp'}}
-}
-
-async function showProposal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await visibleFor(ctx, deps, 'propose')
-  if (formState.values === null && row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
-  const {lang} = ctx.state
-  const t = translatorFor(ctx)
-  const name = assessmentName(row, lang, t)
-  const params = {name, back: assessmentPath(row.id), above: aboveAssessment(row, lang, t)}
-  show(ctx, deps, 'form', proposalForm({...params, routes: assessmentPaper.routes}, formState, t), formState.status)
-}
-
-async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await assessmentOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionPath(await proposeAssessment(tx, deps, id, readForm(proposal, ctx.state.body))),
-  )
-  return {location, flash: {key: 'audit.said.proposed'}}
-}
-
-async function showSending(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await visibleFor(ctx, deps, 'edit')
-  if (formState.values === null && row.reportedOn === null) throw conflict('assessment.problem.notReported')
-  show(ctx, deps, 'form', sendingForm(row, formState, readerOf(ctx, deps)), formState.status)
 }
 
 /** Shows the memorandum to the governor, or the letter that sends the results to the Department afterwards. */

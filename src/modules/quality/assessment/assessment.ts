@@ -1,8 +1,4 @@
-// An assessment of the audit unit's quality: the unit's own every year, and an external one at least every five years.
-import {z} from 'zod'
 import {type Day, fiscalYearOf} from '#thai'
-import {choice, optionalThaiDate, problemAt, requiredText, thaiDate, wholeNumber, withCrossChecks} from '#web/fields'
-import {externalKinds} from './external-kind.ts'
 import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
 
 export const assessmentMatter = 'quality-assessment'
@@ -49,41 +45,3 @@ export const awaitsSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'o
   !isCompleted(row) || row.onPaper === 1
 
 export const forms = ['full', 'validated-self-assessment'] as const
-
-const version = z.coerce.number().int().catch(0)
-const year = () => wholeNumber(2550, 2650)
-
-export const newSelfAssessment = z.object({year: year()})
-
-export const newExternalAssessment = z.object({
-  kind: choice(externalKinds.map(({kind}) => kind)),
-  form: choice(forms),
-  year: year(),
-  dueOn: thaiDate(),
-})
-
-/**
- * `completedOn`: the day on the assessors' paper, or else today. `improvementPlanOn` and `reportedOn`: for a plan that
- * was made, and a report that the governor saw, on paper.
- */
-export const conclusionText = withCrossChecks(
-  z.object({
-    summary: requiredText(8000),
-    completedOn: thaiDate(),
-    improvementPlanOn: optionalThaiDate(),
-    reportedOn: optionalThaiDate(),
-    version,
-  }),
-  ({completedOn, ...after}) =>
-    (['improvementPlanOn', 'reportedOn'] as const).flatMap((field) => {
-      const day = after[field]
-      return completedOn && day && day < completedOn ? [problemAt(field, 'assessment.problem.beforeCompleted')] : []
-    }),
-)
-export const sending = z.object({sentOn: thaiDate(), sentLetter: requiredText(255), version})
-export const givenUp = z.object({reason: requiredText(2000), version})
-
-export type NewExternalAssessment = z.output<typeof newExternalAssessment>
-export type ConclusionText = z.output<typeof conclusionText>
-export type Sending = z.output<typeof sending>
-export type GivenUp = z.output<typeof givenUp>

@@ -1,14 +1,12 @@
-import {canSome, type Translate} from '#core'
+import {canSome} from '#core'
 import type {PageReader} from '#modules/audit'
-import {formatDay, type Lang} from '#thai'
-import {type FormState, formPage} from '#web'
+import {formatDay} from '#thai'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import type {Cycle} from '../cycle/cycle.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {edition} from '../standard/standard.ts'
-import {assessmentPath, assessmentsPath, externalPath, forms} from './assessment.ts'
-import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
-import {externalKinds} from './external-kind.ts'
+import {assessmentPath, assessmentsPath, externalPath} from './assessment.ts'
+import {assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
 import {concluded} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -48,63 +46,3 @@ export function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {abi
     empty: {why: t('assessment.none'), todo: t('assessment.noneTodo'), action: null},
   }
 }
-
-const yearOptions = (years: readonly number[], t: Translate) =>
-  years.map((year) => ({value: String(year), label: t('audit.year', {year})}))
-
-export const newSelfForm = (years: readonly number[], formState: FormState, t: Translate) =>
-  formPage(
-    {
-      title: t('assessment.newSelf.title'),
-      lead: t('assessment.newSelf.lead'),
-      verb: t('assessment.newSelf.submit'),
-      above: aboveAssessments(t),
-      action: assessmentsPath,
-      back: assessmentsPath,
-    },
-    [{name: 'year', kind: 'select', label: 'audit.fiscalYear', blank: null, options: yearOptions(years, t)}],
-    formState,
-    t,
-  )
-
-type External = {years: readonly number[]; dueOn: string | null; year: number}
-
-export const newExternalForm = ({years, dueOn, year}: External, formState: FormState, lang: Lang, t: Translate) =>
-  formPage(
-    {
-      title: t('assessment.newExternal.title'),
-      lead: t('assessment.newExternal.lead'),
-      verb: t('assessment.newExternal.submit'),
-      above: aboveAssessments(t),
-      action: externalPath,
-      back: assessmentsPath,
-    },
-    [
-      {
-        name: 'kind',
-        kind: 'radios',
-        label: 'assessment.kind',
-        options: externalKinds.map(({kind, name}) => ({value: kind, label: name[lang]})),
-      },
-      {
-        name: 'form',
-        kind: 'radios',
-        label: 'assessment.form.title',
-        options: forms.map((form) => ({
-          value: form,
-          label: t(`assessment.form.${form}`),
-          help: t(`assessment.formHelp.${form}`),
-        })),
-      },
-      {name: 'year', kind: 'select', label: 'audit.fiscalYear', blank: null, options: yearOptions(years, t)},
-      {name: 'dueOn', kind: 'date', label: 'assessment.dueOn', help: 'assessment.dueOnHelp'},
-    ],
-    formState,
-    t,
-    {
-      kind: externalKinds[0]?.kind ?? '',
-      form: 'full',
-      year: String(year),
-      dueOn: dueOn === null ? '' : formatDay(dueOn, lang, 'numeric'),
-    },
-  )

@@ -1,10 +1,11 @@
 import {assertUnchanged, differs, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem, Refusal} from '#lib'
 import {edition} from '../standard/standard.ts'
+import type {PracticeText} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {isOpen} from './assessment.ts'
 import {keepDraftScores, scores, scoresOfAssessments} from './practice-score.store.ts'
-import {lackForDraft, type PracticeText, practicesOf, seenOf} from './practice-score.ts'
+import {lackForDraft, practicesOf, seenOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /**

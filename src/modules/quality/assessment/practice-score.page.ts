@@ -1,13 +1,13 @@
 import {type Action, can, type Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import type {Lang} from '#thai'
-import {type FieldDefinition, type FormState, formPage, type Panel} from '#web'
+import type {Panel} from '#web'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import {type ShownRead, shownEvidence} from '../readiness/shown-evidence.page.ts'
 import type {Edition} from '../standard/standard.ts'
 import {assessmentPath, isOpen, isSelf} from './assessment.ts'
-import {aboveAssessments, assessmentName, scoreBadge, scoreOptions} from './assessment-text.page.ts'
+import {aboveAssessments, assessmentName, scoreBadge} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
 import {type Practised, practicesOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -27,7 +27,7 @@ export type PracticeRead = {
   panels: readonly Panel[]
 }
 
-const label = (row: QualityAssessmentTable, part: string) =>
+export const partLabel = (row: QualityAssessmentTable, part: string) =>
   `assessment.part.${isSelf(row) ? 'self' : 'external'}.${part}`
 
 export const aboveAssessment = (row: QualityAssessmentTable, lang: Lang, t: Translate) => [
@@ -61,7 +61,7 @@ export function practicePage({row, by, of, score, before, earlier, shown, panels
     edit: isOpen(row) && may('score') ? `${path}/edit` : null,
     answer: row.state === 'answering' && may('answer') ? `${path}/answer` : null,
     parts: [
-      ...texts.map((part) => ({id: part, label: t(label(row, part)), text: score[part]})),
+      ...texts.map((part) => ({id: part, label: t(partLabel(row, part)), text: score[part]})),
       ...(isSelf(row) ? [] : [{id: 'answer', label: t('assessment.part.answer'), text: score.answer}]),
     ],
     before: before.map((each) => ({
@@ -74,73 +74,4 @@ export function practicePage({row, by, of, score, before, earlier, shown, panels
     panels,
     ...neighbours(row, by, practice.code),
   }
-}
-
-/** Says which fields the form accepts empty, although the conclusion needs them. */
-function helpOf({onPaper}: QualityAssessmentTable, name: (typeof texts)[number]): {help?: string} {
-  if (name === 'gap' || name === 'remedy') return {help: 'assessment.lowHelp'}
-  return name === 'reason' && onPaper === 0 ? {help: 'assessment.reasonHelp'} : {}
-}
-
-const area = (row: QualityAssessmentTable, name: (typeof texts)[number]): FieldDefinition => ({
-  name,
-  kind: 'textarea',
-  label: label(row, name),
-  optional: true,
-  max: 8000,
-  rows: 4,
-  ...helpOf(row, name),
-})
-
-/** After saving, the next practice without a score is shown. */
-export function practiceForm({row, by, of, score, shown}: PracticeRead, formState: FormState, reader: PageReader) {
-  const {lang, t} = reader
-  const {standard, practice} = of
-  const path = practicePath(row.id, practice.code)
-  const title = `${practice.code} ${practice[lang]}`
-  const page = formPage(
-    {
-      title,
-      lead: t('assessment.ofStandard', {code: standard.code, name: standard[lang]}),
-      verb: t('assessment.saveAndNext'),
-      above: aboveAssessment(row, lang, t),
-      action: `${path}/edit`,
-      back: path,
-      version: score.version,
-    },
-    [
-      {
-        name: 'score',
-        kind: 'radios',
-        label: 'assessment.score.title',
-        help: 'assessment.scoreHelp',
-        optional: true,
-        options: scoreOptions(by.scale, lang, t),
-      },
-      ...texts.map((part) => area(row, part)),
-    ],
-    formState,
-    t,
-    {score: score.score ?? '', ...Object.fromEntries(texts.map((part) => [part, score[part] ?? '']))},
-  )
-  return {...page, evidence: shownEvidence(standard, shown, reader)}
-}
-
-export function answerForm({row, of, score}: PracticeRead, formState: FormState, {lang, t}: PageReader) {
-  const path = practicePath(row.id, of.practice.code)
-  return formPage(
-    {
-      title: t('assessment.answer.title', {code: of.practice.code}),
-      lead: [score.reason, score.gap, score.remedy].filter(Boolean).join(' · ') || of.practice[lang],
-      verb: t('form.save'),
-      above: aboveAssessment(row, lang, t),
-      action: `${path}/answer`,
-      back: path,
-      version: score.version,
-    },
-    [{name: 'answer', kind: 'textarea', label: 'assessment.part.answer', optional: true, max: 8000, rows: 6}],
-    formState,
-    t,
-    {answer: score.answer ?? ''},
-  )
 }

@@ -1,35 +1,28 @@
-import {z} from 'zod'
-import {can, type Deps, transact} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import type {Translate} from '#core'
+import {can, type Deps} from '#core'
+import {conflict, idsOf, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import type {Day} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  panelsOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {optionalChoice, optionalText, readForm} from '#web/fields'
+import {type Ctx, field, formGroup, panelsOf, type Routes, show, translatorFor} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {standingActions} from '../improvement/improvement.store.ts'
 import {readReadiness} from '../readiness/read-readiness.ts'
-import {addedTo} from '../readiness/shown-evidence.page.ts'
-import {type Edition, edition} from '../standard/standard.ts'
+import {addedTo, shownEvidence} from '../readiness/shown-evidence.page.ts'
+import type {Standard} from '../standard/standard.ts'
+import {edition} from '../standard/standard.ts'
+import {checkGap, practiceFields, scoreFieldName, scoreOn, scoreRows} from './assessment.fields.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {assessmentsOf} from './assessment.store.ts'
 import {assessmentPath, assessmentsPath, isCompleted, isOpen} from './assessment.ts'
+import {assessmentCrumbs, loadAssessment} from './assessment-forms.ts'
+import {scoreOptions} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
-import {answerPractice, practiceOf, type ScoreLine, writePractice, writeScores} from './practice-score.actions.ts'
-import {answerForm, type PracticeRead, practiceForm, practicePage} from './practice-score.page.ts'
+import {answerPractice, practiceOf, writePractice, writeScores} from './practice-score.actions.ts'
+import {type PracticeRead, partLabel, practicePage} from './practice-score.page.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
-import {answerText, lackForDraft, practicesOf, practiceText, scoresOf} from './practice-score.ts'
-import {lineFields, scoreTablePage} from './score-table.page.ts'
+import {lackForDraft, practicesOf} from './practice-score.ts'
+import {scoreTablePage} from './score-table.page.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 const one = `${assessmentsPath}/:id`
@@ -38,72 +31,125 @@ const one = `${assessmentsPath}/:id`
 const practiceSubject = 'PracticeScore'
 
 export function practiceScoreRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: `${one}/scores`,
-    show: (ctx, formState) => showTable(ctx, deps, formState),
-    submit: (ctx) => submitTable(ctx, deps),
-  })
+  scoreTableRoutes(router, deps)
   router.get(`${one}/practices/:practice`, (ctx) => showPractice(ctx as Ctx, deps))
-  formRoute(router, {
+  practiceFormRoutes(router, deps)
+}
+
+function requireScoring(row: QualityAssessmentTable): void {
+  if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
+}
+
+function scoreTableRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'assessment'})('scores', {
+    path: `${one}/scores`,
+    async load(ctx: Ctx) {
+      const row = await loadAssessment(deps, 'score')(ctx)
+      return {row, by: edition(row.edition), scores: await scoresOfAssessments(deps.db, [row.id])}
+    },
+    requireOpen: ({row}) => requireScoring(row),
+    fields: {rows: scoreRows([])},
+    adapt({row, by, scores}, ctx) {
+      const codes = practicesOf(by)
+        .map(({practice}) => practice.code)
+        .filter((code) => scores.some(({practice}) => practice === code))
+      return {rows: scoreRows(codes, by.scale, scoreOptions(by.scale, row.lang, translatorFor(ctx)))}
+    },
+    values: ({scores}) =>
+      Object.fromEntries(
+        scores.flatMap((each) =>
+          (['score', 'reason'] as const).map((part) => [scoreFieldName(part, each.practice), each[part]]),
+        ),
+      ),
+    view: 'quality/assessment/scores',
+    async model({row, by, scores}, shownForm, ctx) {
+      const today = deps.clock.today()
+      const shown = (await readReadiness(deps, {unitId: row.unitId, days: [today], years: 1})).get(today) ?? new Map()
+      const before = await scoresOfAssessments(deps.db, idsOf((await assessmentsBefore(ctx, deps, row)).slice(0, 1)))
+      return scoreTablePage({row, by, scores, shown, before}, shownForm, readerOf(ctx, deps))
+    },
+    run(tx, {row}, {rows}, {ctx}) {
+      // Rows that were not sent are left as they are.
+      const sent = rows.filter(({key}) => ctx.state.body[scoreFieldName('seen', key)] !== undefined)
+      return writeScores(
+        tx,
+        row.id,
+        sent.map(({key, score, reason, seen}) => ({practice: key, score, reason, seen: seen ?? ''})),
+      )
+    },
+    redirect: (_, {row}) => assessmentPath(row.id),
+    flash: 'assessment.said.scored',
+  })
+}
+
+async function withPractice<Row extends QualityAssessmentTable>(ctx: Ctx, {db}: Deps, row: Row) {
+  const {standard, practice} = practiceOf(row, String(ctx.params.practice))
+  const score = (await scoresOfAssessments(db, [row.id])).find((each) => each.practice === practice.code)
+  if (!score) throw notFound()
+  return {row, by: edition(row.edition), standard, practice, score}
+}
+
+function practiceFormRoutes(router: Routes, deps: Deps): void {
+  const loadFor = (action: 'score' | 'answer') => async (ctx: Ctx) =>
+    withPractice(ctx, deps, await loadAssessment(deps, action)(ctx))
+  const form = formGroup(router, deps, {
+    messages: 'assessment',
+    load: loadFor('score'),
+    above: ({row}, t) => assessmentCrumbs(row, t),
+    back: ({row, practice}) => practicePath(row.id, practice.code),
+  })
+  form('practice', {
     path: `${one}/practices/:practice/edit`,
-    show: (ctx, formState) => showForm(ctx, deps, 'score', formState),
-    submit: (ctx) => submitPractice(ctx, deps),
+    requireOpen: ({row}) => requireScoring(row),
+    fields: practiceFields,
+    adapt: ({by}) => ({score: field.parsedBy(practiceFields.score, scoreOn(by.scale))}),
+    widgets: ({row, by}, t) => ({
+      score: {options: scoreOptions(by.scale, row.lang, t)},
+      reason: {label: partLabel(row, 'reason'), ...(row.onPaper === 0 && {help: 'assessment.reasonHelp'})},
+      evidence: {label: partLabel(row, 'evidence')},
+      gap: {label: partLabel(row, 'gap')},
+      remedy: {label: partLabel(row, 'remedy')},
+    }),
+    values: ({score}) => score,
+    version: ({score}) => score.version,
+    page: ({row: {lang}, standard, practice}, t) => ({
+      title: `${practice.code} ${practice[lang]}`,
+      lead: t('assessment.ofStandard', {code: standard.code, name: standard[lang]}),
+      verb: t('assessment.saveAndNext'),
+    }),
+    view: 'quality/assessment/practice-form',
+    async model({row, standard}, {page}, ctx) {
+      const reader = readerOf(ctx, deps)
+      return {
+        ...(await page()),
+        evidence: shownEvidence(standard, await readShown(deps, row, standard, reader.t), reader),
+      }
+    },
+    check: (input, {by}) => checkGap(input, by.scale),
+    async run(tx, {row, practice}, input, {version}) {
+      await writePractice(tx, row.id, practice.code, {...input, version})
+      return nextOpen(row, await scoresOfAssessments(tx.db, [row.id]), practice.code)
+    },
+    redirect: (next) => next,
+    flash: (_, {practice}) => ({key: 'assessment.said.practice', values: {code: practice.code}}),
   })
-  formRoute(router, {
+  form('answer', {
     path: `${one}/practices/:practice/answer`,
-    show: (ctx, formState) => showForm(ctx, deps, 'answer', formState),
-    submit: (ctx) => submitAnswer(ctx, deps),
+    load: loadFor('answer'),
+    requireOpen({row}) {
+      if (row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
+    },
+    fields: {answer: field.textarea(8000, {label: 'assessment.part.answer', optional: true, rows: 6})},
+    values: ({score}) => score,
+    version: ({score}) => score.version,
+    page: ({row, practice, score}, t) => ({
+      title: t('assessment.answer.title', {code: practice.code}),
+      lead: [score.reason, score.gap, score.remedy].filter(Boolean).join(' · ') || practice[row.lang],
+      verb: t('form.save'),
+    }),
+    run: (tx, {row, practice}, {answer}, {version}) => answerPractice(tx, row.id, practice.code, {answer, version}),
+    flash: 'assessment.said.answered',
   })
-}
-
-/**
- * Makes sure that this can be done now. A refused form is shown all the same, with what was typed. @throws Refusal
- * forbidden; conflict
- */
-function requireNow(ctx: Ctx, row: QualityAssessmentTable, action: 'score' | 'answer', formState: FormState): void {
-  if (!can(ctx.state.caller.ability, action, 'QualityAssessment', row)) throw forbidden()
-  if (formState.values !== null) return
-  if (action === 'score' && !isOpen(row)) throw conflict('assessment.problem.notScoring')
-  if (action === 'answer' && row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
-}
-
-async function showTable(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await assessmentOf(ctx, deps)
-  requireNow(ctx, row, 'score', formState)
-  const scores = await scoresOfAssessments(deps.db, [row.id])
-  const today = deps.clock.today()
-  const shown = (await readReadiness(deps, {unitId: row.unitId, days: [today], years: 1})).get(today) ?? new Map()
-  const last = (await assessmentsBefore(ctx, deps, row)).slice(0, 1)
-  const before = await scoresOfAssessments(
-    deps.db,
-    last.map(({id}) => id),
-  )
-  const read = {row, by: edition(row.edition), scores, shown, before}
-  const page = scoreTablePage(read, formState, readerOf(ctx, deps))
-  show(ctx, deps, 'quality/assessment/scores', page, formState.status)
-}
-
-/** The lines as they were typed; lines that were not sent are left as they are. */
-function readLines(by: Edition, body: Ctx['state']['body']): ScoreLine[] {
-  const sent = practicesOf(by).filter(({practice}) => body[lineFields(practice.code).seen] !== undefined)
-  const shape = sent.map(({practice}) => {
-    const {score, reason, seen} = lineFields(practice.code)
-    return {[score]: optionalChoice(scoresOf(by.scale)), [reason]: optionalText(8000), [seen]: optionalText(60)}
-  })
-  const read = readForm(z.object(Object.assign({}, ...shape) as z.ZodRawShape), body) as Record<string, string | null>
-  return sent.map(({practice}) => {
-    const {score, reason, seen} = lineFields(practice.code)
-    return {practice: practice.code, score: read[score] ?? null, reason: read[reason] ?? null, seen: read[seen] ?? ''}
-  })
-}
-
-async function submitTable(ctx: Ctx, deps: Deps): Promise<Done> {
-  const row = await assessmentOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await writeScores(tx, row.id, readLines(edition(row.edition), ctx.state.body))
-    return assessmentPath(row.id)
-  })
-  return {location, flash: {key: 'assessment.said.scored'}}
 }
 
 const isOfUnit = (ctx: Ctx, {unitId}: QualityAssessmentTable): boolean =>
@@ -115,33 +161,30 @@ const assessmentsBefore = async (ctx: Ctx, deps: Deps, row: QualityAssessmentTab
 
 async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticeRead> {
   const {db} = deps
-  const row = await assessmentOf(ctx, deps)
-  const of = practiceOf(row, String(ctx.params.practice))
-  const {code} = of.practice
-  const score = (await scoresOfAssessments(db, [row.id])).find(({practice}) => practice === code)
-  if (!score) throw notFound()
+  const {row, by, standard, practice, score} = await withPractice(ctx, deps, await assessmentOf(ctx, deps))
+  const {code} = practice
   const unitSide = isOfUnit(ctx, row)
   const others = await assessmentsBefore(ctx, deps, row)
-  const scores = await scoresOfAssessments(
-    db,
-    others.slice(0, mostBefore).map(({id}) => id),
-  )
+  const scores = await scoresOfAssessments(db, idsOf(others.slice(0, mostBefore)))
   const earlier = unitSide && !isCompleted(row) ? await standingActions(db, row.unitId) : []
-  const past = await readReadiness(deps, {unitId: row.unitId, days: daysOf(row, deps.clock.today()), years: 1})
-  const addedIds = addedTo(of.standard, past).map(({id}) => id)
   return {
     row,
-    by: edition(row.edition),
-    of,
+    by,
+    of: {standard, practice},
     score,
     before: others.flatMap((each) => {
       const theirs = scores.find(({assessmentId, practice}) => assessmentId === each.id && practice === code)
       return theirs ? [{row: each, score: theirs}] : []
     }),
     earlier: earlier.filter(({practice, assessmentId}) => practice === code && assessmentId !== row.id),
-    shown: {past, files: await filesForMany(deps, evidenceSubject, addedIds, translatorFor(ctx))},
+    shown: await readShown(deps, row, standard, translatorFor(ctx)),
     panels: await panelsOf(deps, ctx.state.caller, {subject: practiceSubject, id: score.id}, ctx.state.lang),
   }
+}
+
+async function readShown(deps: Deps, row: QualityAssessmentTable, standard: Standard, t: Translate) {
+  const past = await readReadiness(deps, {unitId: row.unitId, days: daysOf(row, deps.clock.today()), years: 1})
+  return {past, files: await filesForMany(deps, evidenceSubject, idsOf(addedTo(standard, past)), t)}
 }
 
 const mostBefore = 5
@@ -153,16 +196,7 @@ const isBefore = (each: QualityAssessmentTable, row: QualityAssessmentTable): bo
   each.completedOn !== null && each.id !== row.id && each.edition === row.edition && each.fiscalYear <= row.fiscalYear
 
 async function showPractice(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await readPractice(ctx, deps)
-  show(ctx, deps, 'quality/assessment/practice', practicePage(read, readerOf(ctx, deps)))
-}
-
-async function showForm(ctx: Ctx, deps: Deps, action: 'score' | 'answer', formState: FormState): Promise<void> {
-  const read = await readPractice(ctx, deps)
-  requireNow(ctx, read.row, action, formState)
-  const reader = readerOf(ctx, deps)
-  if (action === 'answer') return show(ctx, deps, 'form', answerForm(read, formState, reader), formState.status)
-  show(ctx, deps, 'quality/assessment/practice-form', practiceForm(read, formState, reader), formState.status)
+  show(ctx, deps, 'quality/assessment/practice', practicePage(await readPractice(ctx, deps), readerOf(ctx, deps)))
 }
 
 /** The next practice without a score or the gap of a low one, in the edition's order; else the assessment's page. */
@@ -173,24 +207,4 @@ function nextOpen(row: QualityAssessmentTable, scores: readonly PracticeScoreTab
   const lacking = scores.filter((each) => lackForDraft(each, edition(row.edition).scale))
   const open = order.find((each) => lacking.some(({practice}) => practice === each))
   return open ? `${practicePath(row.id, open)}/edit` : assessmentPath(row.id)
-}
-
-async function submitPractice(ctx: Ctx, deps: Deps): Promise<Done> {
-  const row = await assessmentOf(ctx, deps)
-  const {code} = practiceOf(row, String(ctx.params.practice)).practice
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await writePractice(tx, row.id, code, readForm(practiceText(edition(row.edition).scale), ctx.state.body))
-    return nextOpen(row, await scoresOfAssessments(tx.db, [row.id]), code)
-  })
-  return {location, flash: {key: 'assessment.said.practice', values: {code}}}
-}
-
-async function submitAnswer(ctx: Ctx, deps: Deps): Promise<Done> {
-  const row = await assessmentOf(ctx, deps)
-  const {code} = practiceOf(row, String(ctx.params.practice)).practice
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await answerPractice(tx, row.id, code, readForm(answerText, ctx.state.body))
-    return practicePath(row.id, code)
-  })
-  return {location, flash: {key: 'assessment.said.answered'}}
 }

@@ -1,7 +1,5 @@
 // What was found about one practice of the standards: its score, the reason, the evidence, the gap and the remedy.
 import {createHash} from 'node:crypto'
-import {z} from 'zod'
-import {optionalChoice, optionalText, problemAt, withCrossChecks} from '#web/fields'
 import {conclusionOf, type Edition, type Practice, type Scale, type Standard} from '../standard/standard.ts'
 import type {PracticeScoreTable} from './tables.ts'
 
@@ -19,29 +17,6 @@ export const highestOf = ({levels}: Scale): number => Math.max(...levels.map(({s
 /** Whether a score is below half of the highest one. Such a score needs a gap and a remedy. */
 export const isLow = (score: string | null, scale: Scale): boolean =>
   score !== null && score !== notApplicable && Number(score) * 2 < highestOf(scale)
-
-const version = z.coerce.number().int().catch(0)
-
-/** A gap always comes with a remedy, and a low score with both. */
-export const practiceText = (scale: Scale) =>
-  withCrossChecks(
-    z.object({
-      score: optionalChoice(scoresOf(scale)),
-      reason: optionalText(8000),
-      evidence: optionalText(8000),
-      gap: optionalText(8000),
-      remedy: optionalText(8000),
-      version,
-    }),
-    ({score = null, gap, remedy}) => [
-      ...(gap === null && (remedy || isLow(score, scale)) ? [problemAt('gap', 'assessment.problem.gap')] : []),
-      ...(remedy === null && (gap || isLow(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
-    ],
-  )
-
-export type PracticeText = z.output<ReturnType<typeof practiceText>>
-
-export const answerText = z.object({answer: optionalText(8000), version})
 
 export type Lack = 'score' | 'reason' | 'remedy'
 

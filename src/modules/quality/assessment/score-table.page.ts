@@ -1,13 +1,13 @@
 // All practices of an assessment on one page, with scores and reasons, for those who go through them in one sitting.
 
-import {newId} from '#lib'
 import type {PageReader} from '#modules/audit'
-import {type FieldDefinition, type FormState, formModel} from '#web'
+import type {ShownForm} from '#web'
 import {percentText} from '../readiness/readiness.page.ts'
 import {percentOf, type Readiness} from '../readiness/readiness.ts'
 import type {Edition} from '../standard/standard.ts'
+import {scoreFieldName} from './assessment.fields.ts'
 import {assessmentPath} from './assessment.ts'
-import {scoreOptions, shortBadge} from './assessment-text.page.ts'
+import {shortBadge} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
 import {aboveAssessment} from './practice-score.page.ts'
 import {type Practised, practicesOf, seenOf} from './practice-score.ts'
@@ -23,43 +23,13 @@ type ScoreTablePageData = {
   before: readonly PracticeScoreTable[]
 }
 
-/** The names of a practice's fields. `seen` identifies the score and reason that were shown. */
-export const lineFields = (code: string) => ({score: `score-${code}`, reason: `reason-${code}`, seen: `seen-${code}`})
-
 export function scoreTablePage(
   {row, by, scores, shown: readiness, before}: ScoreTablePageData,
-  formState: FormState,
+  {form, state: formState}: ShownForm,
   {lang, t}: PageReader,
 ) {
-  const options = scoreOptions(by.scale, lang, t)
   const found = new Map(scores.map((each) => [each.practice, each]))
   const items = practicesOf(by).filter(({practice}) => found.has(practice.code))
-  const fields = items.flatMap(({practice}): FieldDefinition[] => {
-    const values = {code: practice.code}
-    const {score, reason} = lineFields(practice.code)
-    return [
-      {
-        name: score,
-        kind: 'select',
-        label: 'assessment.score.of',
-        values,
-        options,
-        blank: 'assessment.score.open',
-      },
-      {name: reason, kind: 'text', label: 'assessment.reasonOf', values, max: 8000},
-    ]
-  })
-  const values = Object.fromEntries(
-    scores.flatMap((each) => {
-      const names = lineFields(each.practice)
-      return [
-        [names.score, each.score ?? ''],
-        [names.reason, each.reason ?? ''],
-      ]
-    }),
-  )
-  const shown = formState.values ?? values
-  const form = formModel({fields, submission: newId()}, shown, formState.problems, t)
   const path = assessmentPath(row.id)
   return {
     title: t('assessment.scoreTable.title'),
@@ -76,13 +46,12 @@ export function scoreTablePage(
     action: `${path}/scores`,
     back: path,
     groups: by.groups.flatMap((group) => {
-      const rows = items.filter(({standard}) => standard.group === group.code).map(lineOf)
+      const rows = items.filter(({standard}) => standard.group === group.code).map(rowOf)
       return rows.length > 0 ? [{code: group.code, name: group[lang], rows}] : []
     }),
   }
 
-  function lineOf({standard, practice}: Practised) {
-    const names = lineFields(practice.code)
+  function rowOf({standard, practice}: Practised) {
     const stored = found.get(practice.code)
     const percent = percentOf(readiness, standard)
     const last = before.find((each) => each.practice === practice.code)?.score ?? null
@@ -97,9 +66,9 @@ export function scoreTablePage(
       ].join(' · '),
       href: `${practicePath(row.id, practice.code)}/edit`,
       // after a conflict the form shows what somebody else saved, so sending it again overwrites that knowingly
-      seen: {name: names.seen, value: stored ? seenOf(stored) : ''},
-      score: form.fields[names.score],
-      reason: form.fields[names.reason],
+      seen: {name: scoreFieldName('seen', practice.code), value: stored ? seenOf(stored) : ''},
+      score: form.fields[scoreFieldName('score', practice.code)],
+      reason: form.fields[scoreFieldName('reason', practice.code)],
     }
   }
 }

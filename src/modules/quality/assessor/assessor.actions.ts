@@ -3,8 +3,9 @@
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
+import type {AssessorInput} from './assessor.fields.ts'
 import {assessors} from './assessor.store.ts'
-import {type AssessorInput, assessorSubject, namesakesOf} from './assessor.ts'
+import {assessorSubject, namesakesOf} from './assessor.ts'
 
 /** What was typed, as it is stored. @throws Refusal invalid at each field with a day in the future */
 function written(tx: Tx, {version: _, qualifications, ...input}: AssessorInput) {

@@ -1,71 +1,74 @@
-import {can, canSome, type Deps, transact} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {canSome, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {timelineFor} from '#services/history'
-import {type Ctx, callerOf, changing, type Done, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, loadById, type Routes, show} from '#web'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
+import {assessorFields} from './assessor.fields.ts'
 import {assessorPage, assessorsPage} from './assessor.page.ts'
 import {assessors, visibleAssessors} from './assessor.store.ts'
-import {assessorInput, assessorPath, assessorSubject, assessorsPath, namesakeAnswer} from './assessor.ts'
-import {assessorForm, namesakeForm} from './assessor-form.page.ts'
+import {assessorPath, assessorSubject, assessorsPath, qualificationsOf} from './assessor.ts'
+import {aboveAssessors} from './assessor-text.page.ts'
 import {partsOf} from './selection.store.ts'
 import type {AssessorTable} from './tables.ts'
 import {tiesOn} from './tie.store.ts'
 
 const one = `${assessorsPath}/:id`
-const change = changing(assessorOf, assessorPath, 'assessor.said.')
 
 /** The pages of the register of external assessors. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
   router.get(assessorsPath, (ctx) => showAssessors(ctx as Ctx, deps))
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'assessor', above: (_, t) => aboveAssessors(t)})('new', {
     path: `${assessorsPath}/new`,
-    action: assessorsPath,
-    show: async (ctx, formState) => {
-      if (!canSome(ctx.state.caller.ability, 'edit', assessorSubject)) throw refused(ctx)
-      show(ctx, deps, 'form', assessorForm(null, formState, readerOf(ctx, deps)), formState.status)
+    postTo: assessorsPath,
+    // Readers of the register are told that they may not do this; for everybody else the page does not exist.
+    load(ctx: Ctx) {
+      const {ability} = ctx.state.caller
+      if (!canSome(ability, 'edit', assessorSubject))
+        throw canSome(ability, 'read', assessorSubject) ? forbidden() : notFound()
     },
-    submit: (ctx) => submitNew(ctx, deps),
+    fields: assessorFields,
+    run: (tx, _, input, {version}) => registerAssessor(tx, {...input, version}),
+    redirect: assessorPath,
+    flash: 'assessor.said.registered',
+    created: true,
   })
   router.get(one, (ctx) => showAssessor(ctx as Ctx, deps))
-  formRoute(router, {
+  const editable = loadById(deps, assessors, 'edit')
+  const form = formGroup(router, deps, {
+    messages: 'assessor',
+    load: editable,
+    above: (row, t) => [...aboveAssessors(t), {label: row.name, href: assessorPath(row.id)}],
+  })
+  form('edit', {
     path: `${one}/edit`,
-    show: async (ctx, formState) => {
-      const row = await assessorToKeep(ctx, deps)
-      show(ctx, deps, 'form', assessorForm(row, formState, readerOf(ctx, deps)), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'changed', (tx, id) => changeAssessor(tx, id, readForm(assessorInput, ctx.state.body))),
+    fields: assessorFields,
+    values: (row) => ({...row, qualifications: qualificationsOf(row)}),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => changeAssessor(tx, id, {...input, version}),
+    flash: 'assessor.said.changed',
   })
-  formRoute(router, {
+  // Asks whether an official of the same name is the assessor himself.
+  form('namesake', {
     path: `${one}/namesakes/:official`,
-    show: (ctx, formState) => showNamesake(ctx, deps, formState),
-    submit: async (ctx) => {
-      const official = await namesakeOf(ctx, deps, await assessorToKeep(ctx, deps))
-      return change(ctx, deps, 'settled', (tx, id) =>
-        settleNamesake(tx, id, official.id, readForm(namesakeAnswer, ctx.state.body)),
-      )
+    async load(ctx: Ctx) {
+      const row = await editable(ctx)
+      return {...row, official: await namesakeOf(ctx, deps, row)}
     },
+    fields: {
+      isHe: field.radios(['yes', 'no'], 'assessor.isHe'),
+      reason: field.textarea(2000, {help: 'assessor.help.namesakeReason', rows: 3}),
+    },
+    version: (row) => row.version,
+    lead: ({name, official}) => ({
+      name,
+      official: [official.name, official.positionTitle].filter((part) => part !== null).join(' '),
+    }),
+    run: (tx, {id, official}, input, {version}) => settleNamesake(tx, id, official.id, {...input, version}),
+    flash: 'assessor.said.settled',
   })
-}
-
-/** Readers of the register are told that they may not do this; for everybody else the page does not exist. */
-const refused = (ctx: Ctx) => (canSome(ctx.state.caller.ability, 'read', assessorSubject) ? forbidden() : notFound())
-
-async function assessorOf(ctx: Ctx, deps: Deps): Promise<AssessorTable> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await assessors.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
-}
-
-async function assessorToKeep(ctx: Ctx, deps: Deps): Promise<AssessorTable> {
-  const row = await assessorOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'edit', assessorSubject, row)) throw forbidden()
-  return row
 }
 
 async function showAssessors(ctx: Ctx, deps: Deps): Promise<void> {
@@ -80,16 +83,16 @@ async function showAssessors(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await assessorOf(ctx, deps)
+  const row = await loadById(deps, assessors, 'read')(ctx)
   const reader = readerOf(ctx, deps)
-  const read = {
+  const details = {
     row,
     ties: (await tiesOn(deps.db, row.unitId, [row], reader.today)).get(row.id) ?? [],
     parts: await partsOf(deps.db, row.id),
     assessments: await visibleAssessments(deps.db, reader.ability),
     history: await timelineFor(deps, ctx.state.caller, assessorSubject, row.id, reader.lang),
   }
-  show(ctx, deps, 'quality/assessor/show', assessorPage(read, reader))
+  show(ctx, deps, 'quality/assessor/show', assessorPage(details, reader))
 }
 
 /** Officials who have the assessor's name. */
@@ -98,18 +101,4 @@ async function namesakeOf(ctx: Ctx, deps: Deps, {unitId, name}: AssessorTable) {
   const official = called.get(name)?.find(({id}) => id === ctx.params.official)
   if (!official) throw notFound()
   return official
-}
-
-async function showNamesake(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await assessorToKeep(ctx, deps)
-  const official = await namesakeOf(ctx, deps, row)
-  show(ctx, deps, 'form', namesakeForm(row, official, formState, readerOf(ctx, deps)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'edit', assessorSubject)) throw refused(ctx)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    assessorPath(await registerAssessor(tx, readForm(assessorInput, ctx.state.body))),
-  )
-  return {location, flash: {key: 'assessor.said.registered'}, created: true}
 }

@@ -1,7 +1,4 @@
-// External assessors, and their part in an assessment.
-import {z} from 'zod'
 import type {Day} from '#thai'
-import {choice, choices, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
 import {assessmentPath} from '../assessment/assessment.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
@@ -17,42 +14,11 @@ export type Qualification = (typeof qualifications)[number]
 
 export const assessorRoles = ['member', 'lead'] as const
 
-const version = z.coerce.number().int().catch(0)
-
-export const assessorInput = z.object({
-  name: requiredText(255),
-  office: requiredText(255),
-  post: optionalText(255),
-  qualifications: choices(qualifications),
-  experience: optionalText(4000),
-  declaredOn: optionalThaiDate(),
-  workedUntil: optionalThaiDate(),
-  kin: optionalText(2000),
-  assessedByUsOn: optionalThaiDate(),
-  version,
-})
-export type AssessorInput = z.output<typeof assessorInput>
-
-/** Whether an official in the register is the assessor, or only has the same name. */
-export const namesakeAnswer = z.object({isHe: choice(['yes', 'no']), reason: requiredText(2000), version})
-
-export const selection = z.object({
-  assessorId: requiredText(26),
-  role: choice(assessorRoles),
-  reason: requiredText(4000),
-  accountName: optionalText(40),
-  fromDay: thaiDate(),
-  toDay: thaiDate(),
-})
-export type Selection = z.output<typeof selection>
-
-export const selectionEnd = z.object({reason: requiredText(4000), version})
-
 /** For how many months, at most, an account may see an assessment. */
 export const mostMonths = 12
 
-export const qualificationsOf = ({qualifications: kept}: Pick<AssessorTable, 'qualifications'>): Qualification[] =>
-  JSON.parse(kept) as Qualification[]
+export const qualificationsOf = ({qualifications: stored}: Pick<AssessorTable, 'qualifications'>): Qualification[] =>
+  JSON.parse(stored) as Qualification[]
 
 export const namesakesOf = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] =>
   JSON.parse(namesakes) as string[]

@@ -1,8 +1,9 @@
 import {type Action, can, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
-import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
+import {assessmentSubject, isCompleted, selfKind} from '../assessment/assessment.ts'
+import type {LoadedAssessment} from '../assessment/assessment-forms.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 
 /**
@@ -13,11 +14,15 @@ export async function externalAssessmentOf(
   ctx: Ctx,
   deps: Deps,
   action?: Action<'QualityAssessment'>,
-): Promise<QualityAssessmentTable> {
+): Promise<LoadedAssessment> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
   const row = idPattern.test(id) ? await assessments.one(deps.db, ability, id) : undefined
   if (!row || row.kind === selfKind) throw notFound()
   if (action && !can(ability, action, assessmentSubject, row)) throw forbidden()
-  return row
+  return {...row, lang: ctx.state.lang}
+}
+
+export function requireUncompleted(assessment: QualityAssessmentTable): void {
+  if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
 }

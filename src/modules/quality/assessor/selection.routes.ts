@@ -1,37 +1,73 @@
 import {type Action, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {assessmentsPath, isCompleted} from '../assessment/assessment.ts'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {assessmentsPath} from '../assessment/assessment.ts'
+import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
+import {selectionFields} from './assessor.fields.ts'
 import {visibleAssessors} from './assessor.store.ts'
-import {assessorSubject, selection, selectionEnd, stateOf, teamPath} from './assessor.ts'
-import {externalAssessmentOf} from './external-assessment-of.ts'
+import {assessorSubject, stateOf, teamPath} from './assessor.ts'
+import {externalAssessmentOf, requireUncompleted} from './external-assessment-of.ts'
 import {readTeam} from './read-team.ts'
 import {endSelection, selectAssessor} from './selection.actions.ts'
-import {endForm, selectionForm, teamPage} from './selection.page.ts'
+import {teamPage} from './selection.page.ts'
+import {obstaclesOf} from './selection.ts'
 import {tiesOn} from './tie.store.ts'
 
 const team = `${assessmentsPath}/:id/assessors`
-const change = changing(teamOf, teamPath, 'assessor.said.')
 
 /** The pages on which the head of the audit unit chooses assessors and ends their part. */
 export function selectionRoutes(router: Routes, deps: Deps): void {
   router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${team}/new`,
-    action: team,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'selected', (tx, id) => selectAssessor(tx, id, readForm(selection, ctx.state.body))),
+  const {db, clock} = deps
+  const form = formGroup(router, deps, {
+    messages: 'assessor',
+    load: (ctx: Ctx) => teamOf(ctx, deps, 'edit'),
+    above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.team'), href: teamPath(row.id)}],
   })
-  formRoute(router, {
+  const registered = async (ctx: Ctx, unitId: string) =>
+    (await visibleAssessors(db, ctx.state.caller.ability)).filter((row) => row.unitId === unitId)
+  form('select', {
+    path: `${team}/new`,
+    postTo: team,
+    requireOpen: requireUncompleted,
+    fields: selectionFields,
+    // Shows what prevents each assessor in the register from assessing, before one is chosen.
+    async widgets({unitId, kind, onPaper}, t, ctx) {
+      const rows = await registered(ctx, unitId)
+      const ties = await tiesOn(db, unitId, rows, clock.today())
+      const options = rows.map((row) => {
+        const obstacles = obstaclesOf(kind, row, ties.get(row.id) ?? []).map(({key, values}) => t(key, values))
+        return {
+          value: row.id,
+          label: `${row.name} · ${row.office}`,
+          help: obstacles.join(' ') || t('assessor.mayAssess'),
+        }
+      })
+      return {assessorId: {options}, accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {}}
+    },
+    values: () => ({role: 'member', fromDay: clock.today()}),
+    page: async ({unitId}, t, ctx) =>
+      (await registered(ctx, unitId)).length > 0 ? {} : {lead: t('assessor.form.select.nobody')},
+    run: (tx, {id}, input) => selectAssessor(tx, id, input),
+    flash: 'assessor.said.selected',
+  })
+  form('end', {
     path: `${team}/:part/end`,
-    show: (ctx, formState) => showEnd(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'ended', (tx, id) =>
-        endSelection(tx, id, String(ctx.params.part), readForm(selectionEnd, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const assessment = await teamOf(ctx, deps, 'edit')
+      const chosen = (await readTeam(db, assessment, clock.today())).find(({part}) => part.id === ctx.params.part)
+      if (!chosen) throw notFound()
+      return {...assessment, ...chosen}
+    },
+    requireOpen({part}) {
+      if (stateOf(part, clock.today()) === 'ended') throw conflict('refusal.changed')
+    },
+    fields: {reason: field.textarea(4000, {rows: 3})},
+    version: ({part}) => part.version,
+    lead: ({assessor}) => ({name: assessor.name}),
+    run: (tx, {id, part}, {reason}, {version}) => endSelection(tx, id, part.id, {reason, version}),
+    flash: 'assessor.said.ended',
   })
 }
 
@@ -46,22 +82,4 @@ async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const chosen = await readTeam(deps.db, assessment, reader.today)
   show(ctx, deps, 'quality/assessor/team', teamPage({assessment, chosen}, reader))
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await teamOf(ctx, deps, 'edit')
-  if (formState.values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
-  const reader = readerOf(ctx, deps)
-  const rows = (await visibleAssessors(deps.db, reader.ability)).filter(({unitId}) => unitId === assessment.unitId)
-  const ties = await tiesOn(deps.db, assessment.unitId, rows, reader.today)
-  show(ctx, deps, 'form', selectionForm({assessment, rows, ties}, formState, reader), formState.status)
-}
-
-async function showEnd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await teamOf(ctx, deps, 'edit')
-  const reader = readerOf(ctx, deps)
-  const chosen = (await readTeam(deps.db, assessment, reader.today)).find(({part}) => part.id === ctx.params.part)
-  if (!chosen) throw notFound()
-  if (formState.values === null && stateOf(chosen.part, reader.today) === 'ended') throw conflict('refusal.changed')
-  show(ctx, deps, 'form', endForm(assessment, chosen, formState, reader), formState.status)
 }

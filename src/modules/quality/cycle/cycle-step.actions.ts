@@ -3,7 +3,7 @@ import {conflict, invalidField, notFound} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isCompleted, isSelf} from '../assessment/assessment.ts'
 import {colleaguesOf} from '../colleagues.ts'
-import type {StepText} from './cycle.ts'
+import type {StepText} from './cycle-step.fields.ts'
 import {stepById, steps, stepsOfAssessment} from './cycle-step.store.ts'
 
 /**

@@ -1,50 +1,74 @@
-import {can, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
-import {readerOf} from '#modules/audit'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {assessmentOf} from '../assessment/assessment.routes.ts'
+import type {Deps} from '#core'
+import {notFound} from '#lib'
+import {type Ctx, confirmButton, formGroup, type Routes, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {assessmentPath, assessmentsPath, isSelf} from '../assessment/assessment.ts'
-import {aboveAssessment} from '../assessment/practice-score.page.ts'
-import {colleaguesOf} from '../colleagues.ts'
-import {stepForm} from './cycle.page.ts'
-import {stepText} from './cycle.ts'
+import {assessmentsPath, isSelf} from '../assessment/assessment.ts'
+import {assessmentCrumbs, loadAssessment} from '../assessment/assessment-forms.ts'
+import {colleagueOptions} from '../colleagues.ts'
+import {stepPath} from './cycle.page.ts'
 import {addStep, changeStep, removeStep} from './cycle-step.actions.ts'
+import {stepFields} from './cycle-step.fields.ts'
 import {stepById} from './cycle-step.store.ts'
 import {workOf} from './step-work.ts'
 
 const steps = `${assessmentsPath}/:id/steps`
-const change = changing(assessmentOf, assessmentPath, 'cycle.said.')
 
 export function cycleStepRoutes(router: Routes, deps: Deps): void {
-  const typed = (ctx: Ctx) => readForm(stepText(deps.clock.today()), ctx.state.body)
-  formRoute(router, {
-    path: `${steps}/new`,
-    action: steps,
-    show: (ctx, formState) => showStep(ctx, deps, formState),
-    submit: (ctx) => change(ctx, deps, 'added', (tx, id) => addStep(tx, id, typed(ctx))),
-  })
-  formRoute(router, {
-    path: `${steps}/:step`,
-    show: (ctx, formState) => showStep(ctx, deps, formState),
-    submit: (ctx) => change(ctx, deps, 'changed', (tx, id) => changeStep(tx, id, String(ctx.params.step), typed(ctx))),
-  })
-  actionRoute(router, `${steps}/:step/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (tx, id) => removeStep(tx, id, String(ctx.params.step))),
-  )
-}
+  const preparable = loadAssessment(deps, 'prepare')
+  const form = formGroup(router, deps, {messages: 'cycle', load: preparable, above: assessmentCrumbs})
 
-async function showStep(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await assessmentOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'prepare', 'QualityAssessment', row)) throw forbidden()
-  const asked = ctx.params.step
-  const step = asked ? await stepById(deps.db, row.id, asked) : null
-  if (step === undefined || isSelf(row)) throw notFound()
-  const {lang, t} = readerOf(ctx, deps)
-  const colleagues = await colleaguesOf(deps.db, row.unitId)
-  const work = step && workOf(step, {kind: row.kind, rows: await assessmentsOf(deps.db, row.unitId)}, lang, t)
-  const above = aboveAssessment(row, lang, t)
-  const page = stepForm({assessmentId: row.id, step, work, above, colleagues}, formState, {lang, t})
-  show(ctx, deps, 'quality/cycle/step', page, formState.status)
+  /** With the step, if the address names one, and the record that shows its work. */
+  async function load(ctx: Ctx) {
+    const row = await preparable(ctx)
+    const step = ctx.params.step ? await stepById(deps.db, row.id, ctx.params.step) : null
+    if (step === undefined) throw notFound()
+    const work =
+      step &&
+      workOf(step, {kind: row.kind, rows: await assessmentsOf(deps.db, row.unitId)}, row.lang, translatorFor(ctx))
+    return {...row, step, work, finishedOn: step?.doneOn ? null : work?.doneOn}
+  }
+
+  for (const [name, flash, paths] of [
+    ['new', 'added', {path: `${steps}/new`, postTo: steps}],
+    ['edit', 'changed', {path: `${steps}/:step`}],
+  ] as const)
+    form(name, {
+      ...paths,
+      load,
+      fields: stepFields,
+      async widgets(row) {
+        // Not in `load`, because the action refuses what is sent for a self-assessment as a conflict.
+        if (isSelf(row)) throw notFound()
+        return {ownerId: {options: await colleagueOptions(deps.db, row.unitId)}}
+      },
+      values: ({step, finishedOn}) => ({...step, doneOn: step?.doneOn ?? finishedOn}),
+      version: ({step}) => step?.version ?? 0,
+      page: ({work, finishedOn}, t) => ({
+        title: t(`cycle.stepForm.${name}`),
+        lead: finishedOn
+          ? t('cycle.work.filledIn', {name: work?.label ?? '', day: finishedOn})
+          : t('cycle.stepForm.lead'),
+        verb: t('form.save'),
+      }),
+      view: 'quality/cycle/step',
+      async model({step, work}, {page}, ctx) {
+        const t = translatorFor(ctx)
+        const button = {label: t('cycle.remove'), what: t('cycle.removeWhat')}
+        return {
+          ...(await page()),
+          work: work && {label: work.label, href: work.href},
+          removal: step?.doneOn === null ? confirmButton({action: `${stepPath(step)}/removal`, ...button}, t) : null,
+        }
+      },
+      check: ({doneOn}) => (doneOn && doneOn > deps.clock.today() ? [problemAt('doneOn', 'cycle.problem.future')] : []),
+      run: (tx, {id, step}, input, {version}) =>
+        step ? changeStep(tx, id, step.id, {...input, version}) : addStep(tx, id, {...input, version}),
+      flash: `cycle.said.${flash}`,
+    })
+  form('removal', {
+    postTo: `${steps}/:step/removal`,
+    run: (tx, {id}, _, {param}) => removeStep(tx, id, param('step')),
+    flash: 'cycle.said.removed',
+  })
 }

@@ -1,11 +1,8 @@
-import type {Translate} from '#core'
 import type {PageReader} from '#modules/audit'
 import {type Day, daysBetween, formatDay} from '#thai'
-import {type Crumb, confirmButton, type FormState, formPage} from '#web'
 import {assessmentPath, isSelf} from '../assessment/assessment.ts'
 import {kindText} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import type {Colleague} from '../colleagues.ts'
 import {type Cycle, standingOf} from './cycle.ts'
 import type {StepWork} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
@@ -23,8 +20,8 @@ type CycleRead = {
 export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader) {
   const {lang, today, t} = reader
   const {from, dueOn} = cycle
-  const told = {...state(cycle, rows, reader), steps: nextSteps(steps, reader)}
-  if (from === null || dueOn === null) return {...told, marks: []}
+  const summary = {...state(cycle, rows, reader), steps: nextSteps(steps, reader)}
+  if (from === null || dueOn === null) return {...summary, marks: []}
   const mark = (id: string, day: Day, what: string, tone: string, href: string | null = null): Mark => ({
     id,
     day,
@@ -43,7 +40,7 @@ export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader)
     mark('now', today, t('cycle.now'), 'info'),
     mark('due', dueOn, t('cycle.due'), dueOn < today ? 'danger' : 'attention'),
   ].sort((a, b) => (a.day < b.day ? -1 : 1))
-  return {...told, marks}
+  return {...summary, marks}
 }
 
 /** The next few steps are enough here; the assessment's own page has all of them. */
@@ -111,72 +108,5 @@ export const stepRows = (
     }
   })
 
-const stepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
+export const stepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
   `${assessmentPath(assessmentId)}/steps/${id}`
-
-type CycleParams = {
-  assessmentId: string
-  step: CycleStepTable | null
-  work: StepWork | null
-  above: Crumb[]
-  colleagues: readonly Colleague[]
-}
-
-export function stepForm(
-  {assessmentId, step, work, above, colleagues}: CycleParams,
-  formState: FormState,
-  {lang, t}: {lang: PageReader['lang']; t: Translate},
-) {
-  const back = assessmentPath(assessmentId)
-  const day = (value: Day | null | undefined) => (value ? formatDay(value, lang, 'numeric') : '')
-  const finished = step?.doneOn ? null : (work?.doneOn ?? null)
-  const labels = {
-    title: t(step ? 'cycle.stepForm.edit' : 'cycle.stepForm.new'),
-    lead: finished ? t('cycle.work.filledIn', {name: work?.label ?? '', day: finished}) : t('cycle.stepForm.lead'),
-    verb: t('form.save'),
-  }
-  const page = formPage(
-    {...labels, above, action: step ? stepPath(step) : `${back}/steps`, back, version: step?.version ?? 0},
-    [
-      {name: 'name', kind: 'text', label: 'cycle.stepForm.name', max: 240},
-      {name: 'dueOn', kind: 'date', label: 'cycle.stepForm.dueOn'},
-      {
-        name: 'ownerId',
-        kind: 'select',
-        label: 'cycle.stepForm.owner',
-        optional: true,
-        options: colleagues.map(({id, name}) => ({value: id, label: name})),
-      },
-      {
-        name: 'documents',
-        kind: 'textarea',
-        label: 'cycle.stepForm.documents',
-        help: 'cycle.stepForm.documentsHelp',
-        optional: true,
-        max: 4000,
-      },
-      {name: 'doneOn', kind: 'date', label: 'cycle.stepForm.doneOn', optional: true},
-      {name: 'reference', kind: 'text', label: 'cycle.stepForm.reference', optional: true, max: 240},
-      {name: 'note', kind: 'textarea', label: 'cycle.stepForm.note', optional: true, max: 4000},
-    ],
-    formState,
-    t,
-    {
-      name: step?.name ?? '',
-      dueOn: day(step?.dueOn),
-      ownerId: step?.ownerId ?? '',
-      documents: step?.documents ?? '',
-      doneOn: day(step?.doneOn ?? finished),
-      reference: step?.reference ?? '',
-      note: step?.note ?? '',
-    },
-  )
-  return {
-    ...page,
-    work: work && {label: work.label, href: work.href},
-    removal:
-      step && step.doneOn === null
-        ? confirmButton({action: `${stepPath(step)}/removal`, label: t('cycle.remove'), what: t('cycle.removeWhat')}, t)
-        : null,
-  }
-}

@@ -1,7 +1,4 @@
-// The five years between two external assessments: when the next one is due, and the steps that prepare it.
-import {z} from 'zod'
 import {addMonths, addYears, type Day, type Lang} from '#thai'
-import {optionalText, optionalThaiDate, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {externalKind, warnMonths} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {CycleStepTable} from './tables.ts'
@@ -31,13 +28,13 @@ export function cycleOf(lastCompletedOn: Day | null, establishedOn: Day | null, 
   }
 }
 
-type Of = Pick<QualityAssessmentTable, 'id' | 'unitId' | 'kind'>
+type Assessment = Pick<QualityAssessmentTable, 'id' | 'unitId' | 'kind'>
 
 /**
  * The steps of this kind of assessment, counted back from the day it is due. Their names are official, so they are in
  * Thai.
  */
-export const stepsOf = ({id, unitId, kind}: Of, dueOn: Day, lang: Lang = 'th') =>
+export const stepsOf = ({id, unitId, kind}: Assessment, dueOn: Day, lang: Lang = 'th') =>
   (externalKind(kind)?.steps ?? []).map(({name, documents, monthsBefore}, at) => ({
     assessmentId: id,
     unitId,
@@ -53,22 +50,3 @@ export function standingOf({doneOn, dueOn}: Pick<CycleStepTable, 'doneOn' | 'due
   if (dueOn < today) return 'late'
   return dueOn <= addMonths(today, 1) ? 'soon' : 'ahead'
 }
-
-const version = z.coerce.number().int().catch(0)
-
-export const stepText = (today: Day) =>
-  withCrossChecks(
-    z.object({
-      name: requiredText(240),
-      documents: optionalText(4000),
-      dueOn: thaiDate(),
-      ownerId: optionalText(26),
-      doneOn: optionalThaiDate(),
-      reference: optionalText(240),
-      note: optionalText(4000),
-      version,
-    }),
-    ({doneOn}) => (doneOn && doneOn > today ? [problemAt('doneOn', 'cycle.problem.future')] : []),
-  )
-
-export type StepText = z.output<ReturnType<typeof stepText>>

@@ -2,8 +2,9 @@ import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Upload} from '#web'
+import type {NewEvidence} from './evidence.fields.ts'
 import {evidence} from './evidence.store.ts'
-import {evidenceSubject, type NewEvidence} from './evidence.ts'
+import {evidenceSubject} from './evidence.ts'
 
 type Of = {unitId: string; edition: string; standard: string}
 

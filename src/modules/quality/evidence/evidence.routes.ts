@@ -1,30 +1,60 @@
-import {can, type Deps, transact} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {ownAuditUnit, readerOf} from '#modules/audit'
-import {attachedFlash, uploadsOf} from '#services/files'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {collectedEdition} from '../readiness/collectors.ts'
-import {edition, type Standard, standardPath} from '../standard/standard.ts'
+import {can, type Deps} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {ownAuditUnit} from '#modules/audit'
+import {attachedFlash} from '#services/files'
+import {type Ctx, field, formGroup, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {qualityPath} from '../quality-tabs.ts'
+import {collectedEdition, speakFor} from '../readiness/collectors.ts'
+import {asksOf} from '../readiness/readiness.page.ts'
+import {edition, standardPath} from '../standard/standard.ts'
 import {addEvidence, withdrawEvidence} from './evidence.actions.ts'
-import {newEvidencePage, withdrawalPage} from './evidence.page.ts'
+import {evidenceFields} from './evidence.fields.ts'
 import {evidence} from './evidence.store.ts'
-import {evidenceSubject, newEvidence, newEvidencePath, withdrawal, withdrawalPath} from './evidence.ts'
-import type {StandardEvidenceTable} from './tables.ts'
+import {evidenceSubject, newEvidencePath, withdrawalPath} from './evidence.ts'
 
 export function evidenceRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: newEvidencePath(':code'),
-    show: async (ctx, formState) => {
-      const {standard} = await placeOf(ctx, deps)
-      show(ctx, deps, 'form', newEvidencePage(standard, formState, readerOf(ctx, deps)), formState.status)
-    },
-    submit: (ctx) => submitNew(ctx, deps),
+  const form = formGroup<{standard: string}>(router, deps, {
+    messages: 'readiness',
+    above: ({standard}, t) => [
+      {label: t('quality.nav'), href: qualityPath},
+      {label: standard, href: standardPath(standard)},
+    ],
   })
-  formRoute(router, {
+  form('new', {
+    path: newEvidencePath(':code'),
+    load: (ctx: Ctx) => standardOf(ctx, deps),
+    fields: {...evidenceFields, files: field.files({label: 'readiness.evidence.files', accept: acceptedFiles()})},
+    values: () => ({conforms: 'yes', fromDay: deps.clock.today()}),
+    // The title says what has to be shown, because the standard's code alone says little.
+    page: ({standard: code, name}, t) => ({
+      title: t('readiness.evidence.new', {code, name}),
+      lead: speakFor[code] ? t('readiness.evidence.lead') : asksOf(code, t),
+      verb: t('readiness.addEvidence'),
+    }),
+    check: ({fromDay, toDay}) =>
+      fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : [],
+    run: (tx, {unitId, standard}, {files, ...input}) =>
+      addEvidence(tx, {unitId, edition: collectedEdition, standard}, input, files),
+    flash: (attached) => attachedFlash('readiness.said.added', attached),
+    created: true,
+  })
+  form('withdrawal', {
     path: withdrawalPath(':id'),
-    show: (ctx, formState) => showWithdrawal(ctx, deps, formState),
-    submit: (ctx) => submitWithdrawal(ctx, deps),
+    load: (ctx: Ctx) => evidence.require(deps.db, ctx.state.caller.ability, String(ctx.params.id), 'add'),
+    requireOpen({withdrawnOn}) {
+      if (withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
+    },
+    fields: {reason: field.textarea(1000, {label: 'readiness.evidence.reason'})},
+    version: (row) => row.version,
+    page: ({standard: code}, t) => ({
+      title: t('readiness.evidence.withdrawTitle', {code}),
+      lead: t('readiness.evidence.withdrawLead'),
+      verb: t('readiness.evidence.withdraw'),
+    }),
+    run: (tx, {id}, {reason}, {version}) => withdrawEvidence(tx, id, {reason, version}),
+    flash: 'readiness.said.withdrawn',
   })
 }
 
@@ -32,40 +62,11 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
  * The standard at this address. Evidence belongs to the edition that the collectors use; other editions lead there by
  * their crosswalk.
  */
-async function placeOf(ctx: Ctx, deps: Deps): Promise<{standard: Standard; unitId: string}> {
+async function standardOf(ctx: Ctx, deps: Deps) {
   const standard = edition(collectedEdition).standards.find(({code}) => code === ctx.params.code)
   const {ability} = ctx.state.caller
   const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
   if (!standard) throw notFound()
   if (!can(ability, 'add', evidenceSubject, {unitId: unit.id})) throw forbidden()
-  return {standard, unitId: unit.id}
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {standard, unitId} = await placeOf(ctx, deps)
-  const input = readForm(newEvidence, ctx.state.body)
-  const of = {unitId, edition: collectedEdition, standard: standard.code}
-  const attached = await transact(deps, callerOf(ctx), (tx) => addEvidence(tx, of, input, uploadsOf(ctx.state.uploads)))
-  return {location: standardPath(standard.code), flash: attachedFlash('readiness.said.added', attached), created: true}
-}
-
-async function evidenceIn(ctx: Ctx, deps: Deps): Promise<StandardEvidenceTable> {
-  const {ability} = ctx.state.caller
-  const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await evidence.one(deps.db, ability, id) : undefined
-  if (!row) throw notFound()
-  if (!can(ability, 'add', evidenceSubject, row)) throw forbidden()
-  return row
-}
-
-async function showWithdrawal(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await evidenceIn(ctx, deps)
-  if (formState.values === null && row.withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
-  show(ctx, deps, 'form', withdrawalPage(row, formState, readerOf(ctx, deps)), formState.status)
-}
-
-async function submitWithdrawal(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id, standard} = await evidenceIn(ctx, deps)
-  await transact(deps, callerOf(ctx), (tx) => withdrawEvidence(tx, id, readForm(withdrawal, ctx.state.body)))
-  return {location: standardPath(standard), flash: {key: 'readiness.said.withdrawn'}}
+  return {standard: standard.code, name: standard[ctx.state.lang], unitId: unit.id}
 }

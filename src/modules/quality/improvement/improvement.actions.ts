@@ -4,8 +4,9 @@ import {attachAll} from '#services/files'
 import type {Upload} from '#web'
 import {assessmentById, assessments} from '../assessment/assessment.store.ts'
 import {colleaguesOf, isHisOwn} from '../colleagues.ts'
+import type {FollowUpText, PlanText, VerificationText} from './improvement.fields.ts'
 import {actionsOfAssessment, followUps, improvements} from './improvement.store.ts'
-import {type FollowUpText, isPlanned, isStanding, type PlanText, type VerificationText} from './improvement.ts'
+import {isPlanned, isStanding} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 /**

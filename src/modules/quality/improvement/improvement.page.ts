@@ -3,11 +3,9 @@ import type {PageReader} from '#modules/audit'
 import type {filesFor} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {type FormState, formPage} from '#web'
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import type {Colleague} from '../colleagues.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {improvementPath, improvementsPath, isLate, isStanding} from './improvement.ts'
 import {actionBadge, actionRows} from './improvement-rows.page.ts'
@@ -106,70 +104,3 @@ export function improvementPage(
     allHistory: history.all,
   }
 }
-
-const placeOf = (row: ImprovementActionTable, verb: string, reader: PageReader) => ({
-  title: reader.t(`improvement.${verb}.title`),
-  lead: row.remedy,
-  verb: reader.t(`improvement.${verb}.submit`),
-  above: [
-    {label: reader.t('improvement.many'), href: improvementsPath},
-    {label: nameOf(row, reader), href: improvementPath(row.id)},
-  ],
-  back: improvementPath(row.id),
-  version: row.version,
-})
-
-export const planForm = (
-  row: ImprovementActionTable,
-  colleagues: readonly Colleague[],
-  formState: FormState,
-  reader: PageReader,
-) =>
-  formPage(
-    {...placeOf(row, 'planForm', reader), lead: row.gap, action: `${improvementPath(row.id)}/plan`},
-    [
-      {name: 'remedy', kind: 'textarea', label: 'improvement.remedy', max: 8000},
-      {
-        name: 'ownerId',
-        kind: 'select',
-        label: 'improvement.fact.owner',
-        options: colleagues.map(({id, name}) => ({value: id, label: name})),
-      },
-      {name: 'dueOn', kind: 'date', label: 'improvement.fact.dueOn'},
-    ],
-    formState,
-    reader.t,
-    {
-      remedy: row.remedy,
-      ownerId: row.ownerId ?? '',
-      dueOn: row.dueOn === null ? '' : formatDay(row.dueOn, reader.lang, 'numeric'),
-    },
-  )
-
-const outcomeForm =
-  (verb: 'followUpForm' | 'verificationForm', path: string, outcomes: readonly string[], files: boolean) =>
-  (row: ImprovementActionTable, formState: FormState, reader: PageReader) => {
-    const {lang, today, t} = reader
-    return formPage(
-      {...placeOf(row, verb, reader), action: `${improvementPath(row.id)}/${path}`},
-      [
-        {
-          name: 'outcome',
-          kind: 'radios',
-          label: 'improvement.outcome',
-          options: outcomes.map((value) => ({value, label: t(`improvement.followed.${value}`)})),
-        },
-        {name: 'onDay', kind: 'date', label: 'improvement.onDay'},
-        {name: 'words', kind: 'textarea', label: 'improvement.words', max: 8000},
-        ...(files
-          ? [{name: 'files', kind: 'file' as const, label: 'improvement.files', optional: true, multiple: true}]
-          : []),
-      ],
-      formState,
-      t,
-      {onDay: formatDay(today, lang, 'numeric')},
-    )
-  }
-
-export const followUpForm = outcomeForm('followUpForm', 'follow-ups', ['progress', 'done'], true)
-export const verificationForm = outcomeForm('verificationForm', 'verification', ['closed', 'not-done'], false)

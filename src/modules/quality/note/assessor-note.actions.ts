@@ -1,7 +1,7 @@
 import type {Tx} from '#core'
 import {notFound} from '#lib'
+import type {NoteInput} from './assessor-note.fields.ts'
 import {notes} from './assessor-note.store.ts'
-import type {NoteInput} from './assessor-note.ts'
 
 export const writeNote = (tx: Tx, assessmentId: string, {about, words: text}: NoteInput): Promise<string> =>
   notes.add(
@@ -17,7 +17,12 @@ async function ownNote(tx: Tx, assessmentId: string, id: string, version: number
   return row
 }
 
-export async function changeNote(tx: Tx, assessmentId: string, id: string, input: NoteInput): Promise<void> {
+export async function changeNote(
+  tx: Tx,
+  assessmentId: string,
+  id: string,
+  input: NoteInput & {version: number},
+): Promise<void> {
   const {about, words: text, version} = input
   const row = await ownNote(tx, assessmentId, id, version)
   await notes.change(tx, row, {about, words: text, writtenAt: tx.now})

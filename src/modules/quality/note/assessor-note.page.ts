@@ -1,5 +1,5 @@
 import type {PageReader} from '#modules/audit'
-import {confirmButton, type FormState, formPage} from '#web'
+import {confirmButton} from '#web'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
@@ -40,39 +40,4 @@ export function notesPage(
       action: {label: t('assessor.note.form.new.title'), href: `${path}/new`},
     },
   }
-}
-
-export function noteForm(
-  assessment: QualityAssessmentTable,
-  row: AssessorNoteTable | null,
-  formState: FormState,
-  {lang, t}: PageReader,
-) {
-  const back = notesPath(assessment.id)
-  const key = row === null ? 'new' : 'edit'
-  return formPage(
-    {
-      title: t(`assessor.note.form.${key}.title`),
-      lead: t('assessor.note.lead'),
-      verb: t(`assessor.note.form.${key}.submit`),
-      above: [...aboveAssessment(assessment, lang, t), {label: t('assessor.note.title'), href: back}],
-      action: row === null ? back : `${back}/${row.id}/edit`,
-      back,
-      ...(row === null ? {} : {version: row.version}),
-    },
-    [
-      {
-        name: 'about',
-        kind: 'text',
-        label: 'assessor.note.about',
-        help: 'assessor.note.aboutHelp',
-        optional: true,
-        max: 255,
-      },
-      {name: 'words', kind: 'textarea', label: 'assessor.note.words', max: 20_000, rows: 10},
-    ],
-    formState,
-    t,
-    row === null ? {} : {about: row.about ?? '', words: row.words},
-  )
 }

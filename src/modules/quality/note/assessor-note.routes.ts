@@ -1,43 +1,54 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, show} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
+import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
 import {changeNote, removeNote, writeNote} from './assessor-note.actions.ts'
-import {noteForm, notesPage} from './assessor-note.page.ts'
+import {noteFields} from './assessor-note.fields.ts'
+import {notesPage} from './assessor-note.page.ts'
 import {visibleNotes} from './assessor-note.store.ts'
-import {noteInput, noteSubject, notesPath} from './assessor-note.ts'
+import {noteSubject, notesPath} from './assessor-note.ts'
 
 const notes = `${assessmentsPath}/:id/notes`
-const change = changing(assessmentNoted, notesPath, 'assessor.note.said.')
 
 /** The pages of an assessor's own notes. For the audit unit they do not exist. */
 export function noteRoutes(router: Routes, deps: Deps): void {
   router.get(notes, (ctx) => showNotes(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'assessor.note',
+    flashOf: () => 'assessor.note.said.written',
+    load: (ctx: Ctx) => assessmentNoted(ctx, deps),
+    above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.note.title'), href: notesPath(row.id)}],
+  })
+  form('new', {
     path: `${notes}/new`,
-    action: notes,
-    show: async (ctx, formState) => {
-      const assessment = await assessmentNoted(ctx, deps)
-      show(ctx, deps, 'form', noteForm(assessment, null, formState, readerOf(ctx, deps)), formState.status)
-    },
-    submit: (ctx) => change(ctx, deps, 'written', (tx, id) => writeNote(tx, id, readForm(noteInput, ctx.state.body))),
+    postTo: notes,
+    fields: noteFields,
+    page: (_, t) => ({lead: t('assessor.note.lead')}),
+    run: (tx, {id}, input) => writeNote(tx, id, input),
   })
-  formRoute(router, {
+  form('edit', {
     path: `${notes}/:note/edit`,
-    show: (ctx, formState) => showEdit(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'written', (tx, id) =>
-        changeNote(tx, id, String(ctx.params.note), readForm(noteInput, ctx.state.body)),
-      ),
+    async load(ctx: Ctx) {
+      const assessment = await assessmentNoted(ctx, deps)
+      const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
+      const note = rows.find(({id}) => id === ctx.params.note)
+      if (!note) throw notFound()
+      return {...assessment, note}
+    },
+    fields: noteFields,
+    values: ({note}) => note,
+    version: ({note}) => note.version,
+    page: (_, t) => ({lead: t('assessor.note.lead')}),
+    run: (tx, {id, note}, input, {version}) => changeNote(tx, id, note.id, {...input, version}),
   })
-  actionRoute(router, `${notes}/:note/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (tx, id) =>
-      removeNote(tx, id, String(ctx.params.note), Number(ctx.state.body.version) || 0),
-    ),
-  )
+  form('removal', {
+    postTo: `${notes}/:note/removal`,
+    run: (tx, {id}, _, {param, version}) => removeNote(tx, id, param('note'), version),
+    flash: 'assessor.note.said.removed',
+  })
 }
 
 async function assessmentNoted(ctx: Ctx, deps: Deps) {
@@ -51,12 +62,4 @@ async function showNotes(ctx: Ctx, deps: Deps): Promise<void> {
   const assessment = await assessmentNoted(ctx, deps)
   const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
   show(ctx, deps, 'quality/note/index', notesPage(assessment, rows, readerOf(ctx, deps)))
-}
-
-async function showEdit(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await assessmentNoted(ctx, deps)
-  const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
-  const row = rows.find(({id}) => id === ctx.params.note)
-  if (!row) throw notFound()
-  show(ctx, deps, 'form', noteForm(assessment, row, formState, readerOf(ctx, deps)), formState.status)
 }

@@ -5,15 +5,9 @@ import {renewAbilities} from '#services/accounts'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, isCompleted, isSelf} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import type {SampleParams} from './engagement-sample.fields.ts'
 import {deleteSampled, sampled, sampledOf, sampleOf, samples} from './engagement-sample.store.ts'
-import {
-  drawEngagements,
-  type Member,
-  nextOf,
-  populationHash,
-  populationOf,
-  type SampleParams,
-} from './engagement-sample.ts'
+import {drawEngagements, type Member, nextOf, populationHash, populationOf} from './engagement-sample.ts'
 import type {SampledEngagementTable} from './tables.ts'
 
 /**
@@ -32,10 +26,10 @@ async function assessmentToSample(tx: Tx, id: string): Promise<QualityAssessment
  * with its seed and the reason. @throws Refusal conflict; invalid when no engagement was completed in these days, or
  * the reason to draw again is missing
  */
-export async function drawForAssessment(tx: Tx, id: string, asked: SampleParams): Promise<void> {
+export async function drawForAssessment(tx: Tx, id: string, input: SampleParams): Promise<void> {
   const assessment = await assessmentToSample(tx, id)
   const before = await sampleOf(tx.db, id)
-  const {fromDay, toDay, strata, size, reason, version} = asked
+  const {fromDay, toDay, strata, size, reason, version} = input
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   const problems: Problem[] = []
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
@@ -43,7 +37,7 @@ export async function drawForAssessment(tx: Tx, id: string, asked: SampleParams)
   if (problems.length > 0) throw invalid(problems)
   const population = populationOf(await completedEngagements(tx.db, assessment.unitId, fromDay, toDay), strata)
   if (population.length === 0) throw invalidField('toDay', 'assessor.problem.nothingCompleted')
-  const seed = asked.seed ?? newId()
+  const seed = input.seed ?? newId()
   const drawn = drawEngagements(population, size, seed)
   const row = {
     assessmentId: id,

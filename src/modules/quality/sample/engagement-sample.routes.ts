@@ -1,49 +1,95 @@
-import {type Action, can, type Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import type {Deps, Translate} from '#core'
+import {notFound} from '#lib'
 import {completedEngagements, engagementsById, readerOf} from '#modules/audit'
-import {addYears} from '#thai'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
-import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
+import {addYears, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {assessmentsPath} from '../assessment/assessment.ts'
+import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
+import {externalAssessmentOf, requireUncompleted} from '../assessor/external-assessment-of.ts'
 import {addSampled, drawForAssessment, replaceSampled} from './engagement-sample.actions.ts'
-import {addForm, drawForm, replacementForm, samplePage} from './engagement-sample.page.ts'
+import {drawFields} from './engagement-sample.fields.ts'
+import {samplePage} from './engagement-sample.page.ts'
 import {sampledOf, sampleOf} from './engagement-sample.store.ts'
-import {askedFor, replacement, sampleAsked, samplePath} from './engagement-sample.ts'
+import {samplePath} from './engagement-sample.ts'
 
 const sample = `${assessmentsPath}/:id/sample`
-const change = changing(externalAssessmentOf, samplePath, 'assessor.sample.said.')
+const cycleYears = 5
+const reason = field.textarea(2000, {rows: 3})
+
+const wordsOf = (name: string, t: Translate) => ({
+  title: t(`assessor.sample.form.${name}.title`),
+  lead: t(`assessor.sample.form.${name}.lead`),
+  verb: t(`assessor.sample.form.${name}.submit`),
+})
 
 /** The pages about the engagements that assessors look into. */
 export function sampleRoutes(router: Routes, deps: Deps): void {
   router.get(sample, (ctx) => showSample(ctx as Ctx, deps))
-  formRoute(router, {
+  const {db, clock} = deps
+  const form = formGroup(router, deps, {
+    messages: 'assessor.sample',
+    load: (ctx: Ctx) => externalAssessmentOf(ctx, deps, 'sample'),
+    above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.sample.title'), href: samplePath(row.id)}],
+  })
+  form('draw', {
     path: `${sample}/new`,
-    action: sample,
-    show: (ctx, formState) => showDraw(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'drawn', (tx, id) => drawForAssessment(tx, id, readForm(sampleAsked, ctx.state.body))),
+    postTo: sample,
+    async load(ctx: Ctx) {
+      const assessment = await externalAssessmentOf(ctx, deps, 'sample')
+      return {...assessment, before: await sampleOf(db, assessment.id)}
+    },
+    requireOpen: requireUncompleted,
+    fields: drawFields,
+    widgets: ({before}) => (before ? {} : {reason: null}),
+    // Proposes the last three full fiscal years, or what was asked for when the sample was drawn before.
+    values({before}) {
+      const year = fiscalYearOf(clock.today()) - 1
+      const {fromDay = fiscalYearStart(year - 2), toDay = fiscalYearEnd(year), strata = 'kind', size = 5} = before ?? {}
+      return {fromDay, toDay, strata, size}
+    },
+    version: ({before}) => before?.version ?? 0,
+    page: ({before}, t) => (before ? wordsOf('again', t) : {}),
+    run: (tx, {id}, input, {version}) => drawForAssessment(tx, id, {...input, version}),
+    flash: 'assessor.sample.said.drawn',
   })
-  formRoute(router, {
+  form('add', {
     path: `${sample}/engagements/new`,
-    action: `${sample}/engagements`,
-    show: (ctx, formState) => showAdd(ctx, deps, formState),
-    submit: (ctx) => change(ctx, deps, 'added', (tx, id) => addSampled(tx, id, readForm(askedFor, ctx.state.body))),
+    postTo: `${sample}/engagements`,
+    // Only the unit itself may see the engagements that are not in the sample.
+    load: (ctx: Ctx) => externalAssessmentOf(ctx, deps, 'edit'),
+    requireOpen: requireUncompleted,
+    fields: {engagementId: field.reference(), reason},
+    async widgets({id, unitId}) {
+      const sampled = new Set((await sampledOf(db, id)).map(({engagementId}) => engagementId))
+      const completed = await completedEngagements(db, unitId, addYears(clock.today(), -cycleYears), clock.today())
+      const open = completed.filter((each) => !sampled.has(each.id))
+      return {
+        engagementId: {options: open.map((each) => ({value: each.id, label: `${each.title} · ${each.agencyName}`}))},
+      }
+    },
+    run: (tx, {id}, input) => addSampled(tx, id, input),
+    flash: 'assessor.sample.said.added',
   })
-  formRoute(router, {
+  form('replace', {
     path: `${sample}/engagements/:sampled/replacement`,
-    show: (ctx, formState) => showReplacement(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'replaced', (tx, id) =>
-        replaceSampled(tx, id, String(ctx.params.sampled), readForm(replacement, ctx.state.body)),
-      ),
+    requireOpen: requireUncompleted,
+    fields: {reason},
+    async page(assessment, t, {params}) {
+      const row = (await sampledOf(db, assessment.id)).find(({id}) => id === params.sampled)
+      const engagement = row && (await engagementsById(db, [row.engagementId])).get(row.engagementId)
+      if (!row || !engagement) throw notFound()
+      const words = wordsOf(row.stratum === null ? 'drop' : 'replace', t)
+      return {...words, lead: `${engagement.title} ${words.lead}`}
+    },
+    run: (tx, {id}, input, {param}) => replaceSampled(tx, id, param('sampled'), input),
+    flash: 'assessor.sample.said.replaced',
   })
 }
 
 async function showSample(ctx: Ctx, deps: Deps): Promise<void> {
   const assessment = await externalAssessmentOf(ctx, deps)
   const rows = await sampledOf(deps.db, assessment.id)
-  const read = {
+  const details = {
     assessment,
     sample: (await sampleOf(deps.db, assessment.id)) ?? null,
     rows,
@@ -52,47 +98,5 @@ async function showSample(ctx: Ctx, deps: Deps): Promise<void> {
       rows.map(({engagementId}) => engagementId),
     ),
   }
-  show(ctx, deps, 'quality/sample/show', samplePage(read, readerOf(ctx, deps)))
-}
-
-async function openAssessment(ctx: Ctx, deps: Deps, action: Action<'QualityAssessment'>, {values}: FormState) {
-  const assessment = await externalAssessmentOf(ctx, deps, action)
-  if (values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
-  return assessment
-}
-
-async function showDraw(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await openAssessment(ctx, deps, 'sample', formState)
-  const before = (await sampleOf(deps.db, assessment.id)) ?? null
-  show(ctx, deps, 'form', drawForm({assessment, before}, formState, readerOf(ctx, deps)), formState.status)
-}
-
-/**
- * Offers the engagements completed within a cycle that are not in the sample. Only the unit itself may see this list.
- */
-async function showAdd(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await openAssessment(ctx, deps, 'edit', formState)
-  const reader = readerOf(ctx, deps)
-  const {today} = reader
-  const there = new Set((await sampledOf(deps.db, assessment.id)).map(({engagementId}) => engagementId))
-  const completed = await completedEngagements(deps.db, assessment.unitId, addYears(today, -cycleYears), today)
-  const open = completed.filter(({id}) => !there.has(id))
-  show(ctx, deps, 'form', addForm(assessment, open, formState, reader), formState.status)
-}
-
-const cycleYears = 5
-
-async function showReplacement(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const assessment = await openAssessment(ctx, deps, 'sample', formState)
-  const row = (await sampledOf(deps.db, assessment.id)).find(({id}) => id === ctx.params.sampled)
-  if (!row || !can(ctx.state.caller.ability, 'sample', assessmentSubject, assessment)) throw notFound()
-  const engagement = (await engagementsById(deps.db, [row.engagementId])).get(row.engagementId)
-  if (!engagement) throw notFound()
-  show(
-    ctx,
-    deps,
-    'form',
-    replacementForm({assessment, row, engagement}, formState, readerOf(ctx, deps)),
-    formState.status,
-  )
+  show(ctx, deps, 'quality/sample/show', samplePage(details, readerOf(ctx, deps)))
 }

@@ -1,8 +1,4 @@
-// Which engagements assessors look into. They are drawn by strata from those completed, so that anybody can repeat the
-// draw.
-import {z} from 'zod'
 import {type CompletedEngagement, drawSample, hashOfLines} from '#modules/audit'
-import {choice, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
 import {assessmentPath} from '../assessment/assessment.ts'
 
 export const samplePath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/sample`
@@ -10,24 +6,6 @@ export const samplePath = (assessmentId: string): string => `${assessmentPath(as
 /** By what the population is divided into strata; each stratum has its share of the sample. */
 export const strataKinds = ['kind', 'year'] as const
 export type Strata = (typeof strataKinds)[number]
-
-const mostSampled = 200
-
-const version = z.coerce.number().int().catch(0)
-
-export const sampleAsked = z.object({
-  fromDay: thaiDate(),
-  toDay: thaiDate(),
-  strata: choice(strataKinds),
-  size: wholeNumber(1, mostSampled),
-  seed: optionalText(60),
-  reason: optionalText(2000),
-  version,
-})
-export type SampleParams = z.output<typeof sampleAsked>
-
-export const replacement = z.object({reason: requiredText(2000)})
-export const askedFor = z.object({engagementId: requiredText(26), reason: requiredText(2000)})
 
 export type Member = {id: string; stratum: string}
 

@@ -1,0 +1,90 @@
+// The fields of an assessment's forms, and of those of one practice.
+import type {Translate} from '#core'
+import {field, type Input, type Option, type Versioned} from '#web'
+import {choice, optionalChoice, optionalText, problemAt, wholeNumber} from '#web/fields'
+import type {Scale} from '../standard/standard.ts'
+import {forms} from './assessment.ts'
+import {externalKinds} from './external-kind.ts'
+import {isLow, scoresOf} from './practice-score.ts'
+
+export const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear', blank: null}, wholeNumber(2550, 2650))
+
+const formOptions = (t: Translate) =>
+  forms.map((value) => ({value, label: t(`assessment.form.${value}`), help: t(`assessment.formHelp.${value}`)}))
+
+export const externalFields = {
+  kind: field.custom({kind: 'radios', label: 'assessment.kind'}, choice(externalKinds.map(({kind}) => kind))),
+  form: field.custom({kind: 'radios', label: 'assessment.form.title', options: formOptions}, choice(forms)),
+  year: yearField,
+  dueOn: field.date({label: 'assessment.dueOn', help: 'assessment.dueOnHelp'}),
+}
+export type NewExternalAssessment = Input<typeof externalFields>
+
+const dayOnPaper = (name: string) =>
+  field.date({label: `assessment.onPaperDay.${name}`, help: `assessment.onPaperDay.${name}Help`, optional: true})
+
+/**
+ * `completedOn`: the day on the assessors' paper, or else today. `improvementPlanOn` and `reportedOn`: for a plan that
+ * was made, and a report that the governor saw, on paper.
+ */
+export const conclusionFields = {
+  summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
+  completedOn: field.date({label: 'assessment.fact.completedOn'}),
+  improvementPlanOn: dayOnPaper('improvementPlanOn'),
+  reportedOn: dayOnPaper('reportedOn'),
+}
+export type ConclusionText = Versioned<typeof conclusionFields>
+
+export const checkConclusion = ({completedOn, ...after}: Partial<ConclusionText>) =>
+  (['improvementPlanOn', 'reportedOn'] as const).flatMap((name) => {
+    const day = after[name]
+    return completedOn && day && day < completedOn ? [problemAt(name, 'assessment.problem.beforeCompleted')] : []
+  })
+
+export const sendingFields = {
+  sentLetter: field.text(255, {label: 'assessment.sentLetter'}),
+  sentOn: field.date({label: 'assessment.fact.sentOn'}),
+}
+export type Sending = Versioned<typeof sendingFields>
+
+export const givingUpFields = {reason: field.textarea(2000, {label: 'audit.discard.reason'})}
+export type GivenUp = Versioned<typeof givingUpFields>
+
+/** A score of the scale, or none. */
+export const scoreOn = (scale: Scale) => optionalChoice(scoresOf(scale))
+
+/** The help says which of them the conclusion needs, although the form accepts them empty. */
+export const practiceFields = {
+  score: field.custom(
+    {kind: 'radios', label: 'assessment.score.title', help: 'assessment.scoreHelp', optional: true},
+    optionalText(60),
+  ),
+  reason: field.textarea(8000, {optional: true}),
+  evidence: field.textarea(8000, {optional: true}),
+  gap: field.textarea(8000, {help: 'assessment.lowHelp', optional: true}),
+  remedy: field.textarea(8000, {help: 'assessment.lowHelp', optional: true}),
+}
+export type PracticeText = Versioned<typeof practiceFields>
+
+/** A gap always comes with a remedy, and a low score with both. */
+export const checkGap = ({score = null, gap, remedy}: Partial<PracticeText>, scale: Scale) => [
+  ...(gap === null && (remedy || isLow(score, scale)) ? [problemAt('gap', 'assessment.problem.gap')] : []),
+  ...(remedy === null && (gap || isLow(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
+]
+
+export const scoreFieldName = (part: string, code: string) => `${part}-${code}`
+
+/** The rows of the score table. `seen` identifies the score and reason that were shown. */
+export const scoreRows = (codes: readonly string[], scale?: Scale, options: Option[] = []) =>
+  field.rows({
+    keys: codes,
+    nameOf: scoreFieldName,
+    fieldsOf: (code) => ({
+      score: field.custom(
+        {kind: 'select', label: 'assessment.score.of', values: {code}, options, blank: 'assessment.score.open'},
+        scale ? scoreOn(scale) : optionalText(60),
+      ),
+      reason: field.parsedBy(field.text(8000, {label: 'assessment.reasonOf', values: {code}}), optionalText(8000)),
+      seen: field.hidden(optionalText(60)),
+    }),
+  })
