@@ -35,7 +35,7 @@ export async function writePractice(tx: Tx, id: string, practice: string, text: 
 }
 
 /** A line of the score table as it was typed; `seen` identifies what it showed before (see `seenOf`). */
-export type ScoreLine = {practice: string; score: string | null; reason: string | null; seen: string}
+type ScoreLine = {practice: string; score: string | null; reason: string | null; seen: string}
 
 const lineOf = ({practice, score, reason}: Omit<ScoreLine, 'seen'>) =>
   `${practice}: ${score ?? '-'}${reason === null ? '' : ` (${reason})`}`
