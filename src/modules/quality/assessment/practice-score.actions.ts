@@ -1,10 +1,11 @@
 import {assertUnchanged, differs, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem, Refusal} from '#lib'
 import {edition} from '../standard/standard.ts'
+import type {PracticeText} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {isOpen} from './assessment.ts'
 import {keepDraftScores, scores, scoresOfAssessments} from './practice-score.store.ts'
-import {lackForDraft, type PracticeText, practicesOf, seenOf} from './practice-score.ts'
+import {lackForDraft, practicesOf, seenOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /**
@@ -34,7 +35,7 @@ export async function writePractice(tx: Tx, id: string, practice: string, text: 
 }
 
 /** A line of the score table as it was typed; `seen` identifies what it showed before (see `seenOf`). */
-export type ScoreLine = {practice: string; score: string | null; reason: string | null; seen: string}
+type ScoreLine = {practice: string; score: string | null; reason: string | null; seen: string}
 
 const lineOf = ({practice, score, reason}: Omit<ScoreLine, 'seen'>) =>
   `${practice}: ${score ?? '-'}${reason === null ? '' : ` (${reason})`}`
