@@ -2,8 +2,9 @@ import {isDuplicate, type Tx} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {conflict, invalidField, newId} from '#lib'
 import {wrongDays} from '#services/settings'
+import type {ParameterChange} from './office-parameter.fields.ts'
 import {addParameter, parameterRows, provinceUnit} from './office-parameter.store.ts'
-import {numberOn, numbersInForce, type ParameterChange, type Setting} from './office-parameter.ts'
+import {numberOn, numbersInForce, type Setting} from './office-parameter.ts'
 
 /**
  * Sets a number of the office's own from a day on (today by default), or restores the shipped one. What was judged by

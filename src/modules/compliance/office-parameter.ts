@@ -1,8 +1,6 @@
-import {z} from 'zod'
 import type {Rule} from '#core/rules'
 import type {OfficeParameter} from '#core/rules/engine'
 import {addDays, type Day} from '#thai'
-import {flag, optionalThaiDate, optionalWholeNumber, requiredText, wholeNumber} from '#web/fields'
 import type {OfficeParameterTable} from './tables.ts'
 
 /** A number of a rule that the office may set, with the value shipped in today's version. */
@@ -14,23 +12,6 @@ export function settingOf(rule: Rule, name: string): Setting | null {
   const shipped = version?.parameters[name]
   return version?.settings.includes(name) && typeof shipped === 'number' ? {rule, name, shipped} : null
 }
-
-const greatest = 100_000
-
-/**
- * The schema of the form: a number, or (`shipped`) the law's default again. `version` is that of the latest row the
- * person saw.
- */
-export const parameterForm = z.object({
-  shipped: flag(),
-  value: optionalWholeNumber(1, greatest),
-  from: optionalThaiDate(),
-  to: optionalThaiDate(),
-  reason: requiredText(1000),
-  version: wholeNumber(0, Number.MAX_SAFE_INTEGER),
-})
-
-export type ParameterChange = z.output<typeof parameterForm>
 
 /** The numbers in force, each for a period that no other covers. `rows` are in the order in which they were set. */
 export function numbersInForce(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
@@ -54,4 +35,4 @@ function stretchesOf(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
 export const numberOn = (numbers: readonly OfficeParameter[], {rule, name, shipped}: Setting, day: Day): number =>
   numbers.find((each) => each.rule === rule.id && each.name === name && isWithin(each, day))?.value ?? shipped
 
-const isWithin = ({from, to}: OfficeParameter, day: Day): boolean => from <= day && (to === null || day <= to)
+export const isWithin = ({from, to}: OfficeParameter, day: Day): boolean => from <= day && (to === null || day <= to)

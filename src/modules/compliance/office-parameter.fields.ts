@@ -1,0 +1,20 @@
+import {field, type Input} from '#web'
+import {optionalWholeNumber, wholeNumber} from '#web/fields'
+
+const greatest = 100_000
+const texts = (name: string) => ({
+  label: `compliance.parameterPage.${name}`,
+  help: `compliance.parameterPage.${name}Help`,
+})
+
+/** A number, or (`shipped`) the law's default again. `version` is that of the latest row the person saw. */
+export const parameterFields = {
+  value: field.custom({kind: 'number', help: 'compliance.parameterPage.valueHelp'}, optionalWholeNumber(1, greatest)),
+  shipped: field.checkbox({label: 'compliance.parameterPage.useShipped', optional: true}),
+  from: field.date({...texts('from'), optional: true}),
+  to: field.date({...texts('to'), optional: true}),
+  reason: field.textarea(1000, {...texts('reason'), rows: 3}),
+  version: field.hidden(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
+}
+
+export type ParameterChange = Input<typeof parameterFields>
