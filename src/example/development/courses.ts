@@ -2,7 +2,7 @@
 
 import {type Actor, type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
-import {planCourse, recordResults, resultField} from '#modules/development/course/course.actions.ts'
+import {planCourse, recordResults} from '#modules/development/course/course.actions.ts'
 import {participantsOf} from '#modules/development/course/course.store.ts'
 import {namePeople} from '#modules/development/course/participant.actions.ts'
 import {officialsOf} from '#modules/development/names.store.ts'
@@ -25,7 +25,7 @@ const courses = [
     need: 'การทำงานเป็นทีม',
     provider: 'own',
     budget: 48_000_00,
-    cost: '45,200',
+    cost: 45_200_00,
   },
   {
     after: 200,
@@ -33,7 +33,7 @@ const courses = [
     need: analysis,
     provider: 'ocsc',
     budget: 24_000_00,
-    cost: '21,600',
+    cost: 21_600_00,
   },
 ] as const
 
@@ -67,12 +67,11 @@ export async function developmentDemo(deps: Deps): Promise<void> {
         if (endsOn < today) await namePeople(tx, id, [], names.join('\n'))
         return id
       })
-      const results = (await participantsOf(deps.db, id)).map((it, at) => [
-        resultField(it),
-        at === 1 ? 'absent' : 'passed',
-      ])
+      const rows = (await participantsOf(deps.db, id)).map(
+        (it, at) => ({key: it.id, result: at === 1 ? 'absent' : 'passed', certificate: null}) as const,
+      )
       if (endsOn < today)
-        await by(hr, addDays(endsOn, 5), (tx) => recordResults(tx, id, {...Object.fromEntries(results), cost}, 1))
+        await by(hr, addDays(endsOn, 5), (tx) => recordResults(tx, id, {rows, cost, reason: null, version: 1}))
     }
   }
   for (const [at, official] of people.entries()) {

@@ -1,5 +1,3 @@
-// What the forms and pages of development share.
-import {z} from 'zod'
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
@@ -9,9 +7,6 @@ import {problemAt} from '#web/fields'
 import {yearPath, yearSubject} from './year/year.ts'
 
 type Period = {startsOn: Day; endsOn: Day}
-
-/** The version that came with a button or a form that is not declared; 0 if none did. */
-export const versionOf = ({state}: Ctx): number => z.coerce.number().int().catch(0).parse(state.body.version)
 
 export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
   startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []

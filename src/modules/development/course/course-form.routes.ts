@@ -1,27 +1,11 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {conflict, forbidden} from '#lib'
-import {formatBaht, fullName} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  changing,
-  type FormState,
-  field,
-  fieldsIn,
-  formGroup,
-  formPage,
-  formRoute,
-  loadById,
-  optionsOf,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {forbidden} from '#lib'
+import {fullName} from '#thai'
+import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
 import {choices, optionalText} from '#web/fields'
-import {requestedYear, versionOf, yearCrumbs} from '../requested-year.ts'
+import {requestedYear, yearCrumbs} from '../requested-year.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
-import {isClosed, yearPath} from '../year/year.ts'
+import {yearPath} from '../year/year.ts'
 import * as act from './course.actions.ts'
 import {candidatesFor, participantsFor, participantsOf} from './course.store.ts'
 import * as it from './course.ts'
@@ -65,17 +49,13 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const course = await editable(ctx)
       const named = (await participantsOf(deps.db, course.id)).filter(act.takesPlace).length
-      return {...course, named, closed: await isClosed(deps.db, course.unitId, course.fiscalYear)}
+      return {...course, named}
     },
     fields: act.courseFields,
     adapt: suggestNeeds,
     values: (course) => course,
     version: ({version}) => version,
-    check(input, {named, closed}) {
-      // nobody is asked to mend the fields of a form that cannot be saved
-      if (closed) throw conflict('development.problem.closed')
-      return act.checkCourse(input, named)
-    },
+    check: (input, {named}) => act.checkCourse(input, named),
     run: (tx, {id}, input, {version}) => act.correctCourse(tx, id, input, version),
   })
   form('cancellation', {
@@ -110,52 +90,31 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {id}, {planned, names}) => namePeople(tx, id, planned ?? [], names ?? ''),
   })
-
-  const change = changing(readable, it.coursePath)
-  formRoute(router, {
+  form('results', {
     path: `${one}/results`,
-    show: async (ctx, formState) => showResults(ctx, deps, await editable(ctx), formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'course.form.results.said', (tx, id) =>
-        act.recordResults(tx, id, ctx.state.body, versionOf(ctx)),
-      ),
+    async load(ctx: Ctx) {
+      const course = await editable(ctx)
+      return {...course, people: await participantsFor(deps.db, ctx.state.caller.ability, 'judge', course.id)}
+    },
+    fields: act.resultFields,
+    adapt: ({people}, ctx) => ({rows: act.resultRows(people, ctx.state.body)}),
+    widgets: ({state}) => (state === 'planned' ? {reason: null} : {}),
+    values: ({state, cost, people}) =>
+      Object.fromEntries([
+        ['cost', cost],
+        // at first most have passed, and only the others need a choice
+        ...people.map(({id, result}) => [`result-${id}`, state === 'planned' ? 'passed' : result]),
+        ...people.map(({id, certificate}) => [`certificate-${id}`, certificate]),
+      ]),
+    version: ({version}) => version,
+    page: (_, t) => ({verb: t('course.form.results.title')}),
+    check: (input, {people}) => act.checkResults(input, people),
+    run: (tx, {id}, input, {version}) => act.recordResults(tx, id, {...input, version}),
   })
-  actionRoute(router, `${one}/participants/:participant/removal`, (ctx) =>
-    change(ctx, deps, 'course.said.withdrawn', (tx, id) => withdrawName(tx, id, String(ctx.params.participant))),
-  )
-}
-
-/** Not declared, because it has two fields for each participant. */
-async function showResults(ctx: Ctx, deps: Deps, course: it.Course, formState: FormState): Promise<void> {
-  const t = translatorFor(ctx)
-  const of = fieldsIn('course')
-  const people = await participantsFor(deps.db, ctx.state.caller.ability, 'judge', course.id)
-  const options = optionsOf(it.results, 'course.result', t)
-  const own = people.flatMap((person) => {
-    const values = {name: fullName(person)}
-    return [
-      of(act.resultField(person), 'select', {label: 'course.resultOf', values, options, blank: null}),
-      of(act.certificateField(person), 'text', {
-        label: 'course.certificateOf',
-        values,
-        max: 240,
-        optional: true,
-        width: 'medium',
-      }),
-    ]
+  form('withdrawal', {
+    postTo: `${one}/participants/:participant/removal`,
+    load: readable,
+    run: (tx, {id}, _, {param}) => withdrawName(tx, id, param('participant')),
+    flash: 'course.said.withdrawn',
   })
-  // at first most have passed, and only the others need a choice
-  const isFirst = course.state === 'planned'
-  const typed = people.flatMap((person) => [
-    [act.resultField(person), isFirst ? 'passed' : person.result],
-    [act.certificateField(person), person.certificate],
-  ])
-  const reason = of('reason', 'textarea', {max: 2000, rows: 2, optional: true, help: true})
-  const fields = [of('cost', 'money'), ...own, ...(isFirst ? [] : [reason])]
-  const values = {...Object.fromEntries(typed), cost: course.cost === null ? '' : formatBaht(course.cost)}
-  const title = t('course.form.results.title')
-  const back = it.coursePath(course.id)
-  const texts = {title, lead: t('course.form.results.lead'), verb: title}
-  const place = {...texts, above: above(course, t), action: `${back}/results`, back, version: course.version}
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }

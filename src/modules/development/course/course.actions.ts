@@ -1,10 +1,9 @@
-import {z} from 'zod'
 import {type Action, differs, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {postsHeldOn, recordTraining} from '#modules/personnel'
-import {fiscalYearOf} from '#thai'
-import {field, type Input, type State} from '#web'
-import {baht, choice, optionalText, problemAt, readForm, requiredText} from '#web/fields'
+import {fiscalYearOf, fullName} from '#thai'
+import {field, type Input, type Versioned} from '#web'
+import {optionalChoice, problemAt} from '#web/fields'
 import {backwards} from '../requested-year.ts'
 import {assertOpen, isClosed} from '../year/year.ts'
 import {participantsFor, participantsOf} from './course.store.ts'
@@ -85,33 +84,51 @@ export async function cancelCourse(tx: Tx, id: string, reason: string, version: 
   await courses.change(tx, course, {state: 'cancelled', reason}, 'cancelled')
 }
 
-export const resultField = ({id}: {id: string}): string => `result-${id}`
-export const certificateField = ({id}: {id: string}): string => `certificate-${id}`
+/** Two fields for each participant. Somebody who was named while the form was open is not in it, and has no result. */
+export const resultRows = (people: readonly (Participant & Parameters<typeof fullName>[0])[], sent: object) =>
+  field.rows({
+    keys: people.map(({id}) => id),
+    nameOf: (name, id) => `${name}-${id}`,
+    fieldsOf(id) {
+      const person = people.find((it) => it.id === id)
+      const values = {name: person ? fullName(person) : ''}
+      const result = field.select(results, 'course.result', {label: 'course.resultOf', values, blank: null})
+      return {
+        result: `result-${id}` in sent ? field.omissible(result) : field.parsedBy(result, optionalChoice(results)),
+        certificate: field.text(240, {label: 'course.certificateOf', values, optional: true, width: 'medium'}),
+      }
+    },
+  })
+
+export const resultFields = {
+  cost: field.money({zero: true}),
+  rows: resultRows([], {}),
+  reason: field.textarea(2000, {rows: 2, optional: true, help: true}),
+}
+
+/** To correct a result needs a reason. */
+export function checkResults({rows = [], reason}: Partial<Input<typeof resultFields>>, people: readonly Participant[]) {
+  const corrects = people.some(
+    (it) =>
+      it.result !== 'named' && rows.some(({key, result}) => key === it.id && result !== null && result !== it.result),
+  )
+  return corrects && reason === null ? [problemAt('reason', 'form.required')] : []
+}
 
 type Judged = Pick<Participant, 'result' | 'certificate'>
 
-/**
- * Records or corrects the results, also after the year is closed. Somebody who was named while the form was open is not
- * in it, and stays as he is.
- */
-export async function recordResults(tx: Tx, id: string, body: State['body'], version: number): Promise<void> {
-  const course = await lockCourse(tx, id, 'edit', version)
+/** Records or corrects the results, also after the year is closed. Whoever has no result stays as he is. */
+export async function recordResults(tx: Tx, id: string, input: Versioned<typeof resultFields>): Promise<void> {
+  const course = await lockCourse(tx, id, 'edit', input.version)
   if (course.endsOn > tx.today) throw conflict('course.problem.notOver')
-  const people = (await participantsFor(tx.db, tx.ability, 'judge', id)).filter((it) => resultField(it) in body)
-  const own = people.flatMap((it) => [
-    [resultField(it), choice(results)],
-    [certificateField(it), optionalText(240)],
-  ])
-  const corrects = people.some((it) => it.result !== 'named' && body[resultField(it)] !== it.result)
-  const reason = corrects ? requiredText(2000) : optionalText(2000)
-  const typed = readForm(z.object({...Object.fromEntries(own), cost: baht({zero: true}), reason}), body)
-  const input = typed as Record<string, unknown> & {cost: number; reason: string | null}
-  const judged = people.map((it): [string, Judged] => [
-    it.id,
-    {result: input[resultField(it)], certificate: input[certificateField(it)]} as Judged,
-  ])
+  const people = await participantsFor(tx.db, tx.ability, 'judge', id)
+  const problems = checkResults(input, people)
+  if (problems.length > 0) throw invalid(problems)
+  const judged = new Map<string, Judged>()
+  for (const {key, result, certificate} of input.rows)
+    if (result && people.some((it) => it.id === key)) judged.set(key, {result, certificate})
   await courses.change(tx, course, {state: 'held', cost: input.cost}, 'judged')
-  await settle(tx, course, await participantsOf(tx.db, id), new Map(judged), input.reason)
+  await settle(tx, course, await participantsOf(tx.db, id), judged, input.reason)
 }
 
 /** Who these officials were on the first day of the course, or are today if it is still to come. */

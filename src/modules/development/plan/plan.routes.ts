@@ -1,14 +1,11 @@
-import {can, type Deps, type Tx, transact} from '#core'
+import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf, fullName} from '#thai'
 import {
-  actionRoute,
   type Ctx,
-  callerOf,
-  changing,
   confirmButton,
   field,
   formGroup,
@@ -20,7 +17,7 @@ import {
   translatorFor,
 } from '#web'
 import {officialsOf} from '../names.store.ts'
-import {requestedYear, versionOf, yearCrumbs, yearTabs} from '../requested-year.ts'
+import {requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {planBadge, planCrumbs, planPage, planPaper, type Reading} from './plan.page.ts'
@@ -38,11 +35,18 @@ const one = it.planPath(':id')
 
 export function planRoutes(router: Routes, deps: Deps): void {
   const readable = loadById(deps, it.plans, 'read')
-  const change = changing(readable, it.planPath, 'individualPlan.said.')
+  const button = formGroup<it.Plan>(router, deps, {
+    messages: 'individualPlan',
+    flashOf: (name) => `individualPlan.said.${name}`,
+    load: readable,
+    back: ({id}) => it.planPath(id),
+  })
   router.get(it.plansPath, (ctx) => showList(ctx as Ctx, deps))
-  actionRoute(router, it.plansPath, async (ctx) => {
-    const begin = async (tx: Tx) => it.planPath(await act.beginPlan(tx, queryOf(ctx).appraisal ?? null))
-    return {location: await transact(deps, callerOf(ctx), begin), flash: {key: 'individualPlan.said.begun'}}
+  formGroup(router, deps, {messages: 'individualPlan'})('begin', {
+    postTo: it.plansPath,
+    run: (tx, _, __, {ctx}) => act.beginPlan(tx, queryOf(ctx).appraisal ?? null),
+    redirect: it.planPath,
+    flash: 'individualPlan.said.begun',
   })
   router.get(one, async (ctx) => {
     const {caller, lang} = (ctx as Ctx).state
@@ -59,12 +63,11 @@ export function planRoutes(router: Routes, deps: Deps): void {
     const paper = await planPaper(deps.db, await readable(ctx as Ctx), deps.clock.today())
     await showDocument(ctx as Ctx, deps, 'development/plan/print', paper)
   })
-  actionRoute(router, `${one}/agreement`, (ctx) =>
-    change(ctx, deps, 'agreed', (tx, id) => act.agreePlan(tx, id, versionOf(ctx))),
-  )
-  actionRoute(router, `${one}/activities/:activity/removal`, (ctx) =>
-    change(ctx, deps, 'removed', (tx, id) => act.removeActivity(tx, id, String(ctx.params.activity), versionOf(ctx))),
-  )
+  button('agreed', {postTo: `${one}/agreement`, run: (tx, {id}, _, {version}) => act.agreePlan(tx, id, version)})
+  button('removed', {
+    postTo: `${one}/activities/:activity/removal`,
+    run: (tx, {id}, _, {param, version}) => act.removeActivity(tx, id, param('activity'), version),
+  })
   planFormRoutes(router, deps)
 }
 
