@@ -26,13 +26,14 @@ export {
   fresh,
 } from './forms/form-route.ts'
 export {
-  nothingElse,
-  readTicks,
+  checkTicks,
   rowsBefore,
   type TickRow,
   type Ticks,
   tickedAmong,
+  tickFields,
   tickPage,
+  ticksOf,
   ticksShown,
 } from './forms/tick-page.ts'
 export {body, readFiles} from './http/body.ts'

@@ -1,4 +1,4 @@
-import type {RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
+import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
 
 /** An empty line; `more` says what it does. */

@@ -1,4 +1,4 @@
-import type {PositionInput} from '#modules/personnel/position/position.ts'
+import type {PositionInput} from '#modules/personnel/position/position.fields.ts'
 
 /** A post of the provincial administration; `more` replaces single values. */
 export const positionInput = (unitId: string, more: Partial<PositionInput> = {}): PositionInput => ({

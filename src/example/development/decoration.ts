@@ -23,12 +23,13 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
     const year = now - 1
     const [refused = '', ...ids] = await proposed(now - 1, 7)
     const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
-    await advance(tx, {year, view: 'proposed'}, {ids: [refused, ...ids], ...sent})
-    await advance(tx, {year, view: 'sent'}, {ids: refused, step: 'drop', whyDropped: 'กรมต้นสังกัดเสนอขอเองแล้ว'})
+    await advance(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
+    await advance(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: 'กรมต้นสังกัดเสนอขอเองแล้ว'})
     await advance(
       tx,
       {year, view: 'sent'},
-      {ids, gazette: 'ตัวอย่าง เล่ม 000 ตอนที่ 0 ข', grantedOn: `${year - buddhistOffset}-07-28`},
+      {ids},
+      {gazette: 'ตัวอย่าง เล่ม 000 ตอนที่ 0 ข', grantedOn: `${year - buddhistOffset}-07-28`},
     )
     await proposed(now, 5)
   })

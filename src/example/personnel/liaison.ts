@@ -38,9 +38,15 @@ export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
     const older = (await ordersToKey(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
     if (older.length > 0) await keyOrders(tx, {ids: older})
     const letter = (number: string, title: string, days: number) =>
-      keepLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30)})
+      keepLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})
     const answered = await letter('ตัวอย่าง ว 21', 'การสำรวจข้อมูลกำลังคนของจังหวัด', 200)
-    const answer = {answeredOn: ago(180), answerer: tx.actor.name, answer: 'ส่งแบบสำรวจทางระบบแล้ว', version: '1'}
+    const answer = {
+      answeredOn: ago(180),
+      answerer: tx.actor.name,
+      answer: 'ส่งแบบสำรวจทางระบบแล้ว',
+      files: [],
+      version: 1,
+    }
     await answerLetter(tx, answered, answer)
     await letter('ตัวอย่าง ว 2', 'การเสนอชื่อผู้เข้ารับการฝึกอบรม', 12)
   })

@@ -4,7 +4,7 @@
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
-import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
+import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import type {NewLine} from '#modules/personnel/order/line/line.ts'

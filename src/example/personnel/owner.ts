@@ -25,20 +25,21 @@ export async function ownerDemo(deps: Deps): Promise<void> {
   const [signer] = await certificateSigners(deps, deps.db, row)
   await transact(deps, owner, (tx) => certifyFile(tx, id))
   const issued = await transact(deps, owner, (tx) =>
-    askCertificate(tx, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: 'yes'}),
+    askCertificate(tx, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: true}),
   )
   await transact(deps, hr, (tx) =>
-    settleCertificate(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: '', version: '1'}),
+    settleCertificate(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: null, version: 1}),
   )
-  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: ''}))
+  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: false}))
   await transact(deps, owner, (tx) =>
     askCorrection(
       tx,
       id,
       {about: kind.name, entryId: degree.entryId, stood},
       {
-        body: {...stood, major: 'การจัดการภาครัฐ', request: 'ยังไม่มีสาขาวิชาตามปริญญาบัตร'},
-        uploads: [],
+        typed: {...stood, major: 'การจัดการภาครัฐ'},
+        request: 'ยังไม่มีสาขาวิชาตามปริญญาบัตร',
+        document: [],
         keys: deps.keys,
       },
     ),

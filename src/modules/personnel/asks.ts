@@ -7,7 +7,7 @@ export type Asks = {requestId: string; values: Record<string, string>; said: str
 /** The address of a form, with the request that it answers when it is saved. */
 export const answering = (path: string, requestId: string): string => `${path}?request=${requestId}`
 
-export const asFor = (asks: Asks | null, place: FormPlace): FormPlace =>
+export const asFor = <P extends Pick<FormPlace, 'lead' | 'action'>>(asks: Asks | null, place: P): P =>
   asks === null
     ? place
     : {...place, lead: `${asks.said} ${place.lead}`, action: answering(place.action, asks.requestId)}

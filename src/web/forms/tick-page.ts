@@ -1,13 +1,14 @@
 // A list whose rows are ticked, and a form beneath it that acts on them or on all (view `ticks`).
 import {z} from 'zod'
 import type {Translate} from '#core'
-import {conflict, newId} from '#lib'
-import {flag, readForm, ticked} from '#web/fields'
+import {conflict, type Problem} from '#lib'
+import {flag, ticked} from '#web/fields'
 import type {Ctx} from '../http/context.ts'
 import {queryOf} from '../http/query.ts'
 import type {Page} from '../rendering/page.ts'
-import {type FieldDefinition, formModel} from './form.ts'
-import type {FormState} from './form-route.ts'
+import {custom, hidden} from './field.ts'
+import type {Input} from './field-set.ts'
+import type {ShownForm} from './form-declaration.ts'
 
 export const ticksShown = 50
 
@@ -25,7 +26,7 @@ type Place = Page & {
   heads: string[]
   none: string
   /** `total`: how many rows of all pages can be ticked. Null for those who only read. */
-  act: {verb: string; total: number; fields?: FieldDefinition[]} | null
+  act: {verb: string; total: number} | null
 }
 
 /** How many rows come before those of the page that is asked for. */
@@ -36,15 +37,16 @@ export function tickPage<P extends Place>(
   {act, heads, ...place}: P,
   rows: readonly TickRow[],
   before: number,
-  formState: FormState,
+  {form, state}: ShownForm,
   t: Translate,
 ) {
   const from = (count: number) => `${place.address}${place.address.includes('?') ? '&' : '?'}from=${count}`
   const next = rows.length > ticksShown ? from(before + ticksShown) : null
   const [head, ...columns] = heads.map((key) => t(key))
-  const chosen = new Set([formState.values?.ids ?? []].flat())
-  const all: FieldDefinition = {name: 'all', kind: 'checkbox', label: 'list.tickAll', values: {count: act?.total ?? 0}}
-  const fields = [all, ...(act?.fields ?? [])]
+  const chosen = new Set([state.values?.ids ?? []].flat())
+  // the rows are counted only for the page, after the fields were made
+  const label = t('list.tickAll', {count: act?.total ?? 0})
+  const list = form.list.map((field) => (field.name === 'all' ? {...field, label} : field))
   return {
     ...place,
     head,
@@ -56,28 +58,32 @@ export function tickPage<P extends Place>(
       cells: row.cells.map((text, at) => ({label: columns[at], text})),
     })),
     pager: {more: next !== null || before > 0, first: before > 0 ? place.address : null, next},
-    refused: formState.refused && {
+    refused: state.refused && {
       tone: 'attention',
-      title: t(formState.refused.key, formState.refused.values),
+      title: t(state.refused.key, state.refused.values),
       text: null,
       items: [],
     },
-    form: formModel({fields, submission: newId()}, formState.values ?? {}, formState.problems, t),
+    form: {...form, list, fields: Object.fromEntries(list.map((field) => [field.name, field]))},
   }
 }
 
 /** `total`: how many rows the list had for whoever asks for all of them. */
 export type Ticks = {ids: string[]} | {total: number}
 
-/** What was ticked, with the other fields of the form. @throws Refusal invalid */
-export function readTicks<S extends z.ZodType>(schema: S, body: Ctx['state']['body']): z.output<S> & {ticks: Ticks} {
-  const isAll = flag().catch(false).parse(body.all)
-  const ids = ticked().catch([]).parse(body.ids)
-  const none = isAll || ids.length > 0 ? [] : [{field: '', message: {key: 'list.tickSome'}}]
-  return {...(readForm(schema, body, none) as object), ticks: isAll ? {total: Number(body.total)} : {ids}} as never
+/** The first fields of the form beneath a list. The view renders `ids` and `total` itself. */
+export const tickFields = {
+  all: custom({kind: 'checkbox', label: 'list.tickAll', values: {count: 0}}, flag().catch(false)),
+  ids: hidden(ticked().catch([])),
+  total: hidden(z.coerce.number().catch(Number.NaN)),
 }
 
-export const nothingElse = z.object({})
+type TickInput = Input<typeof tickFields>
+
+export const checkTicks = ({all, ids = []}: Partial<TickInput>): Problem[] =>
+  all || ids.length > 0 ? [] : [{field: '', message: {key: 'list.tickSome'}}]
+
+export const ticksOf = ({all, ids, total}: TickInput): Ticks => (all ? {total} : {ids})
 
 /** Those of the list's rows that are meant. @throws Refusal conflict: the list is not the one that was seen */
 export function tickedAmong<Row extends {id: string}>(rows: readonly Row[], ticks: Ticks): Row[] {

@@ -3,10 +3,11 @@ import fc from 'fast-check'
 import {type Caller, can, type Deps, historyOf, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {closeUnit, moveUnit, openUnit, renameUnit} from '#modules/personnel/unit/unit.actions.ts'
+import {newUnitFields} from '#modules/personnel/unit/unit.fields.ts'
 import {statesOf, unitsOn, visibleUnit} from '#modules/personnel/unit/unit.store.ts'
-import {newUnit, subtreeOf, trees, type Unit} from '#modules/personnel/unit/unit.ts'
+import {subtreeOf, trees, type Unit} from '#modules/personnel/unit/unit.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit-merger.actions.ts'
-import {readForm} from '#web/fields'
+import {parseFields} from '#web'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -65,7 +66,7 @@ test('the internal audit unit cannot be made to report to the Provincial Office'
 
 test('a unit opened from a day stands under its parent, and who may reach it reaches it from then on', async (t) => {
   const {deps, named, caller} = await office(t)
-  const input = readForm(newUnit, {
+  const input = parseFields(newUnitFields, {
     name: 'กลุ่มงานบัญชี',
     abbreviation: '',
     ministry: 'กระทรวงการคลัง',

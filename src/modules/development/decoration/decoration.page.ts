@@ -1,10 +1,9 @@
 // The rows of a year's list in words, the form of each view, and the table by which it was made.
 
 import type {Translate} from '#core'
-import {decorationNames, officialPath} from '#modules/personnel'
+import {officialPath} from '#modules/personnel'
 import type {Lang} from '#thai'
-import {type FieldDefinition, fieldsIn, optionsOf} from '#web'
-import type {Listed, View} from './list.ts'
+import type {Listed} from './list.ts'
 import {citation, highestOf, type Terms} from './reach.ts'
 
 export const heads = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
@@ -28,26 +27,6 @@ export function listedRow(row: Listed, unit: string, t: Translate) {
   const held = highestOf(row.career)
   const cells = [post, held ? t('decoration.heldOn', {name: held.name, day: held.on}) : '', row.decoration ?? '']
   return {id: row.id, name, href: officialPath(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
-}
-
-const field = fieldsIn('decoration')
-
-export function fieldsOf(view: View, t: Translate): FieldDefinition[] {
-  const orDropped = (...onward: FieldDefinition[]) => [
-    field('step', 'radios', {
-      options: optionsOf([view, 'drop'], 'decoration.step', t),
-    }),
-    ...onward,
-    field('whyDropped', 'text', {max: 1000, optional: true, help: true}),
-  ]
-  if (view === 'proposed')
-    return orDropped(field('letter', 'text', {max: 100, width: 'medium'}), field('sentOn', 'date'))
-  if (view === 'sent') return orDropped(field('gazette', 'text', {max: 200, help: true}), field('grantedOn', 'date'))
-  if (view !== 'not') return []
-  return [
-    field('decoration', 'select', {options: decorationNames.map((value) => ({value, label: value}))}),
-    field('ground', 'textarea', {max: 1000, help: true}),
-  ]
 }
 
 export const certaintyOf = (lang: Lang, t: Translate) => ({

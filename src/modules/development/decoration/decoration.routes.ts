@@ -1,38 +1,51 @@
-import {canSome, type Deps, transact} from '#core'
-import {notFound} from '#lib'
+import {canSome, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
 import {directoryFor, unitFilter} from '#modules/personnel'
 import {takeSheet} from '#services/exports'
 import {
   type Ctx,
-  callerOf,
-  type FormState,
+  checkTicks,
+  formGroup,
   formModel,
-  formRoute,
+  optionsOf,
   queryOf,
   type Routes,
   rowsBefore,
+  type ShownForm,
   sendWorkbook,
-  show,
+  tickFields,
   tickPage,
+  ticksOf,
   ticksShown,
   translatorFor,
 } from '#web'
 import {advance, mayActOn} from './decoration.actions.ts'
-import {certaintyOf, fieldsOf, heads, listedRow, tableOf} from './decoration.page.ts'
+import {checkStep, fieldsOfView, stepFields} from './decoration.fields.ts'
+import {certaintyOf, heads, listedRow, tableOf} from './decoration.page.ts'
 import {yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
 import {isJudged, type Listed, listOf, thisYear, views} from './list.ts'
 import {termsOf} from './reach.ts'
 
 export function decorationRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'decoration'})('advance', {
     path: decorationsPath,
-    show: (ctx, formState) => showList(ctx, deps, formState),
-    async submit(ctx) {
-      const params = await readRequest(ctx, deps)
-      const count = await transact(deps, callerOf(ctx), (tx) => advance(tx, params, ctx.state.body))
-      return {location: params.address({}), flash: {key: 'decoration.said', values: {count}}}
+    async load(ctx: Ctx) {
+      const request = await readRequest(ctx, deps)
+      // the list is also for those who only read
+      if (ctx.method === 'POST' && !canSome(ctx.state.caller.ability, 'edit', 'DecorationProposal')) throw forbidden()
+      return request
     },
+    fields: {...tickFields, ...stepFields},
+    adapt: ({view}, ctx) => fieldsOfView(view, ctx.state.body.step),
+    widgets: ({view}) => ({step: {options: (t) => optionsOf([view, 'drop'], 'decoration.step', t)}}),
+    values: ({view}) => ({step: view}),
+    view: 'development/decorations',
+    model: (request, shown, ctx) => decorationsPage(ctx, deps, request, shown),
+    check: (input, {year, today}) => [...checkStep(input, year, today), ...checkTicks(input)],
+    run: (tx, request, input) => advance(tx, request, ticksOf(input), input),
+    redirect: (_, {address}) => address({}),
+    flash: (count) => ({key: 'decoration.said', values: {count}}),
   })
   router.get(`${decorationsPath}/export.xlsx`, (ctx) => sendList(ctx as Ctx, deps))
 }
@@ -57,8 +70,10 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   }
 }
 
-async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {year, view, unit, directory, today, within, unitOf, address} = await readRequest(ctx, deps)
+type Request = Awaited<ReturnType<typeof readRequest>>
+
+async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: ShownForm) {
+  const {year, view, unit, directory, today, within, unitOf, address} = request
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
@@ -91,7 +106,7 @@ async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
     ],
     heads,
     none: t('decoration.none'),
-    act: view === 'announced' ? null : {verb: t(`decoration.verb.${view}`), total, fields: fieldsOf(view, t)},
+    act: view === 'announced' ? null : {verb: t(`decoration.verb.${view}`), total},
     filters: {action: decorationsPath, count: unit ? 1 : 0, keep, fields},
     export: rows.length > 0 ? {href: address({}, '/export.xlsx'), count: rows.length} : null,
     certainty: terms && certaintyOf(lang, t),
@@ -100,8 +115,7 @@ async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<voi
   const items = rows
     .slice(before, before + ticksShown + 1)
     .map((row) => ({...listedRow(row, unitOf(row), t), ...(!mayActOn(caller, row) && {id: null})}))
-  const shown = {...formState, values: formState.values ?? {step: view}}
-  show(ctx, deps, 'development/decorations', tickPage(place, items, before, shown, t), formState.status)
+  return tickPage(place, items, before, shown, t)
 }
 
 const exported = {type: 'development.decoration.exported', subject: 'Unit'}

@@ -3,26 +3,28 @@ import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {type Signer, signersOf} from '#services/approvals'
 import {certificateRegister, takeNumber} from '#services/registers'
 import {formatDay, fullName} from '#thai'
-import {readForm} from '#web/fields'
-import type {Body} from '../entry/entry-form.ts'
 import {datedRowsOf, lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {breaksInFile} from '../official/tenure/index.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
+import type {CertificateAnswer, CertificateRequest} from './certificate.fields.ts'
 import {type CertificateRow, certificates, visibleCertificate} from './certificate.store.ts'
-import {type CertificatePayload, certificateAnswer, certifiedText, newCertificate} from './certificate.ts'
+import {type CertificatePayload, certifiedText} from './certificate.ts'
 
 /**
  * A request by the official himself, or by HR in his name.
  * @returns its id
  * @throws Refusal not-found, forbidden, invalid
  */
-export async function askCertificate(tx: Tx, officialId: string, body: Body): Promise<string> {
+export async function askCertificate(
+  tx: Tx,
+  officialId: string,
+  {purpose, withSalary}: CertificateRequest,
+): Promise<string> {
   const row = await visibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   if (!mayAskCertificate(tx.ability, row)) throw forbidden()
-  const {purpose, withSalary} = readForm(newCertificate, body)
   return certificates.add(
     tx,
     {
@@ -52,10 +54,10 @@ export async function certificateSigners(deps: CertificateDeps, db: Reader, {uni
 }
 
 /** What a certificate would say if it were issued now. */
-export async function certificateWords(db: Reader, row: OfficialRow, asked: CertificateRow) {
+export async function certificateWords(db: Reader, row: OfficialRow, request: CertificateRow) {
   const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
   const breaks = breaksInFile(row.enteredOn, (await datedRowsOf(db, row.id)).status)
-  return certifiedText({row, unit, breaks}, {purpose: asked.purpose, withSalary: asked.withSalary === 1})
+  return certifiedText({row, unit, breaks}, {purpose: request.purpose, withSalary: request.withSalary === 1})
 }
 
 /**
@@ -67,31 +69,30 @@ export async function settleCertificate(
   tx: Tx,
   deps: CertificateDeps,
   id: string,
-  body: Body,
+  {outcome, signer: signerId, reason, version}: CertificateAnswer,
 ): Promise<'issue' | 'refuse'> {
-  const asked = await visibleCertificate(tx.db, tx.ability, id)
-  const row = asked && (await lockVisibleOfficial(tx.db, tx.ability, asked.officialId))
-  if (!asked || !row) throw notFound()
+  const request = await visibleCertificate(tx.db, tx.ability, id)
+  const row = request && (await lockVisibleOfficial(tx.db, tx.ability, request.officialId))
+  if (!request || !row) throw notFound()
   if (row.id === tx.actor.officialId) throw forbidden('certificate.problem.own')
   tx.require('issue', 'Certificate', row)
-  const {outcome, signer: signerId, reason, version} = readForm(certificateAnswer, body)
-  const held = await certificates.locked(tx, id, null)
-  if (held.state !== 'waiting' || held.version !== version) throw conflict('certificate.problem.answered')
+  const locked = await certificates.locked(tx, id, null)
+  if (locked.state !== 'waiting' || locked.version !== version) throw conflict('certificate.problem.answered')
   const answered = {answeredAt: tx.now, answeredByName: tx.actor.name}
   if (outcome === 'refuse') {
     const why = {unitId: row.unitId, ...(reason !== null && {reason})}
-    await certificates.change(tx, held, {...answered, state: 'refused', reason}, 'refused', why)
+    await certificates.change(tx, locked, {...answered, state: 'refused', reason}, 'refused', why)
     return outcome
   }
   const signer = (await certificateSigners(deps, tx.db, row)).find((each) => each.id === signerId)
   if (!signer) throw invalidField('signer', 'form.choiceRequired')
-  if (asked.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
-  const payload = await payloadOf(tx, row, asked, signer)
+  if (request.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
+  const payload = await payloadOf(tx, row, request, signer)
   const provinceId = await provinceOfUnit(tx.db, row.unitId)
   const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on: tx.today}
   const {number, year} = await takeNumber(tx, deps, {provinceId, code: certificateRegister}, {manner: 'next'}, holder)
   const issued = {number, numberYear: year, issuedOn: tx.today, said: JSON.stringify(payload)}
-  await certificates.change(tx, held, {...answered, ...issued, state: 'issued'}, 'issued', {
+  await certificates.change(tx, locked, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,
     after: {number: `${number}/${year}`},
   })
@@ -99,8 +100,13 @@ export async function settleCertificate(
 }
 
 /** The text to store. The office at the top is the province's own, or that of the unit whose head signs. */
-async function payloadOf(tx: Tx, row: OfficialRow, asked: CertificateRow, signer: Signer): Promise<CertificatePayload> {
-  const text = await certificateWords(tx.db, row, asked)
+async function payloadOf(
+  tx: Tx,
+  row: OfficialRow,
+  request: CertificateRow,
+  signer: Signer,
+): Promise<CertificatePayload> {
+  const text = await certificateWords(tx.db, row, request)
   const unit = await officeOfUnit(tx.db, row.unitId)
   const post = signer.lines.at(-1) ?? ''
   const office =

@@ -1,11 +1,12 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show, translatorFor} from '#web'
+import {fullName} from '#thai'
+import {type Ctx, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {checkVersion} from '../fields.ts'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
-import type {OfficialRow} from '../official/official-row.ts'
 import {
   askCertificate,
   certificateSigners,
@@ -13,9 +14,10 @@ import {
   mayAskCertificate,
   settleCertificate,
 } from './certificate.actions.ts'
-import {askCertificateForm, certificatePaper, certificatesPage, issueForm} from './certificate.page.ts'
+import {answerFields, checkAnswer, requestFields} from './certificate.fields.ts'
+import {certificatePaper, certificatesPage} from './certificate.page.ts'
 import {type CertificateRow, certificatesIn, visibleCertificate} from './certificate.store.ts'
-import {certificatesPath} from './certificate.ts'
+import {certificatePrint, certificatesPath} from './certificate.ts'
 
 const ofOfficial = '/personnel/officials/:id/certificates'
 const one = `${certificatesPath}/:id`
@@ -25,21 +27,62 @@ const one = `${certificatesPath}/:id`
  * unchanged.
  */
 export function certificateRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {messages: 'certificate', back: () => certificatesPath})
+  form('ask', {
     path: `${ofOfficial}/new`,
-    action: ofOfficial,
-    show: async (ctx, formState) => {
-      const row = await officialOf(ctx, deps)
-      const page = askCertificateForm(row, isOwn(ctx, row), formState, translatorFor(ctx))
-      show(ctx, deps, 'form', page, formState.status)
+    postTo: ofOfficial,
+    load: (ctx: Ctx) => officialOf(ctx, deps),
+    fields: requestFields,
+    values: () => ({withSalary: true}),
+    page({row, isOwn}, t) {
+      const back = isOwn ? `${officialPath(row.id)}/owner` : officialPath(row.id)
+      return {
+        title: t(isOwn ? 'certificate.ask' : 'certificate.issue'),
+        above: [{label: isOwn ? t('entry.owner.title') : fullName(row), href: back}],
+        lead: t(isOwn ? 'certificate.askLead' : 'certificate.askForLead', {name: fullName(row)}),
+        verb: t(isOwn ? 'certificate.send' : 'certificate.next'),
+        back,
+      }
     },
-    submit: (ctx) => submitAsked(ctx, deps),
+    run: (tx, {row}, input) => askCertificate(tx, row.id, input),
+    // an official goes back to his page to wait; HR goes on to issue the certificate
+    redirect: (id, {row, isOwn}) => (isOwn ? `${officialPath(row.id)}/owner` : `${certificatesPath}/${id}/issue`),
+    flash: (_, {isOwn}) => (isOwn ? 'certificate.said.asked' : null),
+    created: true,
   })
   router.get(certificatesPath, (ctx) => showCertificates(ctx as Ctx, deps))
-  formRoute(router, {
+  form('issue', {
     path: `${one}/issue`,
-    show: (ctx, formState) => showIssue(ctx, deps, formState),
-    submit: (ctx) => submitIssue(ctx, deps),
+    load: (ctx: Ctx) => toIssue(ctx, deps),
+    fields: answerFields,
+    widgets: async ({official}) => ({
+      signer: {
+        options: (await certificateSigners(deps, deps.db, official)).map(({id, lines}) => ({
+          value: id,
+          label: lines.map((line) => line.replace(/\s+/g, ' ')).join(' '),
+        })),
+      },
+    }),
+    values: async ({official}) => ({
+      outcome: 'issue',
+      signer: (await certificateSigners(deps, deps.db, official))[0]?.id,
+    }),
+    version: ({row}) => row.version,
+    page: ({row}, t) => ({
+      title: t('certificate.issueFor', {name: fullName(row)}),
+      above: [{label: t('certificate.many'), href: certificatesPath}],
+      lead: t('certificate.issueLead'),
+      verb: t('certificate.save'),
+    }),
+    view: 'personnel/certificate/issue',
+    model: async ({row, official}, {page}) => ({
+      ...(await page()),
+      text: await certificateWords(deps.db, official, row),
+    }),
+    check: (input, _, ctx) => [...checkVersion(ctx), ...checkAnswer(input)],
+    run: (tx, {row}, input, {version}) => settleCertificate(tx, deps, row.id, {...input, version}),
+    redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrint(row.id) : certificatesPath),
+    flash: (outcome) => `certificate.said.${outcome}`,
   })
   router.get(`${one}/print`, async (ctx) => {
     const row = await certificateOf(ctx as Ctx, deps)
@@ -50,25 +93,13 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const isOwn = (ctx: Ctx, row: OfficialRow): boolean => row.id === ctx.state.caller.actor.officialId
-
-async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
+async function officialOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
   const row = idPattern.test(id) ? await visibleOfficial(deps.db, ability, id) : undefined
   if (!row) throw notFound()
   if (!mayAskCertificate(ability, row)) throw forbidden()
-  return row
-}
-
-/** An official goes back to his page to wait; HR goes on to issue the certificate. */
-async function submitAsked(ctx: Ctx, deps: Deps): Promise<Done> {
-  const row = await officialOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const id = await askCertificate(tx, row.id, ctx.state.body)
-    return isOwn(ctx, row) ? `${officialPath(row.id)}/owner` : `${certificatesPath}/${id}/issue`
-  })
-  return {location, created: true, ...(isOwn(ctx, row) ? {flash: {key: 'certificate.said.asked'}} : {})}
+  return {row, isOwn: row.id === ctx.state.caller.actor.officialId}
 }
 
 const states = ['waiting', 'issued', 'refused'] as const
@@ -76,8 +107,8 @@ const states = ['waiting', 'issued', 'refused'] as const
 async function showCertificates(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'issue', 'Certificate')) throw notFound()
-  const {state: asked, before = ''} = queryOf(ctx)
-  const state = states.find((each) => each === asked) ?? 'waiting'
+  const {state: wanted, before = ''} = queryOf(ctx)
+  const state = states.find((each) => each === wanted) ?? 'waiting'
   const place = idPattern.test(before) ? before : null
   const rows = await certificatesIn(deps.db, ability, {state, before: place, most: pageSize + 1})
   const list = {rows: rows.slice(0, pageSize), later: rows.length > pageSize, state}
@@ -91,28 +122,10 @@ async function certificateOf(ctx: Ctx, deps: Deps): Promise<CertificateRow> {
   return row
 }
 
-async function showIssue(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+async function toIssue(ctx: Ctx, deps: Deps) {
   const row = await certificateOf(ctx, deps)
-  const {ability} = ctx.state.caller
+  const {ability, actor} = ctx.state.caller
   const official = await visibleOfficial(deps.db, ability, row.officialId)
-  if (!official || !can(ability, 'issue', 'Certificate', official)) throw forbidden()
-  const text = await certificateWords(deps.db, official, row)
-  const signers = await certificateSigners(deps, deps.db, official)
-  show(
-    ctx,
-    deps,
-    'personnel/certificate/issue',
-    issueForm({row, text, signers, formState}, translatorFor(ctx)),
-    formState.status,
-  )
-}
-
-async function submitIssue(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await certificateOf(ctx, deps)
-  let flashKey = ''
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    flashKey = await settleCertificate(tx, deps, id, ctx.state.body)
-    return flashKey === 'issue' ? `${certificatesPath}/${id}/print` : certificatesPath
-  })
-  return {location, flash: {key: `certificate.said.${flashKey}`}}
+  if (official && can(ability, 'issue', 'Certificate', official)) return {row, official}
+  throw row.officialId === actor.officialId ? forbidden('certificate.problem.own') : forbidden()
 }

@@ -1,9 +1,7 @@
 // A certificate (หนังสือรับรอง) confirms an official's post and service to anybody concerned, in the form that the
 // rules for official papers (งานสารบรรณ) give.
 
-import {z} from 'zod'
 import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
-import {choice, flag, optionalText, problemAt, withCrossChecks} from '#web/fields'
 import {type PersonnelType, postName} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
@@ -11,22 +9,6 @@ import type {Break} from '../official/tenure/index.ts'
 
 export const certificatesPath = '/personnel/certificates'
 export const certificatePrint = (id: string): string => `${certificatesPath}/${id}/print`
-
-export const newCertificate = z.object({purpose: optionalText(200), withSalary: flag()})
-
-/** The answer: issued, with a signer, or refused, with a reason. */
-export const certificateAnswer = withCrossChecks(
-  z.object({
-    outcome: choice(['issue', 'refuse']),
-    signer: optionalText(60),
-    reason: optionalText(2000),
-    version: z.coerce.number('official.form.versionMissing').int(),
-  }),
-  ({outcome, signer, reason}) => [
-    ...(outcome === 'issue' && signer === null ? [problemAt('signer', 'form.choiceRequired')] : []),
-    ...(outcome === 'refuse' && reason === null ? [problemAt('reason', 'form.required')] : []),
-  ],
-)
 
 /** The text of a certificate, which never changes after it is issued. */
 export type CertificatePayload = {office: string; text: string[]; givenOn: string; signature: string[]}

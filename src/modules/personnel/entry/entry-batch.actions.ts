@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import type {EntryTable} from '../tables.ts'
 import type {Entry} from './entry.ts'
 import {entryEvent, fieldsOfEntry} from './entry-event.ts'
-import type {EntryInput} from './entry-form.ts'
+import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
 
 export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryInput}

@@ -3,7 +3,7 @@ import {type Ability, can, type Reader} from '#core'
 import {conflict, invalid} from '#lib'
 import {orderedEntryIds} from './entry.store.ts'
 import type {Entry} from './entry.ts'
-import type {EntryInput} from './entry-form.ts'
+import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
 
 export type EntryVerb = 'correction' | 'end' | 'removal'

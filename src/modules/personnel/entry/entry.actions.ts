@@ -1,9 +1,7 @@
-import {z} from 'zod'
 import {can, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, type Problem} from '#lib'
-import {fullName} from '#thai'
+import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound} from '#lib'
+import {type Day, fullName} from '#thai'
 import type {Upload} from '#web'
-import {readForm, requiredText, thaiDate} from '#web/fields'
 import {officialNamed} from '../official/official.actions.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -11,7 +9,7 @@ import {entriesOf, entryHolding, insertEntry, supersedeEntry} from './entry.stor
 import type {Entry} from './entry.ts'
 import {entryEvent, fieldsOfEntry} from './entry-event.ts'
 import {attachAll} from './entry-files.ts'
-import {type Body, type EntryInput, readEntry} from './entry-form.ts'
+import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
 import {requireAsOrdered, requireByHand} from './entry-ordered.ts'
 import {formerName, nameOn, namesSought} from './name-borne.ts'
@@ -19,7 +17,10 @@ import {formerName, nameOn, namesSought} from './name-borne.ts'
 /** The file and the kind that an entry belongs to. */
 export type Place = {officialId: string; kind: EntryKind}
 
-export type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
+/** An entry that `checkEntry` has passed, with its documents. */
+type Sent = {input: EntryInput; uploads: readonly Upload[]; keys: Keys}
+
+type Reasoned = {version: number; reason: string}
 
 /**
  * Whether somebody may write entries of this kind for an official. Whoever may correct the file may write all but the
@@ -47,13 +48,12 @@ export function requireKeep({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kin
 }
 
 /** Adds an entry. @returns its id @throws Refusal not-found, forbidden, invalid */
-export async function recordEntry(tx: Tx, place: Place, {body, uploads, keys}: Sent): Promise<string> {
+export async function recordEntry(tx: Tx, place: Place, {input, uploads, keys}: Sent): Promise<string> {
   const row = await editableOfficial(tx, place)
   const {kind} = place
   if (kind.of && row.personnelType !== kind.of) throw conflict(`entry.problem.notOf.${kind.name}`)
-  const input = readEntry(kind, body, {birthDate: row.birthDate, today: tx.today})
   await requireNoOverlap(tx, place, input, null)
-  const entry = said(tx, place, input, {deed: 'added', reason: null, version: 1, entryId: newId()})
+  const entry = entryRow(tx, place, input, {deed: 'added', reason: null, version: 1, entryId: newId()})
   await insertEntry(tx.db, entry)
   tx.record({...entryEvent('recorded', entry, row.unitId), after: fieldsOfEntry(entry)})
   await attachAll(tx, keys, kind, entry, row, uploads)
@@ -61,21 +61,16 @@ export async function recordEntry(tx: Tx, place: Place, {body, uploads, keys}: S
   return entry.entryId
 }
 
-const reasoned = z.object({version: z.coerce.number('official.form.versionMissing').int(), reason: requiredText(2000)})
-
 /** Corrects an entry. The wrong row is kept as superseded. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: Sent): Promise<void> {
+export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: Sent & Reasoned): Promise<void> {
   const row = await editableOfficial(tx, place)
   const {kind} = place
   const isOrdered = await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
-  const params = reasoned.safeParse({...sent.body})
-  const problems: Problem[] = params.success ? [] : reasonProblems(sent.body)
-  const input = readEntry(kind, sent.body, {birthDate: row.birthDate, today: tx.today}, problems)
-  const {version, reason} = readForm(reasoned, sent.body)
+  const {input, version, reason} = sent
   const before = await holding(tx, place, entryId, version)
   if (isOrdered) requireAsOrdered(kind, before, input)
   await requireNoOverlap(tx, place, input, entryId)
-  const after = said(tx, place, input, {deed: 'corrected', reason, version: before.version + 1, entryId})
+  const after = entryRow(tx, place, input, {deed: 'corrected', reason, version: before.version + 1, entryId})
   const isSame = JSON.stringify(fieldsOfEntry(before)) === JSON.stringify(fieldsOfEntry(after))
   if (isSame && sent.uploads.length === 0) throw invalid([{field: '', message: {key: 'official.form.nothingChanged'}}])
   if (!isSame) await replace(tx, before, after)
@@ -89,23 +84,22 @@ export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: 
   await followName(tx, row, kind, {was: before, is: isSame ? before : after, reason})
 }
 
-const reasonProblems = (body: Body): Problem[] =>
-  String(body.reason ?? '').trim() === '' ? [{field: 'reason', message: {key: 'form.required'}}] : []
-
-const ending = reasoned.extend({validTo: thaiDate()})
-
 /** Ends an entry on a day. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function endEntry(tx: Tx, place: Place, entryId: string, body: Body): Promise<void> {
+export async function endEntry(
+  tx: Tx,
+  place: Place,
+  entryId: string,
+  {validTo, version, reason}: Reasoned & {validTo: Day},
+): Promise<void> {
   const row = await editableOfficial(tx, place)
   const {kind} = place
   if (kind.to === 'none') throw notFound()
   await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'end'})
-  const {validTo, version, reason} = readForm(ending, body)
   const before = await holding(tx, place, entryId, version)
   if (validTo < (before.validFrom ?? row.birthDate)) throw invalidField('validTo', 'entry.problem.backward')
   const input = {validFrom: before.validFrom, validTo, details: before.details}
   await requireNoOverlap(tx, place, input, entryId)
-  const after = said(tx, place, input, {deed: 'ended', reason, version: before.version + 1, entryId})
+  const after = entryRow(tx, place, input, {deed: 'ended', reason, version: before.version + 1, entryId})
   await replace(tx, before, after)
   tx.record({
     ...entryEvent('ended', after, row.unitId),
@@ -119,10 +113,9 @@ export async function endEntry(tx: Tx, place: Place, entryId: string, body: Body
  * Removes an entry that was never true. It is kept as superseded, with the reason.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function removeEntry(tx: Tx, place: Place, entryId: string, body: Body): Promise<void> {
+export async function removeEntry(tx: Tx, place: Place, entryId: string, {version, reason}: Reasoned): Promise<void> {
   const row = await editableOfficial(tx, place)
   await requireByHand(tx.db, tx.ability, {kind: place.kind, row, entryId, verb: 'removal'})
-  const {version, reason} = readForm(reasoned, body)
   const before = await holding(tx, place, entryId, version)
   const by = {at: tx.now, name: tx.actor.name, removed: {reason}}
   if (!(await supersedeEntry(tx.db, before.id, by))) throw conflict('official.form.changedMeanwhile')
@@ -143,14 +136,14 @@ async function replace(tx: Tx, before: Entry, after: Entry): Promise<void> {
   await insertEntry(tx.db, after)
 }
 
-type Saying = Pick<Entry, 'deed' | 'reason' | 'version' | 'entryId'>
+type Revision = Pick<Entry, 'deed' | 'reason' | 'version' | 'entryId'>
 
-const said = (tx: Tx, {officialId, kind}: Place, input: EntryInput, saying: Saying): Entry => ({
+const entryRow = (tx: Tx, {officialId, kind}: Place, input: EntryInput, revision: Revision): Entry => ({
   id: newId(),
   officialId,
   kind: kind.name,
   ...input,
-  ...saying,
+  ...revision,
   recordedAt: tx.now,
   recordedByName: tx.actor.name,
   supersededAt: null,

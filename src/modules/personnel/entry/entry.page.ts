@@ -1,18 +1,14 @@
 import type {Translate} from '#core'
-import {acceptedFiles} from '#lib/file-kinds'
 import type {ShownFile} from '#services/files'
-import {type Day, formatBaht, formatDay, fullName, titles} from '#thai'
-import {type FieldDefinition, type FormState, formPage} from '#web'
-import {type Asks, asFor} from '../asks.ts'
+import {type Day, formatBaht, formatDay, fullName} from '#thai'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {type Entry, entriesOn, entriesPath} from './entry.ts'
-import {approvalKinds} from './entry-files.ts'
-import type {EntryField, EntryKind} from './entry-kind.ts'
+import type {EntryKind} from './entry-kind.ts'
 import type {EntryVerb} from './entry-ordered.ts'
 import {besideOf, daysOf, type Locale, stateOf, whatOf} from './entry-summary.ts'
 
-const above = (row: OfficialRow, t: Translate) => [
+export const above = (row: OfficialRow, t: Translate) => [
   {label: t('official.many'), href: officialsPath},
   {label: fullName(row), href: officialPath(row.id)},
 ]
@@ -95,118 +91,12 @@ const earlierOf = (kind: EntryKind, entry: Entry, locale: Locale) => ({
   reason: entry.removed === 1 ? entry.reason : null,
 })
 
-function fieldOf(kind: EntryKind, field: EntryField, t: Translate): FieldDefinition {
-  const {name, optional, values, suggestions, help, max = 255} = field
-  const isTitle = name.endsWith('Title')
-  return {
-    name,
-    kind: isTitle ? 'select' : field.kind === 'text' ? 'text' : field.kind,
-    label: `entry.field.${kind.name}.${name}`,
-    ...(optional ? {optional} : {}),
-    ...(help ? {help: `entry.help.${name}`} : {}),
-    ...(isTitle ? {options: titles.map((value) => ({value, label: value})), width: 'medium' as const} : {}),
-    ...(values
-      ? {options: values.map((value) => ({value, label: t(`entry.value.${name}.${value}`)})), width: 'medium' as const}
-      : {}),
-    ...(values && optional ? {blank: 'entry.unknown'} : {}),
-    ...(suggestions ? {suggestions} : {}),
-    ...(field.kind === 'text' && !isTitle ? {max} : {}),
-  }
-}
-
-const dayField = (kind: EntryKind, name: 'validFrom' | 'validTo'): FieldDefinition[] => {
-  const rule = name === 'validFrom' ? kind.from : kind.to
-  if (rule === 'none') return []
-  const field = {name, kind: 'date' as const, label: `entry.${name}.${kind.name}`}
-  return [rule === 'optional' ? {...field, optional: true} : field]
-}
-
-const paper: FieldDefinition = {
-  name: 'document',
-  kind: 'file',
-  label: 'entry.document',
-  help: 'official.document.help',
-  accept: acceptedFiles([...approvalKinds]),
-  optional: true,
-}
-
-const reason: FieldDefinition = {
-  name: 'reason',
-  kind: 'textarea',
-  label: 'official.field.reason',
-  help: 'official.help.reason',
-  max: 2000,
-  rows: 2,
-}
-
-/** The fields of a kind with its days, without documents and reasons. */
-export const entryFields = (kind: EntryKind, t: Translate): FieldDefinition[] => [
-  ...kind.fields.map((field) => fieldOf(kind, field, t)),
-  ...dayField(kind, 'validFrom'),
-  ...dayField(kind, 'validTo'),
-]
-
-const fieldsOf = (kind: EntryKind, t: Translate): FieldDefinition[] => [...entryFields(kind, t), paper]
-
-/** `asks`: the official's own request, if this form answers it. */
-type FormRead = {row: OfficialRow; kind: EntryKind; formState: FormState; t: Translate; asks?: Asks | null}
-
-/** `values`: first values that are known, such as the present name. */
-export const newEntryForm = ({row, kind, formState, t, asks = null}: FormRead, values: Record<string, string>) =>
-  formPage(
-    asFor(asks, {
-      title: t(`entry.kind.${kind.name}.add`),
-      above: [...above(row, t), {label: t(`entry.kind.${kind.name}.title`), href: entriesPath(row.id, kind)}],
-      lead: t(`entry.kind.${kind.name}.lead`),
-      verb: t('entry.save'),
-      action: entriesPath(row.id, kind),
-      back: officialPath(row.id),
-    }),
-    fieldsOf(kind, t),
-    formState,
-    t,
-    {...values, ...asks?.values},
-  )
-
-/** The form to correct an entry, end it, or remove it as never true. Each asks for a reason. */
-export function entryVerbForm(
-  {row, kind, formState, t, asks = null}: FormRead,
-  entry: Entry,
-  verb: EntryVerb,
-  locale: Locale,
-) {
-  const path = entriesPath(row.id, kind)
-  const what = [whatOf(kind, entry, locale), daysOf(entry, locale)].filter(Boolean).join(' · ')
-  const fields = {
-    correction: [...fieldsOf(kind, t), reason],
-    end: [...dayField(kind, 'validTo').map(({optional: _, ...field}) => field), reason],
-    removal: [kind.erased ? {...reason, label: 'entry.erasure.reason', help: 'entry.erasure.help'} : reason],
-  }
-  const stored = storedValues(kind, entry, locale)
-  return formPage(
-    asFor(asks, {
-      title: t(`entry.verb.${verb}.title`, {what: t(`entry.kind.${kind.name}.one`)}),
-      above: [...above(row, t), {label: t(`entry.kind.${kind.name}.title`), href: path}],
-      lead: t(verb === 'removal' && kind.erased ? 'entry.erasure.lead' : `entry.verb.${verb}.lead`, {what}),
-      verb: t(`entry.verb.${verb}.submit`),
-      action: `${path}/${entry.entryId}/${verb}`,
-      back: path,
-      version: entry.version,
-      ...(verb === 'removal' ? {grave: true as const} : {}),
-    }),
-    fields[verb],
-    formState,
-    t,
-    formState.values === null ? {...stored, ...asks?.values} : stored,
-  )
-}
-
 /** The values of an entry as its form shows them. */
 export function storedValues(kind: EntryKind, {details, validFrom, validTo}: Entry, {lang}: Locale) {
   const day = (value: Day | null) => (value === null ? '' : formatDay(value, lang, 'numeric'))
-  const said = kind.fields.map(({name, kind: how}): [string, string] => {
+  const typed = kind.fields.map(({name, kind: how}): [string, string] => {
     const value = details[name] ?? null
     return [name, value === null ? '' : how === 'money' ? formatBaht(Number(value)) : String(value)]
   })
-  return {...Object.fromEntries(said), validFrom: day(validFrom), validTo: day(validTo)}
+  return {...Object.fromEntries(typed), validFrom: day(validFrom), validTo: day(validTo)}
 }

@@ -1,56 +1,154 @@
-import {type Deps, recordSeen, type Tx, transact} from '#core'
+import {type Deps, recordSeen, type Translate, type Tx} from '#core'
 import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Asks, asFor} from '../asks.ts'
+import {checkVersion} from '../fields.ts'
 import {noteFileViewed} from '../official/file/index.ts'
+import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {answerOf, asksOf} from '../owner/asks-answered.ts'
 import {answerByCorrection} from '../owner/owner.actions.ts'
 import {copyEvidence} from '../owner/request-files.ts'
-import {
-  correctEntry,
-  endEntry,
-  mayKeep,
-  mayRead,
-  recordEntry,
-  removeEntry,
-  requireKeep,
-  type Sent,
-} from './entry.actions.ts'
-import {entriesPage, entryVerbForm, newEntryForm} from './entry.page.ts'
+import {correctEntry, endEntry, mayKeep, mayRead, recordEntry, removeEntry, requireKeep} from './entry.actions.ts'
+import {documentField, type EntryFormInput, entryFields, fieldsOfKind, reasonField} from './entry.fields.ts'
+import {above, entriesPage, storedValues} from './entry.page.ts'
 import {entriesOf, entryHolding, orderedEntryIds} from './entry.store.ts'
-import {entriesPath} from './entry.ts'
+import {type Entry, entriesPath} from './entry.ts'
+import {checkEntry, entryInput} from './entry-input.ts'
 import {type EntryKind, entryKind, subjectOf} from './entry-kind.ts'
 import {type EntryVerb, requireByHand, verbsBesideOrder} from './entry-ordered.ts'
+import {daysOf, whatOf} from './entry-summary.ts'
 import {noteFamilyViewed} from './family.actions.ts'
 
 const base = '/personnel/officials/:id/entries/:kind'
 
+/** `asks`: the official's own request, if the form answers it. */
+type Loaded = {row: OfficialRow; kind: EntryKind; asks: Asks | null}
+
+/** A removal that is sent twice finds no entry, and must still lead to where it led the first time. */
+type WithEntry = Loaded & {entry: Entry | undefined}
+
 /** The pages for the entries of a file, the same for every kind. */
 export function entryRoutes(router: Routes, deps: Deps): void {
-  router.get(base, (ctx) => showKind(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${base}/new`,
-    action: base,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'recorded', (tx, place, sent) => recordEntry(tx, place, sent)).then((done) => ({
-        ...done,
-        created: true as const,
-      })),
+  const form = formGroup<Loaded>(router, deps, {
+    messages: 'entry',
+    above: ({row, kind}, t) => [
+      ...above(row, t),
+      {label: t(`entry.kind.${kind.name}.title`), href: entriesPath(row.id, kind)},
+    ],
   })
-  const verbs: Record<EntryVerb, Act> = {
-    correction: (tx, place, sent, id) => correctEntry(tx, place, id, sent),
-    end: (tx, place, {body}, id) => endEntry(tx, place, id, body),
-    removal: (tx, place, {body}, id) => removeEntry(tx, place, id, body),
+  async function editable(ctx: Ctx): Promise<Loaded> {
+    const {row, kind} = await placeOf(ctx, deps)
+    requireKeep(ctx.state.caller, kind, row)
+    return {row, kind, asks: await asksOf(ctx, deps, row.id)}
   }
-  for (const [verb, act] of Object.entries(verbs) as [EntryVerb, Act][])
-    formRoute(router, {
-      path: `${base}/:entry/${verb}`,
-      show: (ctx, formState) => showVerb(ctx, deps, verb, formState),
-      submit: (ctx) => change(ctx, deps, verb, act),
-    })
+  const place = ({row, kind}: Loaded) => ({officialId: row.id, kind})
+  const check = (input: Partial<EntryFormInput>, {row, kind}: Loaded) =>
+    checkEntry(kind, input, {birthDate: row.birthDate, today: deps.clock.today()})
+  const flash = (key: string) => (answers: unknown) => (answers ? 'entry.owner.saidCorrected' : `entry.said.${key}`)
+
+  /** Answers the request that the address names, and copies its evidence to the entry. @returns whether it did */
+  async function answer(tx: Tx, {row, kind}: Loaded, ctx: Ctx, entryId: string | null): Promise<boolean> {
+    const request = answerOf(ctx)
+    const answers = await answerByCorrection(tx, row.id, request)
+    if (answers && entryId) await copyEvidence(tx, deps.keys, request.requestId ?? '', kind, entryId)
+    return answers
+  }
+
+  router.get(base, (ctx) => showKind(ctx as Ctx, deps))
+  form('new', {
+    path: `${base}/new`,
+    postTo: base,
+    load: editable,
+    requireOpen({row, kind}) {
+      if (kind.of && kind.of !== row.personnelType) throw notFound()
+    },
+    fields: {...entryFields, document: documentField},
+    adapt: ({kind}) => fieldsOfKind(kind),
+    values: ({row, kind, asks}) => ({...(kind.name === 'name' && nameKnown(row)), ...asks?.values}),
+    page: ({row, kind, asks}, t) =>
+      asFor(asks, {
+        title: t(`entry.kind.${kind.name}.add`),
+        lead: t(`entry.kind.${kind.name}.lead`),
+        verb: t('entry.save'),
+        action: entriesPath(row.id, kind),
+        back: officialPath(row.id),
+      }),
+    check,
+    async run(tx, record, input, {ctx}) {
+      const sent = {input: entryInput(record.kind, input), uploads: input.document, keys: deps.keys}
+      return answer(tx, record, ctx, await recordEntry(tx, place(record), sent))
+    },
+    flash: flash('recorded'),
+    created: true,
+  })
+
+  const ofEntry = (verb: EntryVerb) => ({
+    path: `${base}/:entry/${verb}`,
+    async load(ctx: Ctx): Promise<WithEntry> {
+      const {row, kind, asks} = await editable(ctx)
+      if (verb === 'end' && kind.to === 'none') throw notFound()
+      return {row, kind, asks, entry: await entryHolding(deps.db, row.id, kind.name, String(ctx.params.entry))}
+    },
+    requireOpen: (record: WithEntry, ctx: Ctx) =>
+      requireByHand(deps.db, ctx.state.caller.ability, {...record, entryId: found(record).entryId, verb}),
+    values: (record: WithEntry, ctx: Ctx) => ({
+      ...storedValues(record.kind, found(record), labelsOf(ctx)),
+      // after a conflict, what was typed is compared with what is stored
+      ...(ctx.method !== 'POST' && record.asks?.values),
+    }),
+    version: (record: WithEntry) => found(record).version,
+    page(record: WithEntry, t: Translate, ctx: Ctx) {
+      const {row, kind, asks} = record
+      const entry = found(record)
+      const what = [whatOf(kind, entry, labelsOf(ctx)), daysOf(entry, labelsOf(ctx))].filter(Boolean).join(' · ')
+      return asFor(asks, {
+        title: t(`entry.verb.${verb}.title`, {what: t(`entry.kind.${kind.name}.one`)}),
+        lead: t(verb === 'removal' && kind.erased ? 'entry.erasure.lead' : `entry.verb.${verb}.lead`, {what}),
+        verb: t(`entry.verb.${verb}.submit`),
+        action: `${entriesPath(row.id, kind)}/${entry.entryId}/${verb}`,
+        ...(verb === 'removal' && {grave: true as const}),
+      })
+    },
+    check: (_: object, __: Loaded, ctx: Ctx) => checkVersion(ctx),
+    flash: flash(verb),
+  })
+  form('correction', {
+    ...ofEntry('correction'),
+    fields: {...entryFields, document: documentField, reason: reasonField},
+    adapt: ({kind}) => fieldsOfKind(kind),
+    check: (input, record, ctx) => [...check(input, record), ...checkVersion(ctx)],
+    async run(tx, record, {document, reason, ...input}, {version, param, ctx}) {
+      const sent = {input: entryInput(record.kind, input), uploads: document, keys: deps.keys, reason, version}
+      await correctEntry(tx, place(record), param('entry'), sent)
+      return answer(tx, record, ctx, param('entry'))
+    },
+  })
+  form('end', {
+    ...ofEntry('end'),
+    fields: {validTo: field.date(), reason: reasonField},
+    widgets: ({kind}) => ({validTo: {label: `entry.validTo.${kind.name}`}}),
+    async run(tx, record, input, {version, param, ctx}) {
+      await endEntry(tx, place(record), param('entry'), {...input, version})
+      return answer(tx, record, ctx, param('entry'))
+    },
+  })
+  form('removal', {
+    ...ofEntry('removal'),
+    fields: {reason: reasonField},
+    widgets: ({kind}) => (kind.erased ? {reason: {label: 'entry.erasure.reason', help: 'entry.erasure.help'}} : {}),
+    async run(tx, record, {reason}, {version, param, ctx}) {
+      await removeEntry(tx, place(record), param('entry'), {reason, version})
+      return answer(tx, record, ctx, null)
+    },
+  })
+}
+
+function found({entry}: WithEntry): Entry {
+  if (!entry) throw notFound()
+  return entry
 }
 
 /** The official and the kind in the address, if the reader may see both. */
@@ -76,17 +174,8 @@ async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   const files = await filesForMany(deps, subjectOf(kind), ids, translatorFor(ctx))
   const keeps = mayKeep(caller.ability, kind, row)
   const ordered = {ids: await orderedEntryIds(deps.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
-  const read = {row, kind, entries, files, keeps, ordered, today: deps.clock.today()}
-  show(ctx, deps, 'personnel/entry/index', entriesPage(read, labelsOf(ctx)))
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {row, kind} = await placeOf(ctx, deps)
-  requireKeep(ctx.state.caller, kind, row)
-  if (formState.values === null && kind.of && kind.of !== row.personnelType) throw notFound()
-  const known = kind.name === 'name' ? nameKnown(row) : {}
-  const asks = await asksOf(ctx, deps, row.id)
-  show(ctx, deps, 'form', newEntryForm({row, kind, formState, t: translatorFor(ctx), asks}, known), formState.status)
+  const listed = {row, kind, entries, files, keeps, ordered, today: deps.clock.today()}
+  show(ctx, deps, 'personnel/entry/index', entriesPage(listed, labelsOf(ctx)))
 }
 
 /** The form begins with the present name, because most people change only their surname. */
@@ -97,32 +186,3 @@ const nameKnown = ({title, firstName, surname}: OfficialRow): Record<string, str
   newTitle: title,
   newFirstName: firstName,
 })
-
-async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, formState: FormState): Promise<void> {
-  const {row, kind} = await placeOf(ctx, deps)
-  requireKeep(ctx.state.caller, kind, row)
-  const entry = await entryHolding(deps.db, row.id, kind.name, String(ctx.params.entry))
-  if (!entry || (verb === 'end' && kind.to === 'none')) throw notFound()
-  await requireByHand(deps.db, ctx.state.caller.ability, {kind, row, entryId: entry.entryId, verb})
-  const locale = labelsOf(ctx)
-  const asks = await asksOf(ctx, deps, row.id)
-  const page = entryVerbForm({row, kind, formState, t: locale.t, asks}, entry, verb, locale)
-  show(ctx, deps, 'form', page, formState.status)
-}
-
-type Place = {officialId: string; kind: EntryKind}
-type Act = (tx: Tx, place: Place, sent: Sent, entryId: string) => Promise<unknown>
-
-async function change(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
-  const {row, kind} = await placeOf(ctx, deps)
-  const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
-  let answers = false
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const addedId = await act(tx, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
-    answers = await answerByCorrection(tx, row.id, answerOf(ctx))
-    if (answers && flashKey !== 'removal')
-      await copyEvidence(tx, deps.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
-    return entriesPath(row.id, kind)
-  })
-  return {location, flash: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${flashKey}`}}
-}

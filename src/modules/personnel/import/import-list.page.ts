@@ -1,9 +1,7 @@
 // The list of imports, and the form to send a file with a guide to its headings.
 
 import type {Translate} from '#core'
-import {newId} from '#lib'
-import {tableField} from '#services/imports'
-import {type FormState, formModel} from '#web'
+import type {ShownForm} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
 import {stateBadge} from './import.page.ts'
 import {importPath, importsPath} from './import.ts'
@@ -17,11 +15,11 @@ export type ImportsSeen = {
   more: boolean
   mayUpload: boolean
   keptDays: number
-  formState: FormState
+  shown: ShownForm
   t: Translate
 }
 
-export function importsPage({imports, before, more, mayUpload, keptDays: retentionDays, formState, t}: ImportsSeen) {
+export function importsPage({imports, before, more, mayUpload, keptDays: retentionDays, shown, t}: ImportsSeen) {
   const title = t('import.title')
   const next = more ? `${importsPath}?before=${imports.at(-1)?.row.id}` : null
   return {
@@ -31,7 +29,7 @@ export function importsPage({imports, before, more, mayUpload, keptDays: retenti
       {label: title, href: null},
     ],
     can: {upload: mayUpload},
-    form: uploadForm(formState, t),
+    form: uploadForm(shown, t),
     kept: t('import.upload.kept', {days: retentionDays}),
     guide: guideOf(t),
     example: `${importsPath}/example.xlsx`,
@@ -43,16 +41,12 @@ export function importsPage({imports, before, more, mayUpload, keptDays: retenti
   }
 }
 
-const uploadForm = (formState: FormState, t: Translate) =>
-  formModel(
-    {
-      fields: [tableField('import.upload.file')],
-      submission: newId(),
-    },
-    {},
-    formState.refused ? [{field: '', message: formState.refused}, ...formState.problems] : formState.problems,
-    t,
-  )
+/** The page has no callout, so a refusal is the form's summary. */
+function uploadForm({form, state: {refused}}: ShownForm, t: Translate) {
+  if (!refused) return form
+  const text = t(refused.key, refused.values)
+  return {...form, errors: [{href: null, text}], summary: {title: text, items: []}}
+}
 
 const itemOf = ({row, fileName}: Listed, t: Translate) => ({
   id: row.id,

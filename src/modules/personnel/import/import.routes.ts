@@ -1,26 +1,17 @@
-import {canSome, type Deps, recordSeen, transact} from '#core'
+import {canSome, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {readingPanel, receiveTable, refusedWorkbook, sentOf, storedTable} from '#services/imports'
+import {readingPanel, refusedWorkbook, sentOf, storedTable, tableUpload} from '#services/imports'
 import {jobProgress} from '#services/jobs'
 import {readSetting} from '#services/settings'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type FormState,
-  formRoute,
-  type Routes,
-  sendWorkbook,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, type ShownForm, sendWorkbook, show, translatorFor} from '#web'
+import {checkVersion} from '../fields.ts'
 import {cellsOfRows} from '../workbook/cells-of-rows.ts'
+import {receiving} from '../workbook/table-form.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
 import {importPage, isUnderWay} from './import.page.ts'
 import {imports, importsOf} from './import.store.ts'
-import {importsPath, mayIn, seenVersion} from './import.ts'
+import {importsPath, mayIn} from './import.ts'
 import {importDirectory} from './import-directory.ts'
 import {exampleWorkbook} from './import-example.ts'
 import {importsPage} from './import-list.page.ts'
@@ -34,10 +25,17 @@ const pageSize = 20
 
 /** The pages to send a workbook, look at its preview, apply it, undo it, and delete it. */
 export function importRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {messages: 'import'})
+  form('send', {
     path: importsPath,
-    show: (ctx, formState) => listImports(ctx, deps, formState),
-    submit: (ctx) => receiveTable(ctx, deps, 'officials'),
+    load({state: {caller}}: Ctx) {
+      if (!canSome(caller.ability, 'create', 'Official') && !canSome(caller.ability, 'read', 'Import'))
+        throw forbidden()
+    },
+    fields: {file: tableUpload('import.upload.file')},
+    view: 'personnel/import/index',
+    model: (_, shown, ctx) => listImports(ctx, deps, shown),
+    ...receiving(deps, 'officials'),
   })
   router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
   router.get(`${importsPath}/:id`, (ctx) => showImport(ctx as Ctx, deps))
@@ -46,38 +44,29 @@ export function importRoutes(router: Routes, deps: Deps): void {
     ['preview', 'preview'],
     ['application', 'apply'],
     ['reversal', 'reverse'],
+    ['removal', 'remove'],
   ] as const)
-    actionRoute(router, `${importsPath}/:id/${noun}`, async (ctx) => ({
-      location: await transact(deps, callerOf(ctx), (tx) => planImport(tx, seenIn(ctx), verb)),
-      flash: {key: 'import.said.planned'},
-    }))
-  actionRoute(router, `${importsPath}/:id/removal`, async (ctx) => ({
-    location: await transact(deps, callerOf(ctx), (tx) => removeImport(tx, seenIn(ctx))),
-    flash: {key: 'import.said.removed'},
-  }))
+    form(noun, {
+      postTo: `${importsPath}/:id/${noun}`,
+      check: (_, __, ctx) => checkVersion(ctx, 'form.unreadable'),
+      run(tx, _, __, {param, version}) {
+        const seen = {id: param('id'), version}
+        return verb === 'remove' ? removeImport(tx, seen) : planImport(tx, seen, verb)
+      },
+      redirect: (location) => location,
+      flash: verb === 'remove' ? 'import.said.removed' : 'import.said.planned',
+    })
 }
 
-const seenIn = (ctx: Ctx) => ({id: String(ctx.params.id), ...readForm(seenVersion, ctx.state.body)})
-
-async function listImports(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+async function listImports(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const mayUpload = canSome(ability, 'create', 'Official')
-  if (!mayUpload && !canSome(ability, 'read', 'Import')) throw forbidden()
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
   const rows = await importsOf(deps.db, ability, before, pageSize + 1)
   const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: openFileName(deps.keys, row)}))
   const retentionDays = await readSetting(deps.db, 'imports.keptDays', deps.clock.today())
   const t = translatorFor(ctx)
-  const model = importsPage({
-    imports,
-    before,
-    more: rows.length > pageSize,
-    mayUpload,
-    keptDays: retentionDays,
-    formState,
-    t,
-  })
-  show(ctx, deps, 'personnel/import/index', model, formState.status)
+  return importsPage({imports, before, more: rows.length > pageSize, mayUpload, keptDays: retentionDays, shown, t})
 }
 
 async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {

@@ -1,5 +1,3 @@
-// An import is a personnel workbook that is read, previewed and applied to the register. It may be undone later.
-import {z} from 'zod'
 import type {OfficialValues} from '../official/official-row.ts'
 
 export const importJobs = {
@@ -47,6 +45,3 @@ export const keptSheets = (names: readonly string[]): string | null => (names.le
 export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => JSON.parse(sheets ?? '[]')
 
 export type TouchedRow = {row: number; officialId: string}
-
-/** What the buttons on the page of an import send: the version that the person saw. */
-export const seenVersion = z.object({version: z.coerce.number('form.unreadable').int('form.unreadable')})

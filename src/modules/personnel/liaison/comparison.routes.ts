@@ -1,34 +1,36 @@
-import {z} from 'zod'
-import {canSome, type Deps, type Translate, transact} from '#core'
+import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {readingPanel, receiveTable, sentOf, tableField} from '#services/imports'
+import {readingPanel, sentOf, tableUpload} from '#services/imports'
 import {bangkokDay} from '#thai'
 import {
-  actionRoute,
   type Ctx,
-  callerOf,
+  checkTicks,
   confirmButton,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
+  field,
+  formGroup,
+  type Input,
   listPage,
+  loadById,
   queryOf,
   type Routes,
-  readTicks,
   rowsBefore,
+  type ShownForm,
   show,
+  tickFields,
   tickPage,
+  ticksOf,
   ticksShown,
   translatorFor,
 } from '#web'
-import {choice, readForm} from '#web/fields'
-import {confirmationFields} from '../official/unusual.ts'
+import {choice, problemAt} from '#web/fields'
+import {plainOptions} from '../fields.ts'
+import {confirmationFields, confirmingIfAsked} from '../official/unusual.fields.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
+import {receiving} from '../workbook/table-form.ts'
 import {removeComparison} from './comparison.actions.ts'
 import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
 import {comparedFields, mostCompared} from './comparison.ts'
-import {decide, decision} from './difference.actions.ts'
+import {decide} from './difference.actions.ts'
 import {byWhom, differenceRow} from './difference.page.ts'
 import {
   comparisonPath,
@@ -40,44 +42,68 @@ import {
   systems,
 } from './liaison.ts'
 
-const sending = z.object({system: choice(systems), covers: choice(coverings)})
+const sendingFields = {
+  system: field.custom({kind: 'radios', options: plainOptions(systems)}, choice(systems)),
+  covers: field.radios(coverings, 'comparison.covers'),
+  file: tableUpload('listed.file', mostCompared),
+}
+
+const sides = ['ours', 'theirs'] as const
+
+const decisionFields = {
+  ...tickFields,
+  right: field.custom({kind: 'radios'}, choice(sides)),
+  since: field.date({help: 'comparison.sinceHelp', optional: true}),
+  ...confirmationFields,
+}
 
 export function comparisonRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {messages: 'comparison', back: () => comparisonsPath})
+  const readable = loadById(deps, comparisons, 'read')
   router.get(comparisonsPath, (ctx) => showList(ctx as Ctx, deps))
-  formRoute(router, {
+  form('send', {
     path: `${comparisonsPath}/new`,
-    show: async (ctx, formState) => showSend(ctx, deps, formState),
-    submit: (ctx) => {
-      const noFile = ctx.state.uploads.length > 0 ? [] : [{field: 'file', message: {key: 'table.problem.noFile'}}]
-      return receiveTable(allowed(ctx), deps, 'comparison', readForm(sending, ctx.state.body, noFile))
-    },
+    load: allowed,
+    fields: sendingFields,
+    values: () => ({covers: 'named'}),
+    page: (_, t) => ({
+      title: t('comparison.add'),
+      above: [liaisonCrumb(t)],
+      lead: t('comparison.addLead'),
+      verb: t('comparison.send'),
+    }),
+    check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
+    ...receiving(deps, 'comparison', (_, {system, covers}: Input<typeof sendingFields>) => ({system, covers})),
   })
-  formRoute(router, {
-    path: `${comparisonsPath}/:id`,
-    show: (ctx, formState) => showOne(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {id} = await comparisonOf(ctx, deps)
-      const input = readTicks(decision, ctx.state.body)
-      const {about} = readRequest(ctx)
-      const count = await transact(deps, callerOf(ctx), (tx) => decide(tx, deps.keys, id, about, input))
-      return {location: viewPath(id, 'open', about), flash: {key: `comparison.said.${input.right}`, values: {count}}}
-    },
+  form('decide', {
+    path: comparisonPath(':id'),
+    load: readable,
+    fields: decisionFields,
+    widgets: ({system}, t, ctx) =>
+      readRequest(ctx).state === 'open'
+        ? {right: {options: sides.map((value) => ({value, label: t(`comparison.right.${value}`, {system})}))}}
+        : {right: null, since: null},
+    view: 'personnel/liaison/comparison',
+    model: (row, shown, ctx) =>
+      comparisonPage(ctx, deps, row, {...shown, form: confirmingIfAsked(shown.form, shown.state)}),
+    check: checkTicks,
+    run: async (tx, {id}, input, {ctx}) => ({
+      right: input.right,
+      count: await decide(tx, deps.keys, id, readRequest(ctx).about, {...input, ticks: ticksOf(input)}),
+    }),
+    redirect: (_, {id}, ctx) => viewPath(id, 'open', readRequest(ctx).about),
+    flash: ({right, count}) => ({key: `comparison.said.${right}`, values: {count}}),
   })
-  actionRoute(router, `${comparisonsPath}/:id/removal`, async (ctx) => {
-    await transact(deps, callerOf(ctx), (tx) => removeComparison(tx, String(ctx.params.id)))
-    return {location: comparisonsPath, flash: {key: 'comparison.said.removed'}}
+  form('remove', {
+    postTo: `${comparisonPath(':id')}/removal`,
+    run: (tx, _, __, {param}) => removeComparison(tx, param('id')),
+    flash: 'comparison.said.removed',
   })
 }
 
 function allowed(ctx: Ctx): Ctx {
   if (!canSome(ctx.state.caller.ability, 'edit', 'Comparison')) throw notFound()
   return ctx
-}
-
-async function comparisonOf(ctx: Ctx, {db}: Deps) {
-  const row = await comparisons.one(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  return row
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
@@ -110,31 +136,6 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', list)
 }
 
-const radios = (name: string, values: readonly string[], label: (value: string) => string): FieldDefinition => ({
-  name,
-  kind: 'radios',
-  label: `comparison.field.${name}`,
-  options: values.map((value) => ({value, label: label(value)})),
-})
-
-function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {
-  const t = translatorFor(allowed(ctx))
-  const place = {
-    title: t('comparison.add'),
-    above: [liaisonCrumb(t)],
-    lead: t('comparison.addLead'),
-    verb: t('comparison.send'),
-    action: `${comparisonsPath}/new`,
-    back: comparisonsPath,
-  }
-  const fields = [
-    radios('system', systems, String),
-    radios('covers', coverings, (each) => t(`comparison.covers.${each}`)),
-    tableField('listed.file', mostCompared),
-  ]
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {covers: 'named'}), formState.status)
-}
-
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
 const abouts = [...comparedFields, 'onlyHere', 'onlyThere']
 
@@ -146,12 +147,6 @@ function readRequest(ctx: Ctx) {
 const viewPath = (id: string, state: string, about: string | null = null) =>
   `${comparisonPath(id)}?view=${state}${about ? `&about=${about}` : ''}`
 
-const decisionFields = (system: string, form: FormState, t: Translate): FieldDefinition[] => [
-  radios('right', ['ours', 'theirs'], (each) => t(`comparison.right.${each}`, {system})),
-  {name: 'since', kind: 'date', label: 'comparison.field.since', help: 'comparison.sinceHelp', optional: true},
-  ...confirmationFields(form),
-]
-
 const unreadCallout = (id: string, t: Translate) => ({
   tone: 'attention',
   title: t('comparison.someUnread'),
@@ -159,8 +154,10 @@ const unreadCallout = (id: string, t: Translate) => ({
   items: [{text: t('comparison.seeUnread'), href: viewPath(id, 'unread')}],
 })
 
-async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, deps)
+type Comparison = Awaited<ReturnType<typeof comparisons.require>>
+
+async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, shown: ShownForm) {
+  const {id, system, fileName, people, alike, compared, covers} = comparison
   const {ability, actor} = ctx.state.caller
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
@@ -211,7 +208,7 @@ async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
       ...(isSettled ? ['by'] : []),
     ].map((each) => `comparison.field.${each}`),
     none: t('comparison.noRows'),
-    act: state === 'open' ? {verb: t('comparison.decide'), total, fields: decisionFields(system, formState, t)} : null,
+    act: state === 'open' ? {verb: t('comparison.decide'), total} : null,
     unread: state === 'open' && among('unread', null).length > 0 ? unreadCallout(id, t) : null,
     reading: readingPanel(ctx, await sentOf(deps, id), isUntouched),
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
@@ -223,5 +220,5 @@ async function showOne(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
     const by = isSettled ? [byWhom(row.settledByName, row.settledOn, t)] : []
     return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}
   })
-  show(ctx, deps, 'personnel/liaison/comparison', tickPage(place, items, before, formState, t), formState.status)
+  return tickPage(place, items, before, shown, t)
 }

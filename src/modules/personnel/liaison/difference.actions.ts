@@ -1,11 +1,9 @@
 // What becomes of a difference: the file is corrected as by its own form, or it is keyed there.
 
-import {z} from 'zod'
 import {type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, type Keys, notFound, type Problem, Refusal, unseal} from '#lib'
 import {type Day, formatBaht} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
-import {choice, flag, optionalThaiDate} from '#web/fields'
 import {withEducation} from '../entry/education.ts'
 import {type Body, storedValues} from '../official/change/index.ts'
 import {correctOfficial, createOfficial} from '../official/official.actions.ts'
@@ -21,12 +19,7 @@ import {agrees, isCompared, oursOf, type Values} from './comparison.ts'
 import {comparisons} from './liaison.ts'
 import type {Difference} from './tables.ts'
 
-export const decision = z.object({
-  right: choice(['ours', 'theirs']),
-  since: optionalThaiDate(),
-  [confirmation]: flag().optional(),
-})
-type Decision = z.output<typeof decision> & {ticks: Ticks}
+type Decision = {right: 'ours' | 'theirs'; since: Day | null; [confirmation]?: boolean; ticks: Ticks}
 
 /** So many files are corrected at once. More are the work of an import. */
 const mostCorrected = 200

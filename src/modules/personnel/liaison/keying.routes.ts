@@ -1,20 +1,18 @@
 // The lists of what must be keyed into DPIS and SEIS: orders, the lines of one, and differences where ours is right.
-import {type Action, can, canSome, type Deps, type Subject, type Translate, type Tx, transact} from '#core'
+import {type Action, can, canSome, type Deps, type Subject, type Translate} from '#core'
 import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
 import {
   type Ctx,
-  callerOf,
-  type FormState,
-  formRoute,
-  nothingElse,
+  checkTicks,
+  formGroup,
   queryOf,
   type Routes,
-  readTicks,
   rowsBefore,
-  show,
-  type Ticks,
+  type ShownForm,
+  tickFields,
   tickPage,
+  ticksOf,
   ticksShown,
   translatorFor,
 } from '#web'
@@ -35,34 +33,38 @@ import {ordersKeyed, ordersToKey} from './keying.store.ts'
 import {keyingOfDifferences, keyingOfOrder, keyingPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 
 const views = ['toKey', 'keyed'] as const
-const viewOf = (ctx: Ctx): (typeof views)[number] => (queryOf(ctx).view === 'keyed' ? 'keyed' : 'toKey')
+type View = (typeof views)[number]
+const viewOf = (ctx: Ctx): View => (queryOf(ctx).view === 'keyed' ? 'keyed' : 'toKey')
 
 export function keyingRoutes(router: Routes, deps: Deps): void {
-  type Show = (ctx: Ctx, deps: Deps, formState: FormState) => Promise<void>
-  type Act = (tx: Tx, ticks: Ticks, ctx: Ctx) => Promise<number>
-  function list<S extends Subject>(path: string, [action, subject]: [Action<S>, S], page: Show, act: Act) {
-    function allowed(ctx: Ctx): Ctx {
+  const form = formGroup<View>(router, deps, {messages: 'liaison.keying'})
+  const list = <S extends Subject>(path: string, action: Action<S>, subject: S) => ({
+    path,
+    load(ctx: Ctx) {
       if (!canSome(ctx.state.caller.ability, action, subject)) throw notFound()
-      return ctx
-    }
-    formRoute(router, {
-      path,
-      show: (ctx, formState) => page(allowed(ctx), deps, formState),
-      async submit(ctx) {
-        const {ticks} = readTicks(nothingElse, allowed(ctx).state.body)
-        const count = await transact(deps, callerOf(ctx), (tx) => act(tx, ticks, ctx))
-        const location = `${path.replace(':id', String(ctx.params.id))}?view=${viewOf(ctx)}`
-        return {location, flash: {key: `liaison.keying.said.${viewOf(ctx)}`, values: {count}}}
-      },
-    })
-  }
-  list(keyingPath, ['draft', 'Order'], showOrders, keyOrders)
-  list(keyingOfOrder(':id'), ['draft', 'Order'], showLines, (tx, ticks, ctx) =>
-    keyLines(tx, String(ctx.params.id), viewOf(ctx), ticks),
-  )
-  list(keyingOfDifferences, ['edit', 'Comparison'], showDifferences, (tx, ticks, ctx) =>
-    keyDifferences(tx, viewOf(ctx), ticks),
-  )
+      return viewOf(ctx)
+    },
+    fields: tickFields,
+    view: 'ticks',
+    check: checkTicks,
+    redirect: (_: unknown, view: View, ctx: Ctx) => `${path.replace(':id', String(ctx.params.id))}?view=${view}`,
+    flash: (count: unknown, view: View) => ({key: `liaison.keying.said.${view}`, values: {count: Number(count)}}),
+  })
+  form('orders', {
+    ...list(keyingPath, 'draft', 'Order'),
+    model: (_, shown, ctx) => ordersPage(ctx, deps, shown),
+    run: (tx, _, input) => keyOrders(tx, ticksOf(input)),
+  })
+  form('lines', {
+    ...list(keyingOfOrder(':id'), 'draft', 'Order'),
+    model: (_, shown, ctx) => linesPage(ctx, deps, shown),
+    run: (tx, view, input, {param}) => keyLines(tx, param('id'), view, ticksOf(input)),
+  })
+  form('differences', {
+    ...list(keyingOfDifferences, 'edit', 'Comparison'),
+    model: (_, shown, ctx) => differencesPage(ctx, deps, shown),
+    run: (tx, view, input) => keyDifferences(tx, view, ticksOf(input)),
+  })
 }
 
 function listPlace(ctx: Ctx, path: string, total: number, t: Translate) {
@@ -86,7 +88,7 @@ function inSection(ctx: Ctx, address: string, total: number, t: Translate) {
   return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
 }
 
-async function showOrders(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
@@ -113,7 +115,7 @@ async function showOrders(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
       formatDay(order.effectiveOn, ctx.state.lang, 'short'),
     ],
   }))
-  show(ctx, deps, 'ticks', tickPage(place, items, before, formState, t), formState.status)
+  return tickPage(place, items, before, shown, t)
 }
 
 const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: Locale) =>
@@ -130,7 +132,7 @@ const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: b
     .filter(Boolean)
     .join(' · ')
 
-async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
@@ -178,10 +180,10 @@ async function showLines(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
       ],
     }
   })
-  show(ctx, deps, 'ticks', tickPage(place, items, before, formState, t), formState.status)
+  return tickPage(place, items, before, shown, t)
 }
 
-async function showDifferences(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
@@ -215,5 +217,5 @@ async function showDifferences(ctx: Ctx, deps: Deps, formState: FormState): Prom
     )
     return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', byWhom(row.settledByName, row.settledOn, t)]}
   })
-  show(ctx, deps, 'ticks', tickPage(place, items, before, formState, t), formState.status)
+  return tickPage(place, items, before, shown, t)
 }

@@ -1,14 +1,12 @@
-import {z} from 'zod'
-import type {Tx} from '#core'
-import {forbidden} from '#lib'
+import type {Reader, Tx} from '#core'
+import {forbidden, invalid} from '#lib'
 import {attachAll} from '#services/files'
 import {type Day, numberKey} from '#thai'
-import type {Upload} from '#web'
-import {optionalThaiDate, problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
-import type {Body} from '../official/change/index.ts'
-import {version} from '../order/order.ts'
+import type {Input, Versioned} from '#web'
+import {problemAt} from '#web/fields'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {editableUnits} from '../workbook/office.ts'
+import type {answerFields, letterFields} from './letter.fields.ts'
 import {letters} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
@@ -17,59 +15,57 @@ const wrong = (is: boolean, field: string, why: string) =>
 
 const isAfter = (day?: Day | null, other?: Day | null): boolean => Boolean(day && other && day > other)
 
-const letterInput = (row: Letter | null, others: Letter[], today: Day) =>
-  withCrossChecks(
-    z.object({number: requiredText(100), title: requiredText(240), datedOn: thaiDate(), dueOn: optionalThaiDate()}),
-    ({number = '', datedOn, dueOn}) => [
-      ...wrong(
-        others.some((it) => it.datedOn === datedOn && numberKey(it.number) === numberKey(number)),
-        'number',
-        'there',
-      ),
-      ...wrong(isAfter(datedOn, today), 'datedOn', 'notYet'),
-      ...wrong(isAfter(datedOn, row?.answeredOn), 'datedOn', 'afterAnswer'),
-      ...wrong(isAfter(datedOn, dueOn), 'dueOn', 'beforeLetter'),
-    ],
-  )
+type Writer = Pick<Tx, 'ability' | 'actor' | 'today'> & {db: Reader}
 
-const answerInput = ({datedOn}: Letter, today: Day) =>
-  withCrossChecks(
-    z.object({answeredOn: thaiDate(), answerer: requiredText(200), answer: requiredText(2000)}),
-    ({answeredOn}) => [
-      ...wrong(isAfter(answeredOn, today), 'answeredOn', 'notYet'),
-      ...wrong(isAfter(datedOn, answeredOn), 'answeredOn', 'beforeLetter'),
-    ],
-  )
+async function provinceOf({db, actor}: Writer, row: Letter | null): Promise<string> {
+  const [unitId] = editableUnits(actor)
+  if (!unitId) throw forbidden()
+  return row?.unitId ?? provinceOfUnit(db, unitId)
+}
+
+/** `row` is null for a new letter. */
+export async function checkLetter(writer: Writer, row: Letter | null, input: Partial<Input<typeof letterFields>>) {
+  const {number = '', datedOn, dueOn} = input
+  const others = await letters
+    .all(writer.db, writer.ability)
+    .where('unitId', '=', await provinceOf(writer, row))
+    .where('id', '!=', row?.id ?? '')
+    .execute()
+  const isThere = others.some((it) => it.datedOn === datedOn && numberKey(it.number) === numberKey(number))
+  return [
+    ...wrong(isThere, 'number', 'there'),
+    ...wrong(isAfter(datedOn, writer.today), 'datedOn', 'notYet'),
+    ...wrong(isAfter(datedOn, row?.answeredOn), 'datedOn', 'afterAnswer'),
+    ...wrong(isAfter(datedOn, dueOn), 'dueOn', 'beforeLetter'),
+  ]
+}
+
+export const checkAnswer = ({datedOn}: Letter, answeredOn: Day | undefined, today: Day) => [
+  ...wrong(isAfter(answeredOn, today), 'answeredOn', 'notYet'),
+  ...wrong(isAfter(datedOn, answeredOn), 'answeredOn', 'beforeLetter'),
+]
 
 /** Without `id` it is a new one. @returns its id @throws Refusal not-found, forbidden, conflict, invalid */
 export async function keepLetter(
   tx: Tx,
   id: string | null,
-  body: Body,
-  uploads: readonly Upload[] = [],
+  {files, version, ...input}: Versioned<typeof letterFields>,
 ): Promise<string> {
-  const row = id === null ? null : await letters.lockForUpdate(tx, id, 'edit', version.parse(body.version))
-  const [kept] = editableUnits(tx.actor)
-  if (!kept) throw forbidden()
-  const unitId = row?.unitId ?? (await provinceOfUnit(tx.db, kept))
+  const row = id === null ? null : await letters.lockForUpdate(tx, id, 'edit', version)
+  const unitId = await provinceOf(tx, row)
   // of two who enter one letter, the second has to find the first
   await lockProvince(tx.db, unitId)
-  const others = await letters
-    .all(tx.db, tx.ability)
-    .where('unitId', '=', unitId)
-    .where('id', '!=', id ?? '')
-    .execute()
-  const input = readForm(letterInput(row, others, tx.today), body)
+  const problems = await checkLetter(tx, row, input)
+  if (problems.length > 0) throw invalid(problems)
   if (row) await letters.change(tx, row, input)
   const subjectId = row?.id ?? (await letters.add(tx, 'edit', {...input, unitId}))
-  await attachAll(tx, uploads, {subject: 'CommissionLetter', subjectId, unitId})
+  await attachAll(tx, files, {subject: 'CommissionLetter', subjectId, unitId})
   return subjectId
 }
 
-/** Records the answer, or corrects what was recorded of it. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function answerLetter(tx: Tx, id: string, body: Body, uploads: readonly Upload[] = []): Promise<string> {
-  const row = await letters.lockForUpdate(tx, id, 'edit', version.parse(body.version))
-  await letters.change(tx, row, readForm(answerInput(row, tx.today), body), 'answered')
-  await attachAll(tx, uploads, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
-  return id
+/** Records the answer, or corrects what was recorded of it. @throws Refusal not-found, forbidden, conflict */
+export async function answerLetter(tx: Tx, id: string, {files, version, ...input}: Versioned<typeof answerFields>) {
+  const row = await letters.lockForUpdate(tx, id, 'edit', version)
+  await letters.change(tx, row, input, 'answered')
+  await attachAll(tx, files, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
 }

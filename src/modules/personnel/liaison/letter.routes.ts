@@ -1,62 +1,67 @@
-import {can, canSome, type Deps, type Translate, type Tx, transact} from '#core'
-import {notFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {filesFor, uploadsOf} from '#services/files'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {forbidden, notFound} from '#lib'
+import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {type Day, formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FormState,
-  fieldsIn,
-  formPage,
-  formRoute,
-  listPage,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {type Ctx, formGroup, listPage, type Routes, show, translatorFor} from '#web'
 import {byWhom} from './difference.page.ts'
-import {answerLetter, keepLetter} from './letter.actions.ts'
+import {answerLetter, checkAnswer, checkLetter, keepLetter} from './letter.actions.ts'
+import {answerFields, letterFields} from './letter.fields.ts'
 import {letterPath, letters, lettersPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
-const field = fieldsIn('commissionLetter')
-const files = field('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()})
-const ofLetter = [
-  field('number', 'text', {max: 100, width: 'medium', help: true}),
-  field('title', 'text', {max: 240}),
-  field('datedOn', 'date'),
-  field('dueOn', 'date', {optional: true, help: true}),
-  files,
-]
-const fields = {
-  new: ofLetter,
-  change: ofLetter,
-  answer: [
-    field('answeredOn', 'date'),
-    field('answerer', 'text', {max: 200}),
-    field('answer', 'textarea', {max: 2000, help: true}),
-    files,
-  ],
-}
-type Step = keyof typeof fields
+type Step = 'new' | 'change' | 'answer'
 
 export function letterRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<Letter | null>(router, deps, {
+    messages: 'commissionLetter',
+    flashOf: () => 'commissionLetter.said',
+    above: (_, t) => above(t),
+    back: (row) => (row ? letterPath(row.id) : lettersPath),
+  })
+  function requireEdit(ctx: Ctx): null {
+    if (canSome(ctx.state.caller.ability, 'edit', 'CommissionLetter')) return null
+    throw ctx.method === 'POST' ? forbidden() : notFound()
+  }
+  async function editable(ctx: Ctx): Promise<Letter> {
+    const row = await letterOf(ctx, deps)
+    requireEdit(ctx)
+    return row
+  }
+  const writerOf = ({state: {caller}}: Ctx) => ({...caller, db: deps.db, today: deps.clock.today()})
+  const step = (name: Step) => ({
+    path: `${name === 'new' ? lettersPath : letterPath(':id')}/${name}`,
+    version: (row: Letter | null) => row?.version,
+    page: (row: Letter | null, t: Translate) => ({
+      title: t(`commissionLetter.step.${name}`),
+      lead: row ? `${row.number} ${row.title}` : t('commissionLetter.lead'),
+      verb: t('commissionLetter.save'),
+    }),
+  })
   router.get(lettersPath, (ctx) => showList(ctx as Ctx, deps))
-  const form = (step: Step, act: (tx: Tx, ctx: Ctx) => Promise<string>) =>
-    formRoute(router, {
-      path: `${step === 'new' ? lettersPath : letterPath(':id')}/${step}`,
-      show: (ctx, formState) => showForm(ctx, deps, step, formState),
-      submit: async (ctx) => ({
-        location: await transact(deps, callerOf(ctx), async (tx) => letterPath(await act(tx, ctx))),
-        flash: {key: 'commissionLetter.said'},
-        ...(step === 'new' && {created: true}),
-      }),
+  for (const name of ['new', 'change'] as const)
+    form(name, {
+      ...step(name),
+      load: (ctx: Ctx): Promise<Letter> | null => (name === 'new' ? requireEdit(ctx) : editable(ctx)),
+      fields: letterFields,
+      values: (row) => row,
+      check: (input, row, ctx) => checkLetter(writerOf(ctx), row, input),
+      run: (tx, row, input, {version}) => keepLetter(tx, row?.id ?? null, {...input, version}),
+      redirect: letterPath,
+      ...(name === 'new' && {created: true}),
     })
-  for (const step of ['new', 'change'] as const)
-    form(step, (tx, {params, state}) => keepLetter(tx, params.id ?? null, state.body, uploadsOf(state.uploads)))
-  form('answer', (tx, {params, state}) => answerLetter(tx, String(params.id), state.body, uploadsOf(state.uploads)))
+  form('answer', {
+    ...step('answer'),
+    load: editable,
+    fields: answerFields,
+    values: ({answer, answeredOn, answerer}, ctx) => ({
+      answer,
+      answeredOn: answeredOn ?? deps.clock.today(),
+      answerer: answerer ?? ctx.state.caller.actor.name,
+    }),
+    check: ({answeredOn}, row) => checkAnswer(row, answeredOn, deps.clock.today()),
+    run: (tx, {id}, input, {version}) => answerLetter(tx, id, {...input, version}),
+  })
   router.get(letterPath(':id'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
@@ -131,27 +136,4 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     history: events,
     allHistory: all,
   })
-}
-
-async function showForm(ctx: Ctx, deps: Deps, step: Step, formState: FormState): Promise<void> {
-  const {ability, actor} = ctx.state.caller
-  const t = translatorFor(ctx)
-  if (!canSome(ability, 'edit', 'CommissionLetter')) throw notFound()
-  const row = step === 'new' ? null : await letterOf(ctx, deps)
-  const back = row ? letterPath(row.id) : lettersPath
-  const place = {
-    title: t(`commissionLetter.step.${step}`),
-    above: above(t),
-    lead: row ? `${row.number} ${row.title}` : t('commissionLetter.lead'),
-    verb: t('commissionLetter.save'),
-    action: `${back}/${step}`,
-    back,
-    ...(row && {version: row.version}),
-  }
-  const day = (on: Day | null) => on && formatDay(on, 'th', 'numeric')
-  const values = row && {
-    ...{number: row.number, title: row.title, datedOn: day(row.datedOn), dueOn: day(row.dueOn), answer: row.answer},
-    ...{answeredOn: day(row.answeredOn ?? deps.clock.today()), answerer: row.answerer ?? actor.name},
-  }
-  show(ctx, deps, 'form', formPage(place, fields[step], formState, t, values), formState.status)
 }

@@ -2,7 +2,6 @@
 
 import type {Message, Problem} from '#lib'
 import type {Day} from '#thai'
-import type {FieldDefinition, FormState} from '#web'
 import {flag} from '#web/fields'
 import {type PositionLevel, type PositionType, salaryCeiling} from '../position/position-level.ts'
 import {levelOffTitle, titleAndLevel} from '../workbook/position-words.ts'
@@ -67,9 +66,3 @@ export const isConfirmed = (body: Record<string, unknown>): boolean => flag().ca
 /** The problems with which a form asks back; none if nothing is unusual. */
 export const askBack = (unusual: readonly Problem[]): Problem[] =>
   unusual.length === 0 ? [] : [...unusual, {field: confirmation, message: {key: 'official.form.confirmUnusual'}}]
-
-/** The box appears only after the question, so that nobody ticks it out of habit. */
-export const confirmationFields = ({values, problems}: FormState): FieldDefinition[] =>
-  isConfirmed(values ?? {}) || problems.some(({field}) => field === confirmation)
-    ? [{name: confirmation, kind: 'checkbox', label: 'official.form.unusualConfirmed'}]
-    : []

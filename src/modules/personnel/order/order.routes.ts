@@ -1,91 +1,70 @@
-import {type Deps, transact} from '#core'
-import {conflict, forbidden, idPattern, invalidField, notFound} from '#lib'
-import {decisionPath, proposal} from '#services/approvals'
+import type {Deps} from '#core'
+import {notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {proposalFor} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {nextOrderNumber, registerYear, writtenNumber} from '#services/registers'
-import {formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import {attachToOrder, enforceRecorded, issueOrder, mayDraft, proposeOrder} from './order.actions.ts'
-import {approvingSignature, orders} from './order.store.ts'
-import {isDiscipline, issue, orderPath, orderStep, ordersPath} from './order.ts'
-import {issueForm, proposeForm, scanForm} from './order-form.page.ts'
+import {type Ctx, field, queryOf, type Routes, translatorFor} from '#web'
+import {attachToOrder, enforceRecorded, issueOrder, proposeOrder} from './order.actions.ts'
+import {issueFields, issueManners} from './order.fields.ts'
+import {approvingSignature} from './order.store.ts'
+import {isDiscipline, orderPath} from './order.ts'
+import {orderForms, orderOf} from './order-forms.ts'
 import {orderShown} from './page/page.ts'
 import {orderForm, paysSeen} from './paper/paper.page.ts'
 import {orderPaper} from './paper/paper.proposal.ts'
-import type {OrderTable} from './tables.ts'
 
-const one = `${ordersPath}/:id`
-
-const change = changing(orderOf, orderPath, 'order.said.')
+const one = orderPath(':id')
 
 export function orderRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = orderForms(router, deps)
+  form('enforce', {
     path: one,
-    action: `${one}/enforcement`,
-    show: (ctx, formState) => showOrder(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'issued', (tx, id) => enforceRecorded(tx, id, readForm(orderStep, ctx.state.body))),
+    postTo: `${one}/enforcement`,
+    load: (ctx: Ctx) => orderOf(ctx, deps),
+    view: 'personnel/order/show',
+    // the problems of its lines are on the page anyway, so only the reason for a refusal is added
+    async model(order, {state: {refused}}, ctx) {
+      const page = await orderShown(deps, ctx.state.caller, order, queryOf(ctx), ctx.state.lang)
+      if (!refused) return page
+      const title = translatorFor(ctx)(refused.key, refused.values)
+      return {...page, notice: {tone: 'attention', text: null, items: [], ...page.notice, title}}
+    },
+    run: (tx, {id}, _, {version}) => enforceRecorded(tx, id, {version}),
+    flash: 'order.said.issued',
   })
   router.get(`${one}/print`, (ctx) => printOrder(ctx as Ctx, deps))
-  formRoute(router, {
+  form('propose', {
     path: `${one}/proposal`,
-    show: (ctx, formState) =>
-      showOwn(ctx, deps, formState, (order) => proposeForm(order, orderPaper.routes, formState, translatorFor(ctx))),
-    submit: (ctx) => submitProposal(ctx, deps),
+    ...proposalFor(orderPaper.routes, 'order.propose'),
+    run: (tx, {id}, input) => proposeOrder(tx, deps, id, input),
+    flash: 'order.said.proposed',
   })
-  formRoute(router, {
+  form('issue', {
     path: `${one}/issue`,
-    show: (ctx, formState) => showIssue(ctx, deps, formState),
-    submit: (ctx) => change(ctx, deps, 'issued', (tx, id) => issueOrder(tx, deps, id, readForm(issue, ctx.state.body))),
+    fields: issueFields,
+    async widgets({unitId}, t) {
+      const year = registerYear(deps.clock.today())
+      const next = writtenNumber({number: await nextOrderNumber(deps.db, unitId, year), year})
+      return {manner: {options: issueManners.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))}}
+    },
+    // usually the order is dated today, and signed by whoever approved it
+    async values({decisionId}) {
+      const [name = '', ...post] = decisionId === null ? [] : await approvingSignature(deps.db, decisionId)
+      const signedByName = name.replace(/^\((.*)\)$/, '$1')
+      return {manner: 'next', orderedOn: deps.clock.today(), signedByName, signedByPost: post.join(' ')}
+    },
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => issueOrder(tx, deps, id, {...input, version}),
+    flash: 'order.said.issued',
   })
-  formRoute(router, {
+  form('scanForm', {
     path: `${one}/scans/new`,
-    action: `${one}/scans`,
-    show: (ctx, formState) => showOwn(ctx, deps, formState, (order) => scanForm(order, formState, translatorFor(ctx))),
-    submit: (ctx) => attachScan(ctx, deps),
+    postTo: `${one}/scans`,
+    fields: {file: field.file({label: 'order.scan', accept: acceptedFiles(['pdf', 'jpg', 'png'])})},
+    run: (tx, {id}, {file}) => attachToOrder(tx, deps, id, file),
+    flash: 'order.said.scanned',
   })
-}
-
-/** Attaches a scan of the signed order. There may be several, also after the order is in force. */
-async function attachScan(ctx: Ctx, deps: Deps): Promise<Done> {
-  const [file] = ctx.state.uploads.filter(({field}) => field === 'file')
-  if (!file) throw invalidField('file', 'form.required')
-  return change(ctx, deps, 'scanned', (tx, id) => attachToOrder(tx, deps, id, file))
-}
-
-/** The order at this address, if this reader may see it. @throws Refusal not-found */
-export async function orderOf(ctx: Ctx, deps: Deps): Promise<OrderTable> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await orders.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
-}
-
-/** `refused`: why a recorded order was not put in force. The problems of its lines are on the page anyway. */
-async function showOrder(ctx: Ctx, deps: Deps, {refused, status}: FormState): Promise<void> {
-  const order = await orderOf(ctx, deps)
-  const {caller, lang} = ctx.state
-  const page = await orderShown(deps, caller, order, queryOf(ctx), lang)
-  const payload = refused && {
-    tone: 'attention',
-    text: null,
-    items: [],
-    ...page.notice,
-    title: translatorFor(ctx)(refused.key, refused.values),
-  }
-  show(ctx, deps, 'personnel/order/show', {...page, notice: payload ?? page.notice}, status)
 }
 
 /** Only the province's own orders are printed here. For others the scan is the paper; that of discipline lies in its docket. */
@@ -93,44 +72,4 @@ async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await orderOf(ctx, deps)
   if (order.origin !== 'own' || isDiscipline(order.kind)) throw notFound()
   await showIssued(ctx, deps, orderForm, order.id, {may: await paysSeen(deps.db, order, ctx.state.caller)})
-}
-
-/** The order at this address, for those who make orders. @throws Refusal not-found, forbidden */
-export async function drafted(ctx: Ctx, deps: Deps): Promise<OrderTable> {
-  const order = await orderOf(ctx, deps)
-  if (!mayDraft(ctx.state.caller.ability, order.unitId)) throw forbidden()
-  return order
-}
-
-/**
- * The draft at this address, for those who may change it.
- * @throws Refusal not-found, forbidden; conflict when it is no longer a draft
- */
-export async function draftSeen(ctx: Ctx, deps: Deps): Promise<OrderTable> {
-  const order = await drafted(ctx, deps)
-  if (order.state !== 'draft') throw conflict('order.problem.notADraft')
-  return order
-}
-
-type OwnForm = (order: OrderTable) => ReturnType<typeof proposeForm>
-
-async function showOwn(ctx: Ctx, deps: Deps, formState: FormState, form: OwnForm): Promise<void> {
-  show(ctx, deps, 'form', form(await drafted(ctx, deps)), formState.status)
-}
-
-async function showIssue(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const order = await drafted(ctx, deps)
-  const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
-  const signature = order.decisionId === null ? [] : await approvingSignature(deps.db, order.decisionId)
-  const year = registerYear(deps.clock.today())
-  const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
-  show(ctx, deps, 'form', issueForm(order, {today, next, signature}, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await orderOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionPath(await proposeOrder(tx, deps, id, readForm(proposal, ctx.state.body))),
-  )
-  return {location, flash: {key: 'order.said.proposed'}}
 }

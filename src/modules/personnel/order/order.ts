@@ -1,10 +1,7 @@
-// An order (คำสั่ง) changes an official's post, pay or service.
-import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Message} from '#lib'
 import {writtenNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
-import {choice, optionalNumberText, optionalText, requiredText, thaiDate} from '#web/fields'
 import type {DatedKind} from '../official/official-file.store.ts'
 import {atWork, leftService, type OfficialStatus, suspended} from '../official/official-status.ts'
 
@@ -160,18 +157,3 @@ export const writtenOrder = (order: {number: string | null; numberYear: number |
 
 /** What prevents an order, at the line that is concerned. */
 export type LineProblem = {lineId: string; place: number; officialId: string; problems: Message[]}
-
-/** The version that a person saw: every step is refused when somebody else has changed the order since. */
-export const version = z.coerce.number().int().catch(0)
-export const orderStep = z.object({version})
-
-export const issue = z.object({
-  version,
-  manner: choice(['next', 'reserved', 'back-filled']),
-  number: optionalNumberText(6),
-  reason: optionalText(1000),
-  orderedOn: thaiDate(),
-  signedByName: requiredText(200),
-  signedByPost: requiredText(200),
-})
-export type Issue = z.output<typeof issue>

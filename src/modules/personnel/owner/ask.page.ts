@@ -1,17 +1,13 @@
 // The pages on which an official says what in his file is wrong. They have the same fields as HR's own forms.
 
 import type {Translate} from '#core'
-import {acceptedFiles} from '#lib/file-kinds'
-import {type FieldDefinition, type FormState, formPage} from '#web'
-import {entryFields, storedValues as storedEntry} from '../entry/entry.page.ts'
+import {storedValues as storedEntry} from '../entry/entry.page.ts'
 import {type Entry, entriesOn} from '../entry/entry.ts'
-import {approvalKinds} from '../entry/entry-files.ts'
 import {type EntryKind, entryKind, entryKinds} from '../entry/entry-kind.ts'
 import {daysOf, type Locale, whatOf} from '../entry/entry-summary.ts'
-import {correctionSections, storedValues} from '../official/change/index.ts'
+import {storedValues} from '../official/change/index.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {askableFields} from './correction-request.ts'
 
 export const aboutText = (about: string, t: Translate): string =>
   about === 'file' ? t('entry.owner.aboutFile') : t(`entry.kind.${about}.title`)
@@ -53,49 +49,15 @@ export function stoodOf(row: OfficialRow, about: string, entry: Entry | null, lo
   return storedValues(row, locale.lang) as Record<string, string>
 }
 
-const request: FieldDefinition = {
-  name: 'request',
-  kind: 'textarea',
-  label: 'entry.owner.request',
-  help: 'entry.owner.requestHelp',
-  max: 4000,
-}
-
-const evidence: FieldDefinition = {
-  name: 'document',
-  kind: 'file',
-  label: 'entry.document',
-  help: 'official.document.help',
-  accept: acceptedFiles([...approvalKinds]),
-  optional: true,
-}
-
-const fileFields = (t: Translate): FieldDefinition[] =>
-  correctionSections([], t)
-    .flatMap(({fields}) => fields)
-    .filter(({name}) => (askableFields as readonly string[]).includes(name))
-
-type Asking = {row: OfficialRow; about: string; entry: Entry | null; formState: FormState}
-
-export function askForm({row, about, entry, formState}: Asking, locale: Locale) {
-  const {t} = locale
-  const kind = entryKind(about)
-  const path = `${base(row)}/${about}${entry ? `/${entry.entryId}` : ''}`
+export function askPlace(row: OfficialRow, about: string, entry: Entry | null, t: Translate) {
   const lead = about === 'file' ? 'askFileLead' : entry ? 'askEntryLead' : 'askMissingLead'
-  return formPage(
-    {
-      title: kind ? t(`entry.kind.${kind.name}.title`) : t('entry.owner.aboutFile'),
-      above: [...above(row, t), {label: t('entry.owner.ask'), href: `${base(row)}/new`}],
-      lead: t(`entry.owner.${lead}`),
-      verb: t('entry.owner.askSubmit'),
-      action: path,
-      back: `${base(row)}/new`,
-    },
-    [...(kind ? entryFields(kind, t) : fileFields(t)), request, evidence],
-    formState,
-    t,
-    stoodOf(row, about, entry, locale),
-  )
+  return {
+    title: aboutText(about, t),
+    above: [...above(row, t), {label: t('entry.owner.ask'), href: `${base(row)}/new`}],
+    lead: t(`entry.owner.${lead}`),
+    verb: t('entry.owner.askSubmit'),
+    back: `${base(row)}/new`,
+  }
 }
 
 export const labelOf = (about: string, field: string, t: Translate): string =>

@@ -1,36 +1,65 @@
-import {can, type Deps, transact} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
+import {can, type Deps} from '#core'
+import {forbidden, idPattern, notFound, type Problem} from '#lib'
+import type {Day} from '#thai'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {withEducation} from '../entry/education.ts'
+import {detailFields, entryFields, fieldsOfKind} from '../entry/entry.fields.ts'
 import {entriesOf, entryHolding} from '../entry/entry.store.ts'
+import {checkEntry} from '../entry/entry-input.ts'
 import {entryKind, entryKinds} from '../entry/entry-kind.ts'
+import {type Body, contact, person, readOfficialForm} from '../official/change/index.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {askForm, askPage, stoodOf} from './ask.page.ts'
-import {abouts} from './correction-request.ts'
+import {askPage, askPlace, stoodOf} from './ask.page.ts'
+import {abouts, askableFields} from './correction-request.ts'
 import {askCorrection} from './owner.actions.ts'
+import {requestFields} from './owner.fields.ts'
 
 const base = '/personnel/officials/:id/correction-requests'
+
+const personal = {...person, ...contact}
+const fileFields = {
+  details: detailFields(Object.fromEntries(askableFields.map((name) => [name, personal[name]]))),
+  validFrom: null,
+  validTo: null,
+}
 
 /** The pages on which an official asks for a correction of his file. */
 export function askRoutes(router: Routes, deps: Deps): void {
   router.get(`${base}/new`, (ctx) => showParts(ctx as Ctx, deps))
+  const form = formGroup(router, deps, {messages: 'official'})
   for (const path of [`${base}/:about`, `${base}/:about/:entry`])
-    formRoute(router, {
+    form('ask', {
       path,
-      show: (ctx, formState) => showForm(ctx, deps, formState),
-      submit: async (ctx) => {
+      async load(ctx: Ctx) {
         const {row, about, entry} = await askedAbout(ctx, deps)
-        const stood = stoodOf(row, about, entry, labelsOf(ctx))
-        const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
-        const location = await transact(deps, callerOf(ctx), async (tx) => {
-          await askCorrection(tx, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
-          return `${officialPath(row.id)}/owner`
-        })
-        return {location, flash: {key: 'entry.owner.saidAsked'}, created: true}
+        return {row, about, entry, kind: entryKind(about), stood: stoodOf(row, about, entry, labelsOf(ctx))}
       },
+      fields: {...entryFields, ...requestFields},
+      adapt: ({kind}) => (kind ? fieldsOfKind(kind) : fileFields),
+      values: ({stood}) => stood,
+      page: ({row, about, entry}, t) => askPlace(row, about, entry, t),
+      check(input, {row, kind, stood}, ctx) {
+        const today = deps.clock.today()
+        return kind
+          ? checkEntry(kind, input, {birthDate: row.birthDate, today})
+          : checkFile(stood, ctx.state.body, today)
+      },
+      run(tx, {row, about, entry, stood}, {request, document}, {ctx}) {
+        const sent = {typed: ctx.state.body, request, document, keys: deps.keys}
+        return askCorrection(tx, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
+      },
+      redirect: (_, {row}) => `${officialPath(row.id)}/owner`,
+      flash: 'entry.owner.saidAsked',
+      created: true,
     })
+}
+
+/** The problems that HR's own form would find with the fields that were sent. */
+function checkFile(stood: Body, body: Body, today: Day): Problem[] {
+  const typed = Object.fromEntries(Object.entries(body).filter(([name]) => askableFields.some((each) => each === name)))
+  return readOfficialForm({...stood, ...typed}, today, false).problems.filter(({field}) => field in typed)
 }
 
 const labelsOf = (ctx: Ctx) => ({t: translatorFor(ctx), lang: ctx.state.lang})
@@ -51,13 +80,13 @@ async function askedAbout(ctx: Ctx, deps: Deps) {
   const [row = stored] = await withEducation(deps.db, [stored])
   const about = abouts.find((each) => each === ctx.params.about)
   if (!about) throw notFound()
-  const asked = ctx.params.entry
-  if (asked === undefined) {
+  const entryId = ctx.params.entry
+  if (entryId === undefined) {
     const kind = entryKind(about)
     if (kind?.of && kind.of !== row.personnelType) throw notFound()
     return {row, about, entry: null}
   }
-  const entry = await entryHolding(deps.db, row.id, about, asked)
+  const entry = await entryHolding(deps.db, row.id, about, entryId)
   if (!entry) throw notFound()
   return {row, about, entry}
 }
@@ -67,9 +96,4 @@ async function showParts(ctx: Ctx, deps: Deps): Promise<void> {
   const kinds = entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)
   const entries = await entriesOf(deps.db, row.id, kinds)
   show(ctx, deps, 'personnel/owner/ask', askPage(row, entries, deps.clock.today(), labelsOf(ctx)))
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const asking = await askedAbout(ctx, deps)
-  show(ctx, deps, 'form', askForm({...asking, formState}, labelsOf(ctx)), formState.status)
 }

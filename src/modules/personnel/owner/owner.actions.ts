@@ -1,16 +1,12 @@
-import {z} from 'zod'
 import {can, type Tx} from '#core'
-import {conflict, forbidden, idPattern, type Keys, notFound, type Problem, Refusal} from '#lib'
+import {conflict, forbidden, idPattern, type Keys, notFound} from '#lib'
 import {storeFile} from '#services/files'
-import type {FormValues, Upload} from '#web'
-import {choice, readForm, requiredText} from '#web/fields'
+import type {FormValues} from '#web'
 import {approvalKinds} from '../entry/entry-files.ts'
-import {type Body, readEntry} from '../entry/entry-form.ts'
-import {type EntryKind, entryKind} from '../entry/entry-kind.ts'
-import {readOfficialForm} from '../official/change/index.ts'
+import {entryKind} from '../entry/entry-kind.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
-import type {OfficialRow} from '../official/official-row.ts'
 import {askableFields, askedOf} from './correction-request.ts'
+import type {AnswerInput, RequestInput} from './owner.fields.ts'
 import {certifications, correctionRequests, type RequestRow, requestShown} from './owner.store.ts'
 
 /** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
@@ -22,12 +18,11 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
   await certifications.add(tx, {officialId, ...payload}, 'certified', {unitId: row.unitId})
 }
 
-const asking = z.object({request: requiredText(4000)})
-
 /** The part of the file, and the values that its form had when it was first shown. */
 export type CorrectionTarget = {about: string; entryId: string | null; stood: FormValues}
 
-type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
+/** `typed`: the values that he says are right, which are stored as he typed them. */
+type Sent = RequestInput & {typed: FormValues; keys: Keys}
 
 /**
  * The official asks for a correction and attaches his evidence.
@@ -38,15 +33,14 @@ export async function askCorrection(
   tx: Tx,
   officialId: string,
   {about, entryId, stood}: CorrectionTarget,
-  {body, uploads, keys}: Sent,
+  {typed, request, document, keys}: Sent,
 ): Promise<string> {
   const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
   tx.require('ask', 'Official', row)
   const kind = entryKind(about)
-  const {request} = readForm(asking, body, kind ? entryProblems(kind, row, body, tx) : fileProblems(stood, body, tx))
   const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : askableFields
-  const asked = askedOf(fields, stood, body)
+  const changes = askedOf(fields, stood, typed)
   const {unitId} = row
   const id = await correctionRequests.add(
     tx,
@@ -55,7 +49,7 @@ export async function askCorrection(
       about,
       entryId,
       request,
-      asked: asked && JSON.stringify(asked),
+      asked: changes && JSON.stringify(changes),
       state: 'waiting',
       askedAt: tx.now,
       askedByName: tx.actor.name,
@@ -64,45 +58,20 @@ export async function askCorrection(
     {unitId},
   )
   const subject = {subject: 'CorrectionRequest', subjectId: id, unitId}
-  for (const {name, bytes} of uploads.filter(({field}) => field === 'document'))
+  for (const {name, bytes} of document)
     await storeFile(tx, {...subject, name, bytes, kinds: approvalKinds, sealWith: keys, field: 'document'})
   return id
 }
-
-/** The problems that HR's own form would find with an entry. */
-function entryProblems(kind: EntryKind, {birthDate}: OfficialRow, body: Body, {today}: Tx): Problem[] {
-  try {
-    readEntry(kind, body, {birthDate, today})
-    return []
-  } catch (error) {
-    if (error instanceof Refusal) return error.problems
-    throw error
-  }
-}
-
-/** The same for the other fields of the file, if they were changed. */
-function fileProblems(stood: FormValues, body: Body, {today}: Tx): Problem[] {
-  const typed = Object.fromEntries(askableFields.flatMap((field) => (field in body ? [[field, body[field]]] : [])))
-  const {problems} = readOfficialForm({...(stood as Body), ...(typed as Body)}, today, false)
-  return problems.filter(({field}) => field in typed)
-}
-
-const answeringForm = z.object({
-  outcome: choice(['accepted', 'refused'] as const),
-  answer: requiredText(4000),
-  version: z.coerce.number('official.form.versionMissing').int(),
-})
 
 /**
  * HR refuses a request with a reason, or says how it was solved in another way.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function answerCorrection(tx: Tx, id: string, body: Body): Promise<void> {
+export async function answerCorrection(tx: Tx, id: string, {outcome, answer, version}: AnswerInput): Promise<void> {
   const request = await requestShown(tx.db, tx.ability, id)
   if (!request) throw notFound()
   if (request.officialId === tx.actor.officialId) throw forbidden('official.file.ownFile')
   tx.require('answer', 'CorrectionRequest', {id: request.officialId, unitId: request.unitId})
-  const {outcome, answer, version} = readForm(answeringForm, body)
   if (!(await settle(tx, {...request, version}, outcome, answer))) throw conflict('official.form.changedMeanwhile')
 }
 

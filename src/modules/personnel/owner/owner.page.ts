@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {fullName} from '#thai'
-import {confirmButton, type FormState, formPage, type Panel} from '#web'
+import {confirmButton, type Panel} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {aboutText, labelOf, valueText} from './ask.page.ts'
@@ -103,27 +103,3 @@ export const requestsPage = (items: Items, t: Translate) => ({
   total: items.length,
   empty: {why: t('entry.owner.noRequests'), todo: null, action: null},
 })
-
-export const answerForm = (row: RequestRow, formState: FormState, t: Translate) =>
-  formPage(
-    {
-      title: t('entry.owner.answerTitle', {name: fullName(row)}),
-      above: [{label: t('entry.owner.inbox'), href: requestsPath}],
-      lead: `${aboutText(row.about, t)}${t('layout.colon')}${row.request}`,
-      verb: t('entry.owner.answerSubmit'),
-      action: `${requestsPath}/${row.id}/answer`,
-      back: requestsPath,
-      version: row.version,
-    },
-    [
-      {
-        name: 'outcome',
-        kind: 'radios',
-        label: 'entry.owner.outcome',
-        options: (['accepted', 'refused'] as const).map((value) => ({value, label: t(`entry.owner.verb.${value}`)})),
-      },
-      {name: 'answer', kind: 'textarea', label: 'entry.owner.answer', help: 'entry.owner.answerHelp', max: 4000},
-    ],
-    formState,
-    t,
-  )

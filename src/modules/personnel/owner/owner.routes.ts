@@ -1,17 +1,21 @@
-import {can, canSome, type Deps, recordSeen, transact} from '#core'
+import {can, canSome, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
-import {actionRoute, type Ctx, callerOf, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
+import {fullName} from '#thai'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
 import {entriesHeld} from '../entry/entry.store.ts'
+import {checkVersion} from '../fields.ts'
 import {officialPath} from '../official/official.ts'
 import {answersRead, countUnread} from '../requests.store.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {aboutText} from './ask.page.ts'
 import {askRoutes, ownFile} from './ask.routes.ts'
 import {requestsPath} from './correction-request.ts'
 import {answerCorrection, certifyFile} from './owner.actions.ts'
-import {answerForm, ownerPage, requestItem, requestsPage} from './owner.page.ts'
+import {answerFields} from './owner.fields.ts'
+import {ownerPage, requestItem, requestsPage} from './owner.page.ts'
 import {changesSince, lastCertification, looksAt, type RequestRow, requestShown, requestsShown} from './owner.store.ts'
 
 const one = '/personnel/officials/:id'
@@ -20,27 +24,30 @@ const mostShown = 100
 /** The page for the owner of a file, his statements about it, and HR's answers. */
 export function ownerRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/owner`, (ctx) => showOwner(ctx as Ctx, deps))
-  actionRoute(router, `${one}/certification`, async (ctx) => {
-    const {id} = await ownFile(ctx, deps)
-    const location = await transact(deps, callerOf(ctx), async (tx) => {
-      await certifyFile(tx, id)
-      return `${officialPath(id)}/owner`
-    })
-    return {location, flash: {key: 'entry.owner.saidCertified'}}
+  const form = formGroup(router, deps, {messages: 'entry.owner', back: () => requestsPath})
+  form('certify', {
+    postTo: `${one}/certification`,
+    load: (ctx: Ctx) => ownFile(ctx, deps),
+    run: (tx, {id}) => certifyFile(tx, id),
+    redirect: (_, {id}) => `${officialPath(id)}/owner`,
+    flash: 'entry.owner.saidCertified',
   })
   askRoutes(router, deps)
   router.get(requestsPath, (ctx) => showInbox(ctx as Ctx, deps))
-  formRoute(router, {
+  form('answer', {
     path: `${requestsPath}/:id/answer`,
-    show: (ctx, formState) => showAnswer(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {id} = await requestOf(ctx, deps)
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await answerCorrection(tx, id, ctx.state.body)
-        return requestsPath
-      })
-      return {location, flash: {key: 'entry.owner.saidAnswered'}}
-    },
+    load: (ctx: Ctx) => requestToAnswer(ctx, deps),
+    fields: answerFields,
+    version: ({version}) => version,
+    page: (row, t) => ({
+      title: t('entry.owner.answerTitle', {name: fullName(row)}),
+      above: [{label: t('entry.owner.inbox'), href: requestsPath}],
+      lead: `${aboutText(row.about, t)}${t('layout.colon')}${row.request}`,
+      verb: t('entry.owner.answerSubmit'),
+    }),
+    check: (_, __, ctx) => checkVersion(ctx),
+    run: (tx, {id}, input, {version}) => answerCorrection(tx, id, {...input, version}),
+    flash: 'entry.owner.saidAnswered',
   })
 }
 
@@ -90,13 +97,13 @@ async function itemsOf(ctx: Ctx, deps: Deps, rows: readonly RequestRow[]) {
   )
   const {ability} = ctx.state.caller
   const waiting = rows.filter(({state}) => state === 'waiting')
-  const held = await entriesHeld(
+  const existing = await entriesHeld(
     deps.db,
     waiting.flatMap(({entryId}) => entryId ?? []),
   )
   return rows.map((row) => {
     const answers = can(ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId})
-    const gone = row.entryId !== null && !held.has(row.entryId)
+    const gone = row.entryId !== null && !existing.has(row.entryId)
     return requestItem(row, {files: files.get(row.id) ?? [], answers, gone}, t)
   })
 }
@@ -108,16 +115,11 @@ async function showInbox(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'personnel/owner/index', requestsPage(await itemsOf(ctx, deps, rows), translatorFor(ctx)))
 }
 
-async function requestOf(ctx: Ctx, deps: Deps): Promise<RequestRow> {
+async function requestToAnswer(ctx: Ctx, deps: Deps): Promise<RequestRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await requestShown(deps.db, ctx.state.caller.ability, id) : undefined
+  const {ability, actor} = ctx.state.caller
+  const row = idPattern.test(id) ? await requestShown(deps.db, ability, id) : undefined
   if (!row) throw notFound()
-  return row
-}
-
-async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await requestOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId}))
-    throw forbidden()
-  show(ctx, deps, 'form', answerForm(row, formState, translatorFor(ctx)), formState.status)
+  if (can(ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId})) return row
+  throw row.officialId === actor.officialId ? forbidden('official.file.ownFile') : forbidden()
 }

@@ -3,7 +3,7 @@ import type {Message} from '#lib'
 import {rowAt} from '#lib/tables'
 import type {readingPanel} from '#services/imports'
 import type {JobProgress} from '#services/jobs'
-import {confirmButton, type FormState} from '#web'
+import {confirmButton, type FormModel} from '#web'
 import {describeProblems, describeUnanswered, rowsShown, sendListPage} from '../workbook/listed.page.ts'
 import {levelsName, positionsPath} from './position.ts'
 import {
@@ -19,7 +19,7 @@ import type {PositionImportTable} from './tables.ts'
 const above = (t: Translate) => ({label: t('position.many'), href: positionsPath})
 
 /** The form to send a workbook, with a guide to its columns. */
-export function sendPositionsPage(formState: FormState, t: Translate) {
+export function sendPositionsPage(form: FormModel, t: Translate) {
   const place = {
     title: t('positionImport.title'),
     above: [above(t)],
@@ -27,7 +27,7 @@ export function sendPositionsPage(formState: FormState, t: Translate) {
     action: positionImportsPath,
     back: positionsPath,
   }
-  return sendListPage(place, columns, (field) => t(`positionImport.column.${field}`), formState, t)
+  return sendListPage(place, columns, (field) => t(`positionImport.column.${field}`), form, t)
 }
 
 type Seen = {

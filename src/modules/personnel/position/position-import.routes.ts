@@ -1,20 +1,11 @@
-import {canSome, type Deps, transact} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {readingPanel, receiveTable, sentOf, versionSeen} from '#services/imports'
+import {readingPanel, sentOf, versionSeen} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type FormState,
-  formRoute,
-  queryOf,
-  type Routes,
-  sendWorkbook,
-  show,
-  translatorFor,
-} from '#web'
+import {type Ctx, formGroup, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {listFile} from '../workbook/listed.page.ts'
+import {receiving} from '../workbook/table-form.ts'
 import {planPositions} from './position-import.actions.ts'
 import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
 import {positionImports} from './position-import.store.ts'
@@ -23,10 +14,14 @@ import {positionsExample} from './position-import-example.ts'
 
 /** The pages to send a workbook of posts, look at its preview, and add the posts. */
 export function positionImportRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {messages: 'positionImport'})
+  form('send', {
     path: positionImportsPath,
-    show: async (ctx, formState) => showSend(ctx, deps, formState),
-    submit: (ctx) => receiveTable(ctx, deps, 'positions'),
+    load: requireKeep,
+    fields: {file: listFile},
+    view: 'personnel/listed/send',
+    model: (_, shown, ctx) => sendPositionsPage(shown.form, translatorFor(ctx)),
+    ...receiving(deps, 'positions'),
   })
   router.get(`${positionImportsPath}/example.xlsx`, async (ctx) => {
     requireKeep(ctx as Ctx)
@@ -34,21 +29,16 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
     sendWorkbook(ctx as Ctx, t('positionImport.exampleName'), await positionsExample(t))
   })
   router.get(`${positionImportsPath}/:id`, (ctx) => showImport(ctx as Ctx, deps))
-  actionRoute(router, `${positionImportsPath}/:id/application`, async (ctx) => ({
-    location: await transact(deps, callerOf(ctx), (tx) =>
-      planPositions(tx, String(ctx.params.id), versionSeen(ctx.state.body)),
-    ),
-    flash: {key: 'positionImport.said.planned'},
-  }))
+  form('application', {
+    postTo: `${positionImportsPath}/:id/application`,
+    run: (tx, _, __, {param, ctx}) => planPositions(tx, param('id'), versionSeen(ctx.state.body)),
+    redirect: (location) => location,
+    flash: 'positionImport.said.planned',
+  })
 }
 
 function requireKeep(ctx: Ctx): void {
   if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
-}
-
-function showSend(ctx: Ctx, deps: Deps, formState: FormState): void {
-  requireKeep(ctx)
-  show(ctx, deps, 'personnel/listed/send', sendPositionsPage(formState, translatorFor(ctx)), formState.status)
 }
 
 async function showImport(ctx: Ctx, deps: Deps): Promise<void> {

@@ -5,7 +5,9 @@ import {cleanCell, rowsNamed, type Table, type TableRow} from '#lib/tables'
 import {type Day, numberKey} from '#thai'
 import {zodProblems} from '#web/fields'
 import {type Columns, type RowProblem, rowProblems} from '../workbook/listed.ts'
-import {newPosition, type PositionInput, positionsPath} from './position.ts'
+import {rowSchema} from '../workbook/row-schema.ts'
+import {checkLevels, newPositionFields, type PositionInput} from './position.fields.ts'
+import {positionsPath} from './position.ts'
 import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts'
 
 export const positionImportsPath = `${positionsPath}/imports`
@@ -63,6 +65,8 @@ function givenIn({values}: TableRow<PostField>) {
   }
   return input
 }
+
+const newPosition = rowSchema(newPositionFields, checkLevels)
 
 /** Separates posts to add from rows with problems. If two rows have the same number, the second is wrong. */
 export function checkPositionRows(

@@ -2,6 +2,7 @@ import {assertUnchanged, can, differs, isDuplicate, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {visibleUnit} from '../unit/unit.store.ts'
+import type {PositionChange, PositionFreeze, PositionInput} from './position.fields.ts'
 import {
   beginPositions,
   holdingsOfPositions,
@@ -10,16 +11,7 @@ import {
   linkHolders,
   positions,
 } from './position.store.ts'
-import {
-  columnsOf,
-  dayProblem,
-  derivedOf,
-  type NewPosition,
-  type PositionChange,
-  type PositionFreeze,
-  type PositionInput,
-  positionRow,
-} from './position.ts'
+import {columnsOf, dayProblem, derivedOf, type NewPosition, positionRow} from './position.ts'
 import {postsNumbered} from './position-link.store.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 

@@ -1,34 +1,17 @@
-import type {z} from 'zod'
-import {can, canSome, type Deps, type Tx, transact} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {timelineFor} from '#services/history'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  isFetched,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {checkVersion} from '../fields.ts'
+import {personnelTypes} from '../official/official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {abolishPosition, changePosition, createPosition, freezePosition, releasePosition} from './position.actions.ts'
+import {changeFields, checkLevels, dayFields, newPositionFields} from './position.fields.ts'
 import {positionPage} from './position.page.ts'
 import {holdersOf, holdingsOfPositions, officialsNamed, positions, statesOf} from './position.store.ts'
-import {
-  newPosition,
-  positionAbolition,
-  positionChange,
-  positionFreeze,
-  positionPath,
-  positionsPath,
-} from './position.ts'
-import {changePositionPage, dayPage, type FormContext, newPositionPage} from './position-form.page.ts'
+import {positionPath, positionsPath} from './position.ts'
 import {positionFiltersPage, positionsPage} from './position-list.page.ts'
 import {countPositions, ministriesOf} from './position-list.store.ts'
 import {pageSize, readPlace} from './position-list.ts'
@@ -43,24 +26,88 @@ export function positionRoutes(router: Routes, deps: Deps): void {
   router.get(positionsPath, (ctx) => showPositions(ctx as Ctx, deps))
   router.get(`${positionsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
   router.get(`${positionsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${positionsPath}/new`,
-    action: positionsPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
-  })
+  positionFormRoutes(router, deps)
   router.get(one, (ctx) => showPosition(ctx as Ctx, deps))
-  changeRoute(router, deps, {verb: 'change', schema: positionChange, act: changePosition, page: changePositionPage})
-  const day = (verb: 'freeze' | 'release' | 'abolition') => (context: FormContext, row: PositionTable) =>
-    dayPage(context, row, verb)
-  changeRoute(router, deps, {verb: 'freeze', schema: positionFreeze, act: freezePosition, page: day('freeze')})
-  changeRoute(router, deps, {verb: 'release', schema: positionFreeze, act: releasePosition, page: day('release')})
-  changeRoute(router, deps, {
-    verb: 'abolition',
-    schema: positionAbolition,
-    act: abolishPosition,
-    page: day('abolition'),
+}
+
+function positionFormRoutes(router: Routes, deps: Deps): void {
+  const listCrumb = (t: Translate) => ({label: t('position.many'), href: positionsPath})
+  const texts = (name: string, t: Translate) => ({
+    title: t(`position.verb.${name}`),
+    verb: t(`position.verb.${name}Submit`),
   })
+  /** The open units in which the reader may keep posts, and the post's present one. */
+  async function unitWidget({state: {caller}}: Ctx, present: string | null) {
+    const units = [...(await directoryFor(deps.db, caller.ability)).values()].filter(
+      ({id, closedOn}) =>
+        id === present || (closedOn === null && can(caller.ability, 'edit', 'Position', {unitId: id})),
+    )
+    return {unitId: {options: units.map(({id, label}) => ({value: id, label}))}}
+  }
+  formGroup(router, deps, {messages: 'position', above: (_, t) => [listCrumb(t)]})('new', {
+    path: `${positionsPath}/new`,
+    postTo: positionsPath,
+    load(ctx: Ctx) {
+      if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
+    },
+    fields: newPositionFields,
+    widgets: (_, __, ctx) => unitWidget(ctx, null),
+    values: () => ({kind: personnelTypes[0]}),
+    page: (_, t) => ({...texts('new', t), lead: t('position.newLead')}),
+    check: checkLevels,
+    run: (tx, _, input) => createPosition(tx, input),
+    redirect: positionPath,
+    flash: 'position.said.created',
+    created: true,
+  })
+
+  const nameOf = ({number, title}: PositionTable) => `${number} ${title}`
+  const form = formGroup<PositionTable>(router, deps, {
+    messages: 'position',
+    flashOf: (name) => `position.said.${name}`,
+    async load(ctx) {
+      const row = await positionOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'edit', 'Position', row)) throw forbidden()
+      return row
+    },
+    above: (row, t) => [listCrumb(t), {label: nameOf(row), href: positionPath(row.id)}],
+  })
+  const change = (name: string) => ({
+    path: `${one}/${name}`,
+    requireOpen({abolishedOn}: PositionTable) {
+      if (abolishedOn !== null) throw conflict('position.problem.isAbolished')
+    },
+    version: ({version}: PositionTable) => version,
+    page: (row: PositionTable, t: Translate) => ({
+      ...texts(name, t),
+      lead: nameOf(row),
+      ...(name === 'abolition' && {grave: true as const}),
+    }),
+  })
+  form('change', {
+    ...change('change'),
+    fields: changeFields,
+    widgets: (row, _, ctx) => unitWidget(ctx, row.unitId),
+    values: (row) => row,
+    check: (input, _, ctx) => [
+      ...checkVersion(ctx, 'form.unreadable'),
+      ...checkLevels(input),
+      ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
+    ],
+    run: (tx, {id}, input, {version}) => changePosition(tx, id, {...input, version}),
+  })
+  for (const [name, act] of [
+    ['freeze', freezePosition],
+    ['release', releasePosition],
+    ['abolition', abolishPosition],
+  ] as const)
+    form(name, {
+      ...change(name),
+      fields: dayFields,
+      values: () => ({since: deps.clock.today()}),
+      check: (_, __, ctx) => checkVersion(ctx, 'form.unreadable'),
+      run: (tx, {id}, input, {version}) => act(tx, id, {...input, version}),
+    })
 }
 
 async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
@@ -113,7 +160,7 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await positionOf(ctx, deps)
   const holdings = (await holdingsOfPositions(deps.db, [row.id])).get(row.id) ?? []
   const ids = [...new Set(holdings.map(({officialId}) => officialId))]
-  const read = {
+  const details = {
     row,
     holders: (await holdersOf(deps.db, ability, [row.id])).get(row.id) ?? [],
     holdings,
@@ -122,53 +169,6 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
     directory: await directoryFor(deps.db, ability),
     history: await timelineFor(deps, caller, 'Position', row.id, lang),
   }
-  const model = positionPage(read, {ability, lang, today: deps.clock.today(), t: translatorFor(ctx)})
+  const model = positionPage(details, {ability, lang, today: deps.clock.today(), t: translatorFor(ctx)})
   show(ctx, deps, 'personnel/position/show', model)
-}
-
-async function contextOf(ctx: Ctx, deps: Deps, formState: FormState): Promise<FormContext> {
-  const {caller, lang} = ctx.state
-  const directory = await directoryFor(deps.db, caller.ability)
-  const mayKeep = (unitId: string) => can(caller.ability, 'edit', 'Position', {unitId})
-  return {formState, directory, mayKeep, today: deps.clock.today(), lang, t: translatorFor(ctx)}
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
-  show(ctx, deps, 'form', newPositionPage(await contextOf(ctx, deps, formState)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
-  const input = readForm(newPosition, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => positionPath(await createPosition(tx, input)))
-  return {location, flash: {key: 'position.said.created'}, created: true}
-}
-
-type Change<S extends z.ZodType> = {
-  verb: 'change' | 'freeze' | 'release' | 'abolition'
-  schema: S
-  act(tx: Tx, id: string, input: z.output<S>): Promise<void>
-  page(context: FormContext, row: PositionTable): Parameters<typeof show>[3]
-}
-
-function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, {verb, schema, act, page}: Change<S>): void {
-  formRoute(router, {
-    path: `${one}/${verb}`,
-    show: async (ctx, formState) => {
-      const row = await positionOf(ctx, deps)
-      if (!can(ctx.state.caller.ability, 'edit', 'Position', row)) throw forbidden()
-      if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
-      show(ctx, deps, 'form', page(await contextOf(ctx, deps, formState), row), formState.status)
-    },
-    submit: async (ctx) => {
-      const {id} = await positionOf(ctx, deps)
-      const input = readForm(schema, ctx.state.body)
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await act(tx, id, input)
-        return positionPath(id)
-      })
-      return {location, flash: {key: `position.said.${verb}`}}
-    },
-  })
 }

@@ -1,20 +1,8 @@
 // A numbered post (ตำแหน่งเลขที่). It exists independently of its holders.
-import {z} from 'zod'
+
 import type {Problem} from '#lib'
 import {arabicDigits, type Day, searchText, sortKey, ungrouped} from '#thai'
-import {
-  choice,
-  numberText,
-  optionalChoice,
-  optionalText,
-  optionalThaiDate,
-  problemAt,
-  requiredText,
-  thaiDate,
-  withCrossChecks,
-} from '#web/fields'
-import {civilServant, personnelTypes} from '../official/official.ts'
-import {levelBelongsTo, levelRank, positionLevels, positionTypes} from './position-level.ts'
+import {problemAt} from '#web/fields'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
 export const positionsPath = '/personnel/positions'
@@ -30,63 +18,6 @@ export type Administration = (typeof administrations)[number]
 /** `frozen`: the post is vacant and may not be filled for now. */
 export const occupancies = ['occupied', 'vacant', 'frozen'] as const
 export type Occupancy = (typeof occupancies)[number]
-
-const fields = {
-  number: numberText(60),
-  title: requiredText(255),
-  positionType: optionalChoice(positionTypes),
-  levelLow: optionalChoice(positionLevels),
-  levelHigh: optionalChoice(positionLevels),
-  unitId: requiredText(26),
-  ministry: requiredText(255),
-  department: requiredText(60),
-  administration: optionalChoice(administrations),
-  registerKeeper: optionalText(255),
-  payer: optionalText(255),
-}
-const kind = choice(personnelTypes)
-const version = z.coerce.number('form.unreadable').int()
-const reason = requiredText(255)
-
-/**
- * Types and levels are those of the Civil Service Act 2551, s.45 and s.46. A range goes from the lower to the higher
- * level.
- */
-function levelProblems(input: Partial<z.output<typeof bare>>): Problem[] {
-  const {kind, positionType: type, levelLow: low, levelHigh: high} = input
-  if (kind === undefined || type === undefined) return []
-  if (kind !== civilServant)
-    return type || low || high ? [problemAt('positionType', 'position.problem.noLevels', {kind})] : []
-  if (type === null) return [problemAt('positionType', 'form.choiceRequired')]
-  const problems = (['levelLow', 'levelHigh'] as const).flatMap((field) => {
-    const level = input[field]
-    return level && !levelBelongsTo(level, type) ? [problemAt(field, 'position.problem.otherType', {level, type})] : []
-  })
-  if (problems.length > 0 || !low || !high) return problems
-  return levelRank(type, low) > levelRank(type, high) ? [problemAt('levelHigh', 'position.problem.rangeBackward')] : []
-}
-
-const bare = z.object({kind, ...fields})
-
-export const newPosition = withCrossChecks(z.object({kind, ...fields, since: optionalThaiDate()}), levelProblems)
-
-/**
- * `change`: the values are new from a day on. `correction`: the old ones were a mistake. The kind of staff cannot be
- * changed.
- */
-export const positionChange = withCrossChecks(
-  z.object({kind, ...fields, manner: choice(['change', 'correction']), since: optionalThaiDate(), reason, version}),
-  (input) => [
-    ...levelProblems(input),
-    ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
-  ],
-)
-export const positionFreeze = z.object({since: thaiDate(), reason, version})
-export const positionAbolition = z.object({since: thaiDate(), reason, version})
-
-export type PositionInput = z.output<typeof bare>
-export type PositionChange = z.output<typeof positionChange>
-export type PositionFreeze = z.output<typeof positionFreeze>
 
 /** A change may not begin in the future or before the latest one. */
 export function dayProblem(since: Day, latest: Day | null, today: Day): Problem | null {
@@ -122,7 +53,10 @@ export const derivedOf = ({number, title}: Pick<PositionColumns, 'number' | 'tit
 
 export type NewPosition = Omit<PositionTable, 'id' | 'version'>
 
-export const positionRow = ({kind, ...input}: PositionInput, now: string): NewPosition => {
+export const positionRow = (
+  {kind, ...input}: Pick<PositionTable, 'kind'> & Omit<PositionColumns, 'frozen'>,
+  now: string,
+): NewPosition => {
   const columns = columnsOf({...input, frozen: 0})
   return {kind, ...columns, ...derivedOf(columns), abolishedOn: null, changedAt: now}
 }

@@ -1,124 +1,145 @@
-import type {z} from 'zod'
-import {type Action, can, canSome, type Deps, type Tx, transact} from '#core'
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {checkVersion} from '../fields.ts'
 import {closeUnit, moveUnit, openInside, openUnit, renameUnit} from './unit.actions.ts'
+import {namingFields, newUnitFields, placingFields, since} from './unit.fields.ts'
 import {allUnits, visibleUnit} from './unit.store.ts'
-import {newUnit, type Unit, unitClosure, unitMerger, unitNaming, unitPlacing, unitsPath} from './unit.ts'
-import {directoryOf} from './unit-directory.ts'
-import {closurePage, mergerPage, namingPage, newUnitPage, placingPage, type UnitFormContext} from './unit-form.page.ts'
+import {subtreeOf, type Unit, unitsPath} from './unit.ts'
+import {blockedBy, unitChangePage} from './unit-change.page.ts'
+import {type Directory, directoryOf} from './unit-directory.ts'
 import {unitImportRoutes} from './unit-import.routes.ts'
 import {mergeUnit} from './unit-merger.actions.ts'
 
+type Loaded = {unit: Unit; units: Unit[]; directory: Directory}
+
+const view = 'personnel/unit/form'
+const pathOf = (id: string) => `${unitsPath}/${id}`
+
+/** The open units of a province in tree order, as places for a unit. `without` and everything below it are left out. */
+function places(directory: Directory, provinceId: string, without: string | null = null) {
+  const units = [...directory.values()]
+  const own = without === null ? new Set<string>() : subtreeOf(units, without, 'belongs-to')
+  const open = units.filter((unit) => unit.provinceId === provinceId && unit.closedOn === null && !own.has(unit.id))
+  return {options: open.map((unit) => ({value: unit.id, label: unit.label}))}
+}
+
 /** The forms that change units, each at its own address. */
 export function unitFormRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: `${unitsPath}/new`,
-    action: unitsPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+  formGroup(router, deps, {messages: 'personnel.unit'})('new', {
+    path: pathOf('new'),
+    postTo: unitsPath,
+    async load({query, state: {caller, body}}: Ctx) {
+      if (!canSome(caller.ability, 'open', 'Unit')) throw forbidden()
+      const units = await allUnits(deps.db)
+      const mine = units.filter((unit) => unit.closedOn === null && can(caller.ability, 'open', 'Unit', unit))
+      const [first] = mine
+      if (!first) throw forbidden()
+      const parent = mine.find(({id}) => id === query.parent || id === body.parentId)
+      return {parent, provinceId: (parent ?? first).provinceId, directory: directoryOf(units)}
+    },
+    fields: newUnitFields,
+    widgets({directory, provinceId}) {
+      const above = places(directory, provinceId)
+      return {parentId: above, reportsToId: above}
+    },
+    values: ({parent}) => ({parentId: parent?.id, ministry: parent?.ministry, since: deps.clock.today()}),
+    view,
+    model({parent, directory}, shown, ctx) {
+      const t = translatorFor(ctx)
+      const texts = {title: t('personnel.unit.open'), submit: t('personnel.unit.openSubmit'), follows: []}
+      const back = parent ? pathOf(parent.id) : unitsPath
+      return unitChangePage({...texts, action: unitsPath, back}, {unit: null, directory}, shown, t)
+    },
+    run: async (tx, _, input) => ({id: await openUnit(tx, input), name: input.name}),
+    redirect: ({id}) => pathOf(id),
+    flash: ({name}) => ({key: 'personnel.unit.said.opened', values: {name}}),
+    created: true,
   })
   unitImportRoutes(router, deps)
-  changeRoute(router, deps, {
-    resource: 'naming',
-    action: 'rename',
-    schema: unitNaming,
-    act: renameUnit,
-    page: namingPage,
+  changeRoutes(router, deps)
+}
+
+function changeRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<Loaded>(router, deps, {
+    messages: 'personnel.unit',
+    flashOf: (name) => `personnel.unit.said.${name}`,
+    back: ({unit}) => pathOf(unit.id),
   })
-  changeRoute(router, deps, {
-    resource: 'placing',
-    action: 'move',
-    schema: unitPlacing,
-    act: moveUnit,
-    page: placingPage,
+  type Follows = (record: Loaded, t: Translate) => string[] | Promise<string[]>
+  const change = (name: string, action: Action<'Unit'>, follows: Follows = () => []) => ({
+    path: `${pathOf(':id')}/${name}`,
+    load: (ctx: Ctx) => loadUnit(ctx, deps, action),
+    requireOpen({unit}: Loaded) {
+      if (unit.closedOn !== null) throw forbidden()
+    },
+    version: ({unit}: Loaded) => unit.version,
+    view,
+    async model(record: Loaded, shown: ShownForm, ctx: Ctx) {
+      const t = translatorFor(ctx)
+      const back = pathOf(record.unit.id)
+      const texts = {title: t(`personnel.unit.verb.${action}`), submit: t(`personnel.unit.${action}Submit`)}
+      const place = {...texts, action: `${back}/${name}`, back, follows: await follows(record, t)}
+      return unitChangePage(place, record, shown, t)
+    },
+    check: (_: object, __: Loaded, ctx: Ctx) => checkVersion(ctx, 'form.unreadable'),
   })
-  changeRoute(router, deps, {
-    resource: 'merger',
-    action: 'merge',
-    schema: unitMerger,
-    act: mergeUnit,
-    page: async (context, unit, units) => mergerPage(context, unit, await openInside(deps.db, unit, units)),
+  form('naming', {
+    ...change('naming', 'rename'),
+    fields: namingFields,
+    values: ({unit}) => unit,
+    check: (input, _, ctx) => [
+      ...checkVersion(ctx, 'form.unreadable'),
+      ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
+    ],
+    run: (tx, {unit}, input, {version}) => renameUnit(tx, unit.id, {...input, version}),
   })
-  changeRoute(router, deps, {
-    resource: 'closure',
-    action: 'close',
-    schema: unitClosure,
-    act: closeUnit,
-    page: async (context, unit, units) => closurePage(context, unit, await openInside(deps.db, unit, units)),
+  form('placing', {
+    ...change('placing', 'move', (_, t) => [t('personnel.unit.moveFollows')]),
+    fields: placingFields,
+    widgets({unit, directory}) {
+      const above = places(directory, unit.provinceId, unit.id)
+      return {parentId: above, reportsToId: above}
+    },
+    values: ({unit: {parentId, reportsToId}}) => ({
+      parentId,
+      reportsToId: reportsToId === parentId ? null : reportsToId,
+    }),
+    run: (tx, {unit}, input, {version}) => moveUnit(tx, unit.id, {...input, version}),
+  })
+  form('merger', {
+    ...change('merger', 'merge', async ({unit, units}, t) => {
+      const inside = await openInside(deps.db, unit, units)
+      return [
+        t('personnel.unit.mergeFollowsPeople', {count: inside.people}),
+        t('personnel.unit.mergeFollowsPosts', {count: inside.posts}),
+        t('personnel.unit.mergeFollowsParts', {count: inside.units.length}),
+        t('personnel.unit.mergeFollowsClosed', {unit: unit.name}),
+      ]
+    }),
+    fields: {intoId: field.reference({label: 'personnel.unit.mergeInto'}), since},
+    widgets: ({unit, directory}) => ({intoId: places(directory, unit.provinceId, unit.id)}),
+    run: (tx, {unit}, input, {version}) => mergeUnit(tx, unit.id, {...input, version}),
+  })
+  const closure = change('closure', 'close', (_, t) => [t('personnel.unit.closeFollows')])
+  form('closure', {
+    ...closure,
+    fields: {since},
+    async model(record, shown, ctx) {
+      const blocked = blockedBy(record.unit, await openInside(deps.db, record.unit, record.units), translatorFor(ctx))
+      return {...(await closure.model(record, shown, ctx)), ...(blocked && {refused: null, blocked})}
+    },
+    run: (tx, {unit}, input, {version}) => closeUnit(tx, unit.id, {...input, version}),
   })
 }
 
-async function contextOf(ctx: Ctx, deps: Deps, formState: FormState) {
-  const units = await allUnits(deps.db)
-  const context: UnitFormContext = {
-    formState,
-    directory: directoryOf(units),
-    today: deps.clock.today(),
-    lang: ctx.state.lang,
-    t: translatorFor(ctx),
-  }
-  return {context, units}
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+async function loadUnit(ctx: Ctx, {db}: Deps, action: Action<'Unit'>): Promise<Loaded> {
   const {ability} = ctx.state.caller
-  if (!canSome(ability, 'open', 'Unit')) throw forbidden()
-  const {context, units} = await contextOf(ctx, deps, formState)
-  const mine = units.filter((unit) => unit.closedOn === null && can(ability, 'open', 'Unit', unit))
-  const [first] = mine
-  if (!first) throw forbidden()
-  const parent = mine.find(({id}) => id === ctx.query.parent || id === formState.values?.parentId) ?? null
-  const provinceId = (parent ?? first).provinceId
-  show(ctx, deps, 'personnel/unit/form', newUnitPage(context, parent, provinceId), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const input = readForm(newUnit, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => `${unitsPath}/${await openUnit(tx, input)}`)
-  return {location, flash: {key: 'personnel.unit.said.opened', values: {name: input.name}}, created: true}
-}
-
-type UnitChange<S extends z.ZodType> = {
-  resource: string
-  action: Action<'Unit'>
-  schema: S
-  act(tx: Tx, id: string, input: z.output<S>): Promise<void>
-  page(context: UnitFormContext, unit: Unit, units: readonly Unit[]): object | Promise<object>
-}
-
-function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, change: UnitChange<S>): void {
-  formRoute(router, {
-    path: `${unitsPath}/:id/${change.resource}`,
-    show: async (ctx, formState) => {
-      const unit = await unitFor(ctx, deps, change.action)
-      const {context, units} = await contextOf(ctx, deps, formState)
-      const model = await change.page(context, unit, units)
-      show(ctx, deps, 'personnel/unit/form', model as Parameters<typeof show>[3], formState.status)
-    },
-    submit: async (ctx) => {
-      const id = idOf(ctx)
-      const input = readForm(change.schema, ctx.state.body)
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await change.act(tx, id, input)
-        return `${unitsPath}/${id}`
-      })
-      return {location, flash: {key: `personnel.unit.said.${change.resource}`}}
-    },
-  })
-}
-
-function idOf(ctx: Ctx): string {
   const id = String(ctx.params.id)
-  if (!idPattern.test(id)) throw notFound()
-  return id
-}
-
-async function unitFor(ctx: Ctx, deps: Deps, action: Action<'Unit'>): Promise<Unit> {
-  const {ability} = ctx.state.caller
-  const unit = await visibleUnit(deps.db, ability, idOf(ctx))
+  const unit = idPattern.test(id) ? await visibleUnit(db, ability, id) : undefined
   if (!unit) throw notFound()
-  if (!can(ability, action, 'Unit', unit) || unit.closedOn !== null) throw forbidden()
-  return unit
+  if (!can(ability, action, 'Unit', unit)) throw forbidden()
+  const units = await allUnits(db)
+  return {unit, units, directory: directoryOf(units)}
 }

@@ -4,16 +4,9 @@ import {renewAbilities} from '#services/accounts'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {countPostsIn} from '../position/position-merger.store.ts'
+import type {NewUnit, UnitNaming, UnitPlacing} from './unit.fields.ts'
 import {allUnits, insertUnits, lockProvince, peopleIn, unitRows, visibleUnit} from './unit.store.ts'
-import {
-  dayProblem,
-  type NewUnit,
-  nameTaken,
-  placeProblems,
-  type Unit,
-  type UnitNaming,
-  type UnitPlacing,
-} from './unit.ts'
+import {dayProblem, nameTaken, placeProblems, type Unit} from './unit.ts'
 import {changeUnit, loadUnit, requirePlace, unlessAbbreviationTaken} from './unit-change.actions.ts'
 
 /** Opens a unit under another. @returns its id @throws Refusal forbidden; invalid with all problems */

@@ -1,10 +1,6 @@
-// A unit is an office, group or district of the province. It has a place in each of two trees.
-import {z} from 'zod'
 import type {Message, Problem} from '#lib'
 import type {Day} from '#thai'
-import {choice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
 import type {UnitStateTable, UnitTable} from '../tables.ts'
-import {unitKinds} from './unit-kind.ts'
 
 export const unitsPath = '/personnel/units'
 
@@ -40,30 +36,6 @@ export type UnitState = Pick<
   'name' | 'abbreviation' | 'parentId' | 'reportsToId' | 'ministry' | 'kind' | 'closed' | 'mergedIntoId'
 >
 
-const naming = {name: requiredText(255), abbreviation: optionalText(255), ministry: requiredText(255)}
-const placing = {parentId: requiredText(26), reportsToId: optionalText(26)}
-const version = z.coerce.number('form.unreadable').int()
-
-/** Provinces cannot be opened by hand, because they come with their table of units. */
-export const kindsToOpen = unitKinds.filter((kind) => kind !== 'province')
-
-export const newUnit = z.object({...naming, ...placing, kind: choice(kindsToOpen), since: thaiDate()})
-export const unitPlacing = z.object({...placing, since: thaiDate(), version})
-export const unitMerger = z.object({intoId: requiredText(26), since: thaiDate(), version})
-export const unitClosure = z.object({since: thaiDate(), version})
-
-/** `change`: the unit has a new name from a day on. `correction`: the old name was a mistake. */
-export const unitNaming = z
-  .object({...naming, manner: choice(['change', 'correction']), since: optionalThaiDate(), version})
-  .refine(({manner, since}) => manner !== 'change' || since !== null, {
-    path: ['since'],
-    message: 'form.required',
-    when: () => true,
-  })
-
-export type NewUnit = z.output<typeof newUnit>
-export type UnitNaming = z.output<typeof unitNaming>
-export type UnitPlacing = z.output<typeof unitPlacing>
 type Place = Pick<UnitState, 'parentId' | 'reportsToId'>
 
 /**

@@ -1,10 +1,11 @@
 // The two pages for a list in a workbook: the form to send it, and the preview of its rows.
 
 import type {Translate} from '#core'
-import {newId} from '#lib'
-import {tableField} from '#services/imports'
-import {type Crumb, type FormState, formModel} from '#web'
+import {tableUpload} from '#services/imports'
+import type {Crumb, FormModel} from '#web'
 import {type Columns, mostRows, type RowProblem} from './listed.ts'
+
+export const listFile = tableUpload('listed.file', mostRows)
 
 type SendPlace = {title: string; above: Crumb[]; lead: string; action: string; back: string}
 
@@ -13,7 +14,7 @@ export function sendListPage<F extends string>(
   {above, ...place}: SendPlace,
   {headings, required}: Columns<F>,
   means: (field: F) => string,
-  formState: FormState,
+  form: FormModel,
   t: Translate,
 ) {
   const fields = Object.keys(headings) as F[]
@@ -26,7 +27,7 @@ export function sendListPage<F extends string>(
       need: t(required.includes(field) ? 'listed.needed' : 'listed.optional'),
       means: means(field),
     })),
-    form: formModel({fields: [tableField('listed.file', mostRows)], submission: newId()}, {}, formState.problems, t),
+    form,
   }
 }
 

@@ -1,12 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {transact} from '#core'
-import {clockOn, Refusal} from '#lib'
+import {clockOn, invalid, Refusal} from '#lib'
 import {correctEntry, endEntry, recordEntry, removeEntry} from '#modules/personnel/entry/entry.actions.ts'
+import {fieldsOfKind} from '#modules/personnel/entry/entry.fields.ts'
 import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
 import {endOfDay, entriesOn} from '#modules/personnel/entry/entry.ts'
+import {checkEntry, entryInput} from '#modules/personnel/entry/entry-input.ts'
 import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {addDays, type Day} from '#thai'
+import {field, parseFields} from '#web'
 import {testDay, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {runs} from '../../../support/database.ts'
@@ -109,6 +112,8 @@ type At = {
   now: () => Day
 }
 
+const unasked = field.date({optional: true})
+
 async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at: At): Promise<void> {
   const {deps, caller, officialId, ledger, now} = at
   const holding = ledger.filter(({until}) => until === null)
@@ -118,9 +123,15 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
   const place = {officialId, kind: entryKind(kind) as EntryKind}
   const from = day(each.from)
   const to = each.to === null || kind === 'belonging' ? null : day(each.to)
-  const sent = (body: Record<string, string>) => ({body, uploads: [], keys: deps.keys})
+  function sent(body: Record<string, string>) {
+    const {validFrom, validTo, details} = fieldsOfKind(place.kind)
+    const typed = parseFields({details, validFrom: validFrom ?? unasked, validTo: validTo ?? unasked}, body)
+    const problems = checkEntry(place.kind, typed, {birthDate: '1900-01-01', today: now()})
+    if (problems.length > 0) throw invalid(problems)
+    return {input: entryInput(place.kind, typed), uploads: [], keys: deps.keys}
+  }
   const version = async (entryId: string) =>
-    String(
+    Number(
       (await entriesOf(deps.db, officialId, [kind])).find((row) => row.entryId === entryId && !row.supersededAt)
         ?.version,
     )
@@ -136,10 +147,10 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
     const params = {version: await version(target.id), reason: 'ตรวจพบภายหลัง'}
     if (each.do === 'remove') await transact(deps, caller, (tx) => removeEntry(tx, place, target.id, params))
     else if (each.do === 'end')
-      await transact(deps, caller, (tx) => endEntry(tx, place, target.id, {...params, validTo: thai(day(each.to))}))
+      await transact(deps, caller, (tx) => endEntry(tx, place, target.id, {...params, validTo: day(each.to)}))
     else
       await transact(deps, caller, (tx) =>
-        correctEntry(tx, place, target.id, sent({...bodyOf(kind, from, to, each.word), ...params})),
+        correctEntry(tx, place, target.id, {...sent(bodyOf(kind, from, to, each.word)), ...params}),
       )
     target.until = now()
     if (each.do === 'end') ledger.push({...target, to: day(each.to), known: now(), until: null})

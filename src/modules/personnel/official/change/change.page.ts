@@ -2,23 +2,21 @@
 // typed.
 
 import {type Ability, can, type Translate, translator} from '#core'
-import {newId} from '#lib'
 import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
-import {type FieldDefinition, type FormState, type FormValues, formModel} from '#web'
+import type {FormModel, FormState, FormValues, ShownForm} from '#web'
 import {type Asks, answering} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
-import {civilServant, officialPath, officialsPath} from '../official.ts'
+import {officialPath, officialsPath} from '../official.ts'
 import {loggedFields} from '../official-correction.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {atWork} from '../official-status.ts'
-import {confirmationFields} from '../unusual.ts'
-import {correctionSections, newSections, type Section} from './form.page.ts'
+import {confirmingIfAsked} from '../unusual.fields.ts'
 import {readOfficialForm} from './form.ts'
+import {correctionSections, newSections, type Section} from './official.fields.ts'
 
 export type FormContext = {ability: Ability; directory: Directory; lang: Lang; today: string}
 
 /** The open units within the person's reach, and the official's present one. */
-function unitChoices({ability, directory}: FormContext, stored: string | null) {
+export function unitChoices({ability, directory}: FormContext, stored: string | null) {
   return [...directory.values()]
     .filter(
       ({id, closedOn}) => id === stored || (closedOn === null && can(ability, 'create', 'Official', {unitId: id})),
@@ -26,12 +24,9 @@ function unitChoices({ability, directory}: FormContext, stored: string | null) {
     .map(({id, label}) => ({value: id, label}))
 }
 
-export function newOfficialPage(context: FormContext, formState: FormState) {
-  const t = translator(context.lang)
+export function newOfficialPage(lang: Lang, {form, state: formState}: ShownForm) {
+  const t = translator(lang)
   const title = t('official.new.title')
-  const units = unitChoices(context, null)
-  const only = units.length === 1 ? units[0]?.value : ''
-  const values = formState.values ?? {personnelType: civilServant, status: atWork, unitId: only ?? ''}
   return {
     title,
     crumbs: [
@@ -44,7 +39,7 @@ export function newOfficialPage(context: FormContext, formState: FormState) {
     submit: t('official.new.submit'),
     refused: noticeOf(formState, t),
     difference: null,
-    ...formParts(newSections(units), values, formState, {}, t),
+    ...formParts(newSections, form, formState, t),
   }
 }
 
@@ -53,7 +48,7 @@ export type Meanwhile = {who: string; at: string} | null
 export function correctionPage(
   row: OfficialRow,
   context: FormContext & {maskedId: string | null; meanwhile: Meanwhile; asks: Asks | null},
-  formState: FormState,
+  {form, state: formState}: ShownForm,
 ) {
   const {lang, maskedId, asks} = context
   const t = translator(lang)
@@ -75,10 +70,9 @@ export function correctionPage(
     refused: isConflict ? null : noticeOf(formState, t),
     difference: isConflict ? differenceOf(row, formState, context, t) : null,
     ...formParts(
-      correctionSections(unitChoices(context, row.unitId), t),
-      formState.values ?? {...storedValues(row, lang), ...asks?.values},
+      correctionSections,
+      {...form, version: isConflict ? row.version : versionOf(formState, row)},
       formState,
-      {version: isConflict ? row.version : versionOf(formState, row)},
       t,
     ),
   }
@@ -93,36 +87,25 @@ const versionOf = ({values}: FormState, row: OfficialRow): number => {
   return Number.isInteger(seen) ? seen : row.version
 }
 
-function formParts(
-  usual: Section[],
-  values: FormValues,
-  formState: FormState,
-  version: {version?: number},
-  t: Translate,
-) {
-  const {problems} = formState
-  const confirming = confirmationFields(formState)
-  const sections = confirming.length > 0 ? [...usual, {name: 'unusual', fields: confirming}] : usual
-  const fields = sections.flatMap((section) => [...section.fields, ...(section.manner ?? [])])
-  const form = formModel({fields, submission: newId(), ...version}, values, problems, t)
-  const modelsOf = (some: FieldDefinition[]) => some.map(({name}) => form.fields[name])
+function formParts(sections: Section[], whole: FormModel, formState: FormState, t: Translate) {
+  const form = confirmingIfAsked(whole, formState)
+  const modelsOf = (fields: object) => form.list.filter(({name}) => name in fields)
   return {
     form,
-    sections: sections.map(({name, fields, manner, folded}) => ({
-      name,
-      title: t(`official.section.${name}`),
-      hint: folded ? t('official.section.civilOnly') : null,
-      fields: modelsOf(fields),
-      manner: manner ? modelsOf(manner) : null,
-      folded: folded ?? false,
-      open: fields.some((field) => isFilled(values[field.name]) || problems.some((one) => one.field === field.name)),
-    })),
+    sections: sections
+      .map(({name, fields, manner, folded}) => ({
+        name,
+        title: t(`official.section.${name}`),
+        hint: folded ? t('official.section.civilOnly') : null,
+        fields: modelsOf(fields),
+        manner: manner ? modelsOf(manner) : null,
+        folded: folded ?? false,
+        // no evaluations count as an empty field
+        open: modelsOf(fields).some(({value, error}) => (value !== '' && value !== '0') || error !== null),
+      }))
+      .filter(({fields}) => fields.length > 0),
   }
 }
-
-/** No evaluations count as an empty field. */
-const isFilled = (value: FormValues[string]): boolean =>
-  value !== undefined && value !== null && value !== '' && value !== '0'
 
 const noticeOf = ({refused}: FormState, t: Translate) =>
   refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: []} : null

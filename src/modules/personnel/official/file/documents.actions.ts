@@ -11,9 +11,8 @@ import {documentSubject} from './read-file.ts'
 const kinds = ['pdf', 'jpg', 'png'] as const
 
 /** @throws Refusal not-found, forbidden; invalid when the file is missing, too large or of another kind */
-export async function attachDocument(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, uploads: Upload[]) {
+export async function attachDocument(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, upload: Upload | null) {
   const row = await correctable(tx, id)
-  const upload = uploads.find(({field}) => field === 'document')
   if (!upload) throw invalidField('document', 'official.document.missing')
   const {name, bytes} = upload
   await storeFile(tx, {

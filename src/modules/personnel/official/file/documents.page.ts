@@ -3,17 +3,17 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {confirmButton, type FieldDefinition, type FormState, formModel} from '#web'
+import {confirmButton, type FormState, formModel} from '#web'
 import {officialPath} from '../official.ts'
 import type {OfficialFile} from './read-file.ts'
 
-const paper: FieldDefinition = {
-  name: 'document',
+/** The form is on the file's page even when that was not opened for it, so the page makes its model itself. */
+export const documentWidget = {
   kind: 'file',
   label: 'official.document.file',
   help: 'official.document.help',
   accept: acceptedFiles(['pdf', 'jpg', 'png']),
-}
+} as const
 
 export function documentsOf(
   {row, documents}: OfficialFile,
@@ -29,7 +29,14 @@ export function documentsOf(
       removal: keeps ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
     })),
     action,
-    form: keeps ? formModel({fields: [paper], submission: newId()}, {}, formState?.problems ?? [], t) : null,
+    form: keeps
+      ? formModel(
+          {fields: [{name: 'document', ...documentWidget}], submission: newId()},
+          {},
+          formState?.problems ?? [],
+          t,
+        )
+      : null,
     open: formState !== undefined,
   }
 }

@@ -1,52 +1,116 @@
-import {canSome, type Deps, type Tx, transact} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, show} from '#web'
 import {withEducation} from '../../entry/education.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
-import {correctionPage, newOfficialPage} from '../change/index.ts'
+import {
+  correctionPage,
+  correctionSections,
+  fieldsOf,
+  newOfficialPage,
+  newSections,
+  storedValues,
+  unitChoices,
+} from '../change/index.ts'
 import {withdraw} from '../forthcoming/index.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {correctOfficial, createOfficial, requireCorrect, revealNationalId} from '../official.actions.ts'
-import {officialPath, officialsPath} from '../official.ts'
+import {civilServant, officialPath, officialsPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
+import {atWork} from '../official-status.ts'
 import {attachDocument, removeDocument} from './documents.actions.ts'
+import {documentWidget} from './documents.page.ts'
 import {officialPage, officialPageThen, type Shown} from './file.page.ts'
 import {maskedIdOf, readOfficialFile, readOfficialSummary} from './read-file.ts'
 import {noteFileViewed} from './viewing.actions.ts'
 
 const one = `${officialsPath}/:id`
+const fileView = 'personnel/official/show'
 
 /** The pages of one official. Register them after those of the list, because `:id` matches any word. */
 export function officialFileRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'official'})('new', {
     path: `${officialsPath}/new`,
-    action: officialsPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: officialsPath,
+    load(ctx: Ctx) {
+      if (!canSome(ctx.state.caller.ability, 'create', 'Official')) throw forbidden()
+    },
+    fields: fieldsOf(newSections),
+    widgets: async (_, __, ctx) => ({unitId: {options: unitChoices(await contextOf(ctx, deps), null)}}),
+    async values(_, ctx) {
+      const units = unitChoices(await contextOf(ctx, deps), null)
+      return {personnelType: civilServant, status: atWork, unitId: units.length === 1 ? units[0]?.value : ''}
+    },
+    view: 'personnel/official/form',
+    model: (_, shown, ctx) => newOfficialPage(ctx.state.lang, shown),
+    run: (tx, _, __, {ctx}) => createOfficial(tx, deps.keys, ctx.state.body),
+    redirect: officialPath,
+    flash: 'official.said.created',
+    created: true,
   })
   router.get(one, async (ctx) => showFile(ctx as Ctx, deps, await officialOf(ctx as Ctx, deps)))
-  formRoute(router, {
+
+  const form = formGroup<OfficialRow>(router, deps, {
+    messages: 'official',
+    flashOf: (name) => `official.said.${name}`,
+    load: (ctx) => officialOf(ctx, deps),
+    back: ({id}) => officialPath(id),
+  })
+  const withDegree = async (row: OfficialRow) => (await withEducation(deps.db, [row]))[0] ?? row
+  form('corrected', {
     path: `${one}/correction`,
-    show: (ctx, formState) => showCorrection(ctx, deps, formState),
-    submit: (ctx) => submitCorrection(ctx, deps),
+    async load(ctx: Ctx) {
+      const row = await officialOf(ctx, deps)
+      requireCorrect(ctx.state.caller, row)
+      return row
+    },
+    fields: fieldsOf(correctionSections),
+    widgets: async (row, _, ctx) => ({unitId: {options: unitChoices(await contextOf(ctx, deps), row.unitId)}}),
+    values: async (row, ctx) => ({
+      ...storedValues(await withDegree(row), ctx.state.lang),
+      ...(await asksOf(ctx, deps, row.id))?.values,
+    }),
+    view: 'personnel/official/form',
+    async model(row, shown, ctx) {
+      const {caller, lang} = ctx.state
+      await noteFileViewed(deps, caller, row)
+      const history = shown.state.refused ? await timelineFor(deps, caller, 'Official', row.id, lang) : null
+      const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
+      const asks = await asksOf(ctx, deps, row.id)
+      const context = {...(await contextOf(ctx, deps)), maskedId: maskedIdOf(deps, row), meanwhile, asks}
+      return correctionPage(await withDegree(row), context, shown)
+    },
+    async run(tx, {id}, _, {ctx}) {
+      await correctOfficial(tx, deps.keys, id, ctx.state.body)
+      return answerByCorrection(tx, id, answerOf(ctx))
+    },
+    flash: (answers) => (answers ? 'entry.owner.saidCorrected' : 'official.said.corrected'),
   })
-  actionRoute(router, `${one}/revelation`, (ctx) => reveal(ctx, deps))
-  actionRoute(router, `${one}/forthcoming/:row/withdrawal`, (ctx) =>
-    change(ctx, deps, 'official.said.withdrawn', (tx, id) => withdraw(tx, id, String(ctx.params.row))),
-  )
-  formRoute(router, {
+  form('revealed', {
+    postTo: `${one}/revelation`,
+    run: (tx, {id}) => revealNationalId(tx, deps.keys, id),
+    // this is the only page that shows the national id
+    respond: (revealed, row, ctx) => showFile(ctx, deps, row, {revealed}),
+  })
+  form('withdrawn', {
+    postTo: `${one}/forthcoming/:row/withdrawal`,
+    run: (tx, {id}, _, {param}) => withdraw(tx, id, param('row')),
+  })
+  form('attached', {
     path: `${one}/documents`,
-    show: async (ctx, upload) => showFile(ctx, deps, await officialOf(ctx, deps), {upload}, upload.status),
-    submit: (ctx) =>
-      change(ctx, deps, 'official.said.attached', (tx, id) => attachDocument(tx, deps, id, ctx.state.uploads)),
+    fields: {document: field.custom(documentWidget, field.file({optional: true}).schema)},
+    view: fileView,
+    model: (row, {state}, ctx) => filePage(ctx, deps, row, {upload: state}),
+    run: (tx, {id}, {document}) => attachDocument(tx, deps, id, document),
   })
-  actionRoute(router, `${one}/documents/:file/removal`, (ctx) =>
-    change(ctx, deps, 'official.said.removed', (tx, id) => removeDocument(tx, id, String(ctx.params.file))),
-  )
+  form('removed', {
+    postTo: `${one}/documents/:file/removal`,
+    run: (tx, {id}, _, {param}) => removeDocument(tx, id, param('file')),
+  })
 }
 
 /** The official at this address, if this reader may see him. @throws Refusal not-found */
@@ -57,7 +121,10 @@ async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   return row
 }
 
-async function showFile(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {}, status = 200): Promise<void> {
+const showFile = async (ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {}) =>
+  show(ctx, deps, fileView, await filePage(ctx, deps, row, shown))
+
+async function filePage(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown) {
   const {caller, lang} = ctx.state
   const reader = {caller, lang, today: deps.clock.today()}
   const params = readMoment(queryOf(ctx), reader.today)
@@ -67,72 +134,11 @@ async function showFile(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {
       ? officialPageThen(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, params)
       : officialPage(await readOfficialFile(deps, caller, row, lang), reader, params, shown)
   const [page] = await Promise.all([pageOf(), noteFileViewed(deps, caller, row)])
-  show(ctx, deps, 'personnel/official/show', page, status)
+  return page
 }
 
 async function contextOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const directory = await directoryFor(deps.db, ability)
   return {ability, directory, lang: ctx.state.lang, today: deps.clock.today()}
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!canSome(ctx.state.caller.ability, 'create', 'Official')) throw forbidden()
-  show(ctx, deps, 'personnel/official/form', newOfficialPage(await contextOf(ctx, deps), formState), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    officialPath(await createOfficial(tx, deps.keys, ctx.state.body)),
-  )
-  return {location, flash: {key: 'official.said.created'}, created: true}
-}
-
-async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {caller, lang} = ctx.state
-  const row = await officialOf(ctx, deps)
-  requireCorrect(caller, row)
-  await noteFileViewed(deps, caller, row)
-  const history = formState.refused ? await timelineFor(deps, caller, 'Official', row.id, lang) : null
-  const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
-  const asks = await asksOf(ctx, deps, row.id)
-  const context = {...(await contextOf(ctx, deps)), maskedId: maskedIdOf(deps, row), meanwhile, asks}
-  const [shown = row] = await withEducation(deps.db, [row])
-  show(ctx, deps, 'personnel/official/form', correctionPage(shown, context, formState), formState.status)
-}
-
-async function submitCorrection(ctx: Ctx, deps: Deps): Promise<Done> {
-  let answers = false
-  const done = await change(ctx, deps, 'official.said.corrected', async (tx, id) => {
-    await correctOfficial(tx, deps.keys, id, ctx.state.body)
-    answers = await answerByCorrection(tx, id, answerOf(ctx))
-  })
-  return answers ? {...done, flash: {key: 'entry.owner.saidCorrected'}} : done
-}
-
-type Change = (tx: Tx, id: string) => Promise<void>
-
-/** Changes the official at this address, and returns to his file. */
-async function change(ctx: Ctx, deps: Deps, flashKey: string, act: Change): Promise<Done> {
-  const row = await officialOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, row.id)
-    return officialPath(row.id)
-  })
-  return {location, flash: {key: flashKey}}
-}
-
-/**
- * Answers with the only page that shows the national id. If the form is sent again, it leads to the file without the
- * id.
- */
-async function reveal(ctx: Ctx, deps: Deps): Promise<null> {
-  const row = await officialOf(ctx, deps)
-  let revealed: string | undefined
-  await transact(deps, callerOf(ctx), async (tx) => {
-    revealed = await revealNationalId(tx, deps.keys, row.id)
-    return officialPath(row.id)
-  })
-  if (revealed !== undefined) await showFile(ctx, deps, row, {revealed})
-  return null
 }

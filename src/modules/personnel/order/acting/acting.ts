@@ -1,10 +1,11 @@
 // Orders by which somebody acts for another: in a vacant position, for a head who is away, or on delegated authority.
-import {z} from 'zod'
-import {type MandateKind, type Office, offices, type Translate} from '#core'
+
+import type {MandateKind, Office, Translate} from '#core'
 import type {Message} from '#lib'
 import {addDays, type Day} from '#thai'
-import {answer, choice, choices, optionalBaht, optionalThaiDate, requiredText} from '#web/fields'
+import type {Input} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
+import type {actingFields} from '../line/line.fields.ts'
 import {type NewLine, openLine} from '../line/line.ts'
 import type {OrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
@@ -28,23 +29,7 @@ export type Power = {
   agencies: string[]
 }
 
-/** Reads the form of an acting line. `matters` are all kinds of paper there are. */
-export const actingLine = (matters: readonly string[]) =>
-  z.object({
-    officialId: requiredText(26),
-    toUnitId: requiredText(26),
-    office: choice(offices),
-    position: requiredText(200),
-    untilOn: optionalThaiDate(),
-    matters: choices(matters),
-    limit: optionalBaht(),
-    agencies: z
-      .union([z.string(), z.array(z.string())])
-      .nullish()
-      .transform((given) => [given ?? []].flat().filter(Boolean)),
-    consent: answer(),
-  })
-export type ActingLine = z.output<ReturnType<typeof actingLine>>
+export type ActingLine = Input<ReturnType<typeof actingFields>>
 
 /** Turns it into a line like those of other orders, with the power in its details. */
 export const lineOfActing = ({

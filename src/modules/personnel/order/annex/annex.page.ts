@@ -2,14 +2,14 @@ import type {Translate} from '#core'
 import {rowAt} from '#lib/tables'
 import type {ShownFile} from '#services/files'
 import type {readingPanel} from '#services/imports'
-import {confirmButton, type FormState} from '#web'
+import {confirmButton, type FormModel} from '#web'
 import {postName} from '../../official/official.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {describeProblems, describeUnanswered, rowsShown, sendListPage} from '../../workbook/listed.page.ts'
 import type {Columns} from '../../workbook/listed.ts'
 import {warningText} from '../line/line.warnings.ts'
 import {orderPath} from '../order.ts'
-import {above} from '../order-form.page.ts'
+import {above} from '../order-forms.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import type {CheckedAnnex, TakenRow} from './annex.actions.ts'
@@ -19,7 +19,7 @@ import {type AnnexField, annexesPath} from './annex.ts'
 export function sendAnnexPage(
   order: OrderTable,
   {columns, files}: {columns: Columns<AnnexField>; files: readonly ShownFile[]},
-  formState: FormState,
+  form: FormModel,
   t: Translate,
 ) {
   const action = annexesPath(order.id)
@@ -31,7 +31,7 @@ export function sendAnnexPage(
     back: orderPath(order.id),
   }
   const sent = files.map((file) => ({...file, href: `${action}/${file.id}`})).reverse()
-  return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), formState, t), sent}
+  return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), form, t), sent}
 }
 
 type Seen = {

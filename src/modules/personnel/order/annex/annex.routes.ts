@@ -1,27 +1,18 @@
 // The annex of a draft from a workbook: it is sent and checked, its good rows are added to the draft, and the others
 // are returned with the reasons.
 
-import {type Deps, recordSeen, transact} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesFor} from '#services/files'
-import {readingPanel, receiveTable, refusedWorkbook, sentOf, storedTable, tableIn, versionSeen} from '#services/imports'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  queryOf,
-  type Routes,
-  sendWorkbook,
-  show,
-  translatorFor,
-} from '#web'
+import {readingPanel, refusedWorkbook, sentOf, storedTable, tableIn, versionSeen} from '#services/imports'
+import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {directoryFor} from '../../unit/unit-directory.ts'
-import {draftSeen} from '../order.routes.ts'
+import {listFile} from '../../workbook/listed.page.ts'
+import {receiving} from '../../workbook/table-form.ts'
 import {orders} from '../order.store.ts'
-import {orderPath, ordersPath} from '../order.ts'
+import {ordersPath} from '../order.ts'
+import {drafted, orderForms, requireDraft} from '../order-forms.ts'
+import type {OrderTable} from '../tables.ts'
 import {annexSubject, checkAnnex, columnsOf, formOf, takeAnnex, versionOf} from './annex.actions.ts'
 import {annexPage, sendAnnexPage} from './annex.page.ts'
 import {annexExample} from './example.ts'
@@ -29,26 +20,40 @@ import {annexExample} from './example.ts'
 const annexes = `${ordersPath}/:id/annexes`
 
 export function annexRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = orderForms(router, deps)
+  form('annex', {
     path: annexes,
-    show: (ctx, formState) => showSend(ctx, deps, formState),
-    submit: (ctx) => receiveTable(ctx, deps, 'annex', {orderId: String(ctx.params.id)}),
+    fields: {file: listFile},
+    view: 'personnel/order/annexes',
+    async model(order, shown, ctx) {
+      // also after a refused POST, because this page cannot show the reason and has nothing typed to keep
+      requireDraft(order)
+      const t = translatorFor(ctx)
+      const files = await filesFor(deps, annexSubject, order.id, t)
+      return sendAnnexPage(order, {columns: await columnsOf(deps.db, order), files}, shown.form, t)
+    },
+    ...receiving(deps, 'annex', ({id}: OrderTable) => ({orderId: id})),
   })
   router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx as Ctx, deps))
   router.get(`${annexes}/:annex`, (ctx) => showAnnex(ctx as Ctx, deps))
   router.get(`${annexes}/:annex/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, deps))
-  actionRoute(router, `${annexes}/:annex/application`, (ctx) => submitAnnex(ctx, deps))
-}
-
-async function showSend(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const order = await draftSeen(ctx, deps)
-  const t = translatorFor(ctx)
-  const read = {columns: await columnsOf(deps.db, order), files: await filesFor(deps, annexSubject, order.id, t)}
-  show(ctx, deps, 'personnel/order/annexes', sendAnnexPage(order, read, formState, t), formState.status)
+  form('application', {
+    postTo: `${annexes}/:annex/application`,
+    async load(ctx: Ctx) {
+      const {order, table} = await annexOf(ctx, deps)
+      return {...order, table}
+    },
+    run(tx, {id, table}, _, {ctx}) {
+      const version = versionSeen(ctx.state.body)
+      if (version !== null && version !== versionOf(table)) throw conflict('listed.readAgain')
+      return takeAnnex(tx, deps.keys, id, table)
+    },
+    flash: (count) => ({key: 'annex.said.taken', values: {count}}),
+  })
 }
 
 async function annexOf(ctx: Ctx, deps: Deps) {
-  const order = await draftSeen(ctx, deps)
+  const order = requireDraft(await drafted(ctx, deps))
   const file = (await filesFor(deps, annexSubject, order.id, translatorFor(ctx))).find(
     ({id}) => id === ctx.params.annex,
   )
@@ -72,20 +77,8 @@ async function showAnnex(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'personnel/order/annex', annexPage(order, seen, queryOf(ctx), translatorFor(ctx)))
 }
 
-async function submitAnnex(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {order, table} = await annexOf(ctx, deps)
-  const version = versionSeen(ctx.state.body)
-  if (version !== null && version !== versionOf(table)) throw conflict('listed.readAgain')
-  let count = 0
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    count = await takeAnnex(tx, deps.keys, order.id, table)
-    return orderPath(order.id)
-  })
-  return {location, flash: {key: 'annex.said.taken', values: {count}}}
-}
-
 async function sendExample(ctx: Ctx, deps: Deps): Promise<void> {
-  const columns = await columnsOf(deps.db, await draftSeen(ctx, deps))
+  const columns = await columnsOf(deps.db, requireDraft(await drafted(ctx, deps)))
   const t = translatorFor(ctx)
   sendWorkbook(ctx, t('annex.exampleName'), await annexExample(columns, t))
 }

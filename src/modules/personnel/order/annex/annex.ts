@@ -5,9 +5,11 @@ import {cleanCell, type TableRow} from '#lib/tables'
 import {zodProblems} from '#web/fields'
 import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
 import {type Columns, type RowProblem, rowProblems} from '../../workbook/listed.ts'
-import {type LineInput, newLine} from '../line/line.ts'
+import {rowSchema} from '../../workbook/row-schema.ts'
+import {checkLevel, lineFields, renewalFields} from '../line/line.fields.ts'
+import type {LineInput} from '../line/line.ts'
 import {type OrderAction, orderPath} from '../order.ts'
-import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
+import {lineOfRenewal} from '../renewal/renewal.ts'
 
 export const annexesPath = (orderId: string): string => `${orderPath(orderId)}/annexes`
 
@@ -73,6 +75,9 @@ export type PersonNamed = (nationalId: string, name: string) => {id: string} | R
 
 export const nameIn = ({values: {name, surname}}: AnnexRow): string => [name, surname].filter(Boolean).join(' ')
 
+const newLine = rowSchema(lineFields, checkLevel)
+const renewalLine = rowSchema(renewalFields).transform(lineOfRenewal)
+
 /** Reads a row as a line of the order, or returns everything that is wrong with it. */
 export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: PersonNamed) {
   const {values, written} = row
@@ -88,7 +93,7 @@ export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: Pe
     else found.push({column: annexHeadings.toPositionLevel, problem: read.problem, todo: read.hint})
     if (read.ok && !typeOfLevel(read.level)) input.toPositionType ||= read.type ?? ''
   }
-  const read = action === 'renew' ? renewalLine.transform(lineOfRenewal).safeParse(input) : newLine.safeParse(input)
+  const read = action === 'renew' ? renewalLine.safeParse(input) : newLine.safeParse(input)
   const problems = rowProblems(row, [...found, ...(read.success ? [] : zodProblems(read.error).map(atCell))])
   return problems.length === 0 && read.success ? {given: read.data as LineInput} : {problems}
 }

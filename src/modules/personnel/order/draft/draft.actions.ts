@@ -10,7 +10,7 @@ import {orders} from '../order.store.ts'
 import {isDiscipline, type OrderKind, undoes} from '../order.ts'
 import {sealScans} from '../secret-scans.ts'
 import type {OrderTable} from '../tables.ts'
-import type {NewOrder, OrderDiscard, OrderHeading, RecordedOrder} from './draft.ts'
+import type {NewOrder, OrderHeading, RecordedOrder} from './draft.fields.ts'
 
 type Head = NewOrder & Partial<RecordedOrder>
 
@@ -122,7 +122,11 @@ export async function renumber(tx: Tx, deps: Deps, order: OrderTable, next: Orde
  * Discards a draft. It can still be read with the reason, and its number becomes free.
  * @throws Refusal as `seenDraft`; forbidden when the order is about the person himself
  */
-export async function discardOrder(tx: Tx, id: string, {version, reason}: OrderDiscard): Promise<void> {
+export async function discardOrder(
+  tx: Tx,
+  id: string,
+  {version, reason}: {version: number; reason: string},
+): Promise<void> {
   const order = await seenDraft(tx, id, version)
   if (await isAboutOneself(tx.db, tx.actor, order)) throw forbidden('order.problem.ownDiscarded')
   if (order.origin === 'recorded') await freeOutsideNumber(tx, 'Order', id)

@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {lineById, orderLines, orders} from '../order.store.ts'
 import {binding} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import type {LineFacts} from './facts.ts'
+import type {LineFacts} from './facts.fields.ts'
 
 /**
  * Records the facts that the law needs about an official in an order, before or after the order is issued. What the

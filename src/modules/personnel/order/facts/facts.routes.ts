@@ -1,43 +1,68 @@
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {fullName} from '#thai'
+import type {Ctx, Routes} from '#web'
+import {leftOut} from '../../fields.ts'
 import {lineById, officialsByIds, orders} from '../order.store.ts'
-import {linePath, orderPath} from '../order.ts'
+import {appoints, linePath, orderPath, resigns} from '../order.ts'
+import {orderForms} from '../order-forms.ts'
 import {recordLineFacts} from './facts.actions.ts'
-import {type LineRead, lineFactsPage} from './facts.page.ts'
-import {askedOf, lineFactsForm} from './facts.ts'
+import {answered, appointmentFacts, factFields, orderFacts, resignationFacts} from './facts.fields.ts'
 
 const one = linePath(':line')
 
 /** The results of rules link to a line of an order. This address leads on to the page of its order. */
 export function factsRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (ctx) => ctx.redirect(orderPath((await lineOf(ctx as Ctx, deps)).order.id)))
-  formRoute(router, {
+  router.get(one, async (ctx) => ctx.redirect(orderPath((await orderWithLine(ctx as Ctx, deps)).id)))
+  orderForms(router, deps)('fact', {
     path: `${one}/facts`,
-    show: (ctx, formState) => showFacts(ctx, deps, formState),
-    async submit(ctx) {
-      const {asked, line, order} = await lineOf(ctx, deps)
-      const input = readForm(lineFactsForm(asked, order), ctx.state.body)
-      return change(ctx, deps, 'factsRecorded', (tx) => recordLineFacts(tx, line.id, input))
+    async load(ctx: Ctx) {
+      const order = await orderWithLine(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'correct', 'OrderLine', order)) throw forbidden()
+      return order
     },
+    fields: factFields,
+    // for the province's own orders it is clear whose power they use
+    adapt: ({isResignation, origin}) =>
+      isResignation
+        ? leftOut({...orderFacts, ...appointmentFacts})
+        : {...leftOut(resignationFacts), ...(origin === 'own' && {orderedBy: null})},
+    values: ({line, orderedBy, delegationCited}) => ({
+      ...line,
+      orderedBy,
+      delegationCited: answered(delegationCited),
+      lowerLevel: answered(line.lowerLevel),
+      consent: answered(line.consent),
+      politicalOrElection: answered(line.politicalOrElection),
+    }),
+    version: ({version}) => version,
+    async page({line: {officialId}, isResignation}, t) {
+      const official = (await officialsByIds(deps.db, [officialId])).get(officialId)
+      const name = official ? fullName(official) : ''
+      return {lead: t(`order.fact.lead.${isResignation ? 'resignation' : 'appointment'}`, {name})}
+    },
+    run(tx, {line, isResignation, origin}, input, {version}) {
+      const {submittedOn, heldDays, politicalOrElection, consent, lowerLevel, administration, delegationCited} = input
+      const facts = isResignation
+        ? {submittedOn, heldDays, politicalOrElection}
+        : {
+            consent,
+            lowerLevel,
+            administration,
+            delegationCited,
+            orderedBy: origin === 'own' ? undefined : input.orderedBy,
+          }
+      return recordLineFacts(tx, line.id, {...facts, version})
+    },
+    flash: 'order.said.factsRecorded',
   })
 }
 
-const change = changing(async (ctx, deps) => (await lineOf(ctx, deps)).order, orderPath, 'order.said.')
-
 /** The line with this address, if rules judge it and this reader may see its order. */
-async function lineOf(ctx: Ctx, deps: Deps): Promise<LineRead> {
+async function orderWithLine(ctx: Ctx, deps: Deps) {
   const {line: id = ''} = ctx.params
   const line = idPattern.test(id) ? await lineById(deps.db, id) : undefined
   const order = line && (await orders.one(deps.db, ctx.state.caller.ability, line.orderId))
-  const asked = line && askedOf(line)
-  if (!line || !order || !asked) throw notFound()
-  return {asked, line, order, official: (await officialsByIds(deps.db, [line.officialId])).get(line.officialId)}
-}
-
-async function showFacts(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const read = await lineOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'correct', 'OrderLine', read.order)) throw forbidden()
-  show(ctx, deps, 'form', lineFactsPage(read, formState, translatorFor(ctx)), formState.status)
+  if (!line || !order || ![...appoints, ...resigns].includes(line.action)) throw notFound()
+  return {...order, line, isResignation: resigns.includes(line.action)}
 }

@@ -1,128 +1,170 @@
-// The pages to find officials for a draft, add them, and change or remove their lines.
+// The pages to find officials for an order, add them, and change or remove their lines.
 
-import {type Deps, type Tx, transact} from '#core'
-import {notFound, type Problem} from '#lib'
+import type {Deps, Translate, Tx} from '#core'
+import {notFound} from '#lib'
 import {approvalKinds} from '#services/approvals'
 import {fullName} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
+import {leftOut} from '../../fields.ts'
+import {confirmationFields, confirmingIfAsked} from '../../official/unusual.fields.ts'
 import {isConfirmed} from '../../official/unusual.ts'
-import {actingForm} from '../acting/acting.page.ts'
-import {actingLine, actsAs} from '../acting/acting.ts'
-import {draftSeen, orderOf} from '../order.routes.ts'
+import {actsAs, powerOf} from '../acting/acting.ts'
+import type {Reasoned} from '../correction/correction.ts'
+import {answered, notKnownYet} from '../facts/facts.fields.ts'
+import {correctionReason} from '../order.fields.ts'
 import {actionOf, lineOf, officialsByIds} from '../order.store.ts'
-import {linesShown, orderPath, ordersPath} from '../order.ts'
-import {renewalForm} from '../renewal/renewal.page.ts'
-import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
+import {linesShown, orderPath} from '../order.ts'
+import {drafted, orderForms, requireDraft} from '../order-forms.ts'
+import {lineOfRenewal, renewalOf} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addLine, changeLine, removeLine, withinOffice} from './line.actions.ts'
-import {lineForm} from './line.page.ts'
+import {actingFields, anyLineFields, checkLevel, lineFields, lineWidgets, renewalFields} from './line.fields.ts'
 import {readFound} from './line.store.ts'
-import {type LineInput, newLine, requestedId} from './line.ts'
+import {type LineInput, requestedId} from './line.ts'
 
-const lines = `${ordersPath}/:id/lines`
+/** `line` is null while one is added. */
+type WithLine = OrderTable & {line: OrderLineTable | null}
 
 export function orderLineRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: `${lines}/new`,
-    action: lines,
-    show: (ctx, formState) => showLine(ctx, deps, formState, null),
-    submit: (ctx) => submitLine(ctx, deps, 'lineAdded', null),
+  lineForms(router, deps, {
+    base: orderPath,
+    isCorrection: false,
+    requireOpen: requireDraft,
+    write: (tx, {id, line}, input) => (line ? changeLine(tx, id, line.id, input) : addLine(tx, id, input)),
   })
-  formRoute(router, {
-    path: `${lines}/:line/change`,
-    show: async (ctx, formState) => showLine(ctx, deps, formState, await lineSeen(ctx, deps)),
-    submit: async (ctx) => submitLine(ctx, deps, 'lineChanged', await lineSeen(ctx, deps)),
-  })
-  actionRoute(router, `${lines}/:line/removal`, async (ctx) => {
-    const line = await lineSeen(ctx, deps)
-    return written(ctx, deps, 'lineRemoved', line, (tx) => removeLine(tx, line.orderId, line.id))
+  orderForms(router, deps)('removal', {
+    postTo: `${orderPath(':id')}/lines/:line/removal`,
+    load: (ctx: Ctx) => orderWithLine(ctx, deps),
+    run: (tx, {id, line}) => removeLine(tx, id, line.id),
+    redirect: backToLine,
+    flash: 'order.said.lineRemoved',
   })
 }
 
-export async function lineSeen(ctx: Ctx, deps: Deps): Promise<OrderLineTable> {
-  const {id} = await orderOf(ctx, deps)
-  const line = await lineOf(deps.db, id, String(ctx.params.line))
+export async function orderWithLine(ctx: Ctx, deps: Deps) {
+  const order = await drafted(ctx, deps)
+  const line = await lineOf(deps.db, order.id, String(ctx.params.line))
   if (!line) throw notFound()
-  return line
-}
-
-/** `seen`: reads the order, and refuses if it is not in the state for this form. */
-export async function showLine(
-  ctx: Ctx,
-  deps: Deps,
-  formState: FormState,
-  row: OrderLineTable | null,
-  seen = draftSeen,
-): Promise<void> {
-  const order = await seen(ctx, deps)
-  const asked = ctx.query.q ?? ctx.state.body.q
-  const q = typeof asked === 'string' ? asked.trim().slice(0, 100) : ''
-  const named = requestedId(ctx.query.official ?? ctx.state.body.officialId)
-  const official = row ? (await officialsByIds(deps.db, [row.officialId])).get(row.officialId) : undefined
-  const found = {
-    ...(await readFound(deps, ctx.state.caller.ability, q, named)),
-    line: row && {row, name: official ? fullName(official) : ''},
-  }
-  const t = translatorFor(ctx)
-  const matters = [...(await approvalKinds(deps.modules))].map(([value, {label}]) => ({value, label: t(label)}))
-  const does = await actionOf(deps.db, order)
-  const form = actsAs(does ?? '')
-    ? actingForm(order, {...found, matters}, formState, t)
-    : does === 'renew'
-      ? renewalForm(order, found, formState, t)
-      : lineForm(order, does, found, formState, t)
-  show(ctx, deps, 'personnel/order/line', form, formState.status)
-}
-
-/** Each kind of order has its own form. The official of a line cannot be changed. `more`: as for `readForm`. */
-export async function readLine(
-  tx: Tx,
-  deps: Deps,
-  {order, line}: {order: OrderTable; line: OrderLineTable | null},
-  sent: Ctx['state']['body'],
-  more: Problem[] = [],
-): Promise<LineInput> {
-  const does = (await actionOf(tx.db, order)) ?? ''
-  const body = line ? {...sent, officialId: line.officialId} : sent
-  if (actsAs(does)) {
-    const matters = [...(await approvalKinds(deps.modules)).keys()]
-    return withinOffice(tx, deps, readForm(actingLine(matters), body, more))
-  }
-  if (does === 'renew') return lineOfRenewal(readForm(renewalLine, body, more))
-  return {...readForm(newLine, body, more), confirmed: isConfirmed(body)}
-}
-
-async function submitLine(ctx: Ctx, deps: Deps, flashKey: string, line: OrderLineTable | null): Promise<Done> {
-  const order = await orderOf(ctx, deps)
-  return written(ctx, deps, flashKey, line, async (tx) => {
-    const input = await readLine(tx, deps, {order, line}, ctx.state.body)
-    return line ? changeLine(tx, order.id, line.id, input) : addLine(tx, order.id, input)
-  })
+  return {...order, line}
 }
 
 /** Leads back to the part of a long list where the line is. */
-export async function written(
-  ctx: Ctx,
-  deps: Deps,
-  flashKey: string,
-  line: OrderLineTable | null,
-  act: (tx: Tx) => Promise<void>,
-): Promise<Done> {
-  const path = orderPath(String(ctx.params.id))
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx)
-    return line && line.place > linesShown ? `${path}?after=${line.place - 1}` : path
-  })
-  return {location, flash: {key: `order.said.${flashKey}`}}
+export const backToLine = (_: unknown, {id, line}: WithLine): string =>
+  line && line.place > linesShown ? `${orderPath(id)}?after=${line.place - 1}` : orderPath(id)
+
+export async function nameIn({db}: Deps, {officialId}: OrderLineTable): Promise<string> {
+  const official = (await officialsByIds(db, [officialId])).get(officialId)
+  return official ? fullName(official) : ''
+}
+
+/** A correction has a reason and a version; the lines of a draft have neither. */
+type Stage = {
+  base(orderId: string): string
+  isCorrection: boolean
+  requireOpen(order: OrderTable): unknown
+  write(tx: Tx, order: WithLine, input: LineInput, reasoned: Reasoned): Promise<unknown>
+}
+
+/** The forms to add a line and to change one. The kind of the order decides their fields. */
+export function lineForms(router: Routes, deps: Deps, {base, isCorrection, requireOpen, write}: Stage): void {
+  const lines = `${base(':id')}/lines`
+  for (const [path, postTo, isNew] of [
+    [`${lines}/new`, lines, true],
+    [`${lines}/:line/change`, `${lines}/:line/change`, false],
+  ] as const)
+    orderForms(router, deps)('line', {
+      path,
+      postTo,
+      load: (ctx: Ctx) => loadLine(ctx, deps, isNew),
+      requireOpen,
+      fields: {...anyLineFields, ...confirmationFields, reason: field.omissible(correctionReason)},
+      adapt: ({fields}) => ({
+        ...leftOut(anyLineFields),
+        ...fields,
+        // the official of a line cannot be changed
+        ...(!isNew && {officialId: null}),
+        ...(!isCorrection && {reason: null}),
+      }),
+      widgets: widgetsOf,
+      async values({line, found}) {
+        if (line) return valuesOf(line)
+        const {officials} = await found()
+        return {...notKnownYet, ...(officials.length === 1 && {officialId: officials[0]?.value})}
+      },
+      version: ({version}) => (isCorrection ? version : undefined),
+      page: async (order, t) => ({
+        ...(await textsOf(deps, order, t)),
+        ...(isCorrection && {lead: t('order.correction.lead')}),
+      }),
+      view: 'personnel/order/line',
+      async model({id, q}, shown, ctx) {
+        const page = await shown.page()
+        const label = translatorFor(ctx)('order.line.search')
+        const search = {action: `${base(id)}/lines/new`, q, label, placeholder: label, keep: []}
+        return {...page, form: confirmingIfAsked(page.form, shown.state), search: isNew ? search : null}
+      },
+      check: checkLevel,
+      run: async (tx, order, {reason}, {version, ctx}) =>
+        write(tx, order, await lineInput(tx, deps, order, ctx), {reason: reason ?? '', version}),
+      redirect: backToLine,
+      flash: isNew ? 'order.said.lineAdded' : 'order.said.lineChanged',
+    })
+}
+
+async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
+  const order: WithLine = isNew ? {...(await drafted(ctx, deps)), line: null} : await orderWithLine(ctx, deps)
+  const {caller, body} = ctx.state
+  const does = await actionOf(deps.db, order)
+  const matters = actsAs(does ?? '') && (await approvalKinds(deps.modules))
+  const acting = matters && actingFields([...matters.keys()])
+  const fields: object = acting ?? (does === 'renew' ? renewalFields : lineFields)
+  const typed = ctx.query.q ?? body.q
+  const q = typeof typed === 'string' ? typed.trim().slice(0, 100) : ''
+  // searched once, and only if the form is shown
+  let search: ReturnType<typeof readFound> | undefined
+  const found = () =>
+    (search ??= readFound(deps, caller.ability, q, requestedId(ctx.query.official ?? body.officialId)))
+  return {...order, does, matters, acting, fields, q, found}
+}
+
+type Loaded = Awaited<ReturnType<typeof loadLine>>
+
+async function widgetsOf({does, matters, found}: Loaded, t: Translate) {
+  const {officials, units} = await found()
+  const officialId = {options: officials}
+  if (does === 'renew') return {officialId}
+  if (!matters) return {officialId, ...lineWidgets(does, units)}
+  const options = [...matters].map(([value, {label}]) => ({value, label: t(label)}))
+  return {officialId, toUnitId: {options: units}, matters: {options}, agencies: {options: units}, consent: null}
+}
+
+async function textsOf(deps: Deps, {line, does, q}: Loaded, t: Translate) {
+  if (line) {
+    const title = t('order.line.change', {name: await nameIn(deps, line)})
+    return {title, lead: t('order.line.changeLead'), verb: t('order.line.save')}
+  }
+  return {
+    hidden: [{name: 'q', value: q}],
+    ...(does === 'renew' && {title: t('order.renewal.title'), lead: t('order.renewal.lead')}),
+    ...(does === 'resign' && {lead: t('order.line.leadResign')}),
+  }
+}
+
+function valuesOf(line: OrderLineTable) {
+  const {office = null, position = null, matters = [], limit = null, agencies = []} = powerOf(line) ?? {}
+  return {
+    ...line,
+    ...{office, position, matters, limit, agencies},
+    consent: answered(line.consent),
+    politicalOrElection: answered(line.politicalOrElection),
+    contractNumber: renewalOf(line)?.contractNumber,
+  }
+}
+
+/** Reads the valid form once more by the fields of its own kind, which gives the line that kind's type. */
+async function lineInput(tx: Tx, deps: Deps, {line, does, acting}: Loaded, {state}: Ctx): Promise<LineInput> {
+  const body = {...state.body, ...(line && {officialId: line.officialId})}
+  if (acting) return withinOffice(tx, deps, parseFields(acting, body))
+  if (does === 'renew') return lineOfRenewal(parseFields(renewalFields, body))
+  return {...parseFields(lineFields, body), confirmed: isConfirmed(body)}
 }

@@ -1,58 +1,22 @@
 // A line of an order as a person enters it, and how it is stored.
-import {z} from 'zod'
+
 import {idPattern} from '#lib'
-import {
-  answer,
-  optionalBaht,
-  optionalChoice,
-  optionalNumberText,
-  optionalText,
-  optionalThaiDate,
-  optionalWholeNumber,
-  problemAt,
-  requiredText,
-  withCrossChecks,
-} from '#web/fields'
-import {administrations} from '../../position/position.ts'
-import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
+import type {Input} from '#web'
+import type {resignationFacts} from '../facts/facts.fields.ts'
 import type {OrderLineTable} from '../tables.ts'
+import type {lineFields} from './line.fields.ts'
 
-/** What the law needs to know about an appointment, besides what the order does. Null or missing: not known. */
-export const appointmentFacts = {
-  consent: answer(),
-  lowerLevel: answer().optional(),
-  administration: optionalChoice(administrations).optional(),
-}
+type Typed = Input<typeof lineFields>
+type Rare =
+  | 'toDepartment'
+  | 'toRegisterKeeper'
+  | 'toPayer'
+  | 'lowerLevel'
+  | 'administration'
+  | keyof typeof resignationFacts
 
-/** What the law needs to know about a resignation. */
-export const resignationFacts = {
-  submittedOn: optionalThaiDate().optional(),
-  heldDays: optionalWholeNumber(0, 9999).optional(),
-  politicalOrElection: answer().optional(),
-}
-
-export const newLine = withCrossChecks(
-  z.object({
-    officialId: requiredText(26),
-    toUnitId: optionalText(26),
-    toPositionNumber: optionalNumberText(60),
-    toPositionTitle: optionalText(200),
-    toPositionType: optionalChoice(positionTypes),
-    toPositionLevel: optionalChoice(positionLevels),
-    toDepartment: optionalText(200).optional(),
-    toRegisterKeeper: optionalText(200).optional(),
-    toPayer: optionalText(200).optional(),
-    toSalary: optionalBaht(),
-    untilOn: optionalThaiDate(),
-    ...appointmentFacts,
-    ...resignationFacts,
-  }),
-  ({toPositionType: type, toPositionLevel: level}) =>
-    type && level && !levelBelongsTo(level, type)
-      ? [problemAt('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
-      : [],
-)
-export type NewLine = z.output<typeof newLine>
+/** What only some kinds of order say may be missing. */
+export type NewLine = Omit<Typed, Rare> & Partial<Pick<Typed, Rare>>
 
 /** `details`: what only this kind of line has. `confirmed`: its unusual values are meant. */
 export type LineInput = NewLine & {details?: object; confirmed?: boolean}

@@ -1,14 +1,14 @@
 // Orders that renew the contract of a government employee (พนักงานราชการ): the new contract begins after the present
 // one.
 
-import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Message} from '#lib'
 import {addYears, type Day} from '#thai'
-import {optionalText, requiredText, thaiDate} from '#web/fields'
+import type {Input} from '#web'
 import type {Entry} from '../../entry/entry.ts'
-import {yearsAhead} from '../../entry/entry-form.ts'
+import {yearsAhead} from '../../entry/entry-input.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
+import type {renewalFields} from '../line/line.fields.ts'
 import {type NewLine, openLine} from '../line/line.ts'
 import type {OrderLineTable} from '../tables.ts'
 
@@ -18,12 +18,7 @@ export const contracted = 'พนักงานราชการ'
 /** What a renewal needs besides the official and the last day. */
 export type Renewal = {contractNumber: string | null}
 
-export const renewalLine = z.object({
-  officialId: requiredText(26),
-  contractNumber: optionalText(60),
-  untilOn: thaiDate(),
-})
-export type RenewalLine = z.output<typeof renewalLine>
+type RenewalLine = Input<typeof renewalFields>
 
 /** Turns it into a line like those of other orders, with the contract in its details. */
 export const lineOfRenewal = ({officialId, untilOn, contractNumber}: RenewalLine): NewLine & {details: Renewal} => ({

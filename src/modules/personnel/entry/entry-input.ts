@@ -1,70 +1,36 @@
-// Reads the form of an entry by the definition of its kind, and checks its fields and days.
-import {z} from 'zod'
+// Checks the values of an entry against each other, and puts them into the form in which they are stored.
 import type {Problem} from '#lib'
 import {addYears, type Day, readPersonName, readTitle} from '#thai'
-import {
-  baht,
-  choice,
-  optionalBaht,
-  optionalChoice,
-  optionalText,
-  optionalThaiDate,
-  optionalWholeNumber,
-  problemAt,
-  readForm,
-  requiredText,
-  thaiDate,
-  wholeNumber,
-  withCrossChecks,
-} from '#web/fields'
+import {problemAt} from '#web/fields'
+import type {EntryFormInput} from './entry.fields.ts'
 import type {Details} from './entry.ts'
-import type {EntryField, EntryKind} from './entry-kind.ts'
-
-export type Body = Record<string, string | string[]>
+import type {EntryKind} from './entry-kind.ts'
 
 /** The values of an entry as the form gives them. */
 export type EntryInput = {validFrom: Day | null; validTo: Day | null; details: Details}
 
 /** The days that an entry is checked against. */
-export type Days = {birthDate: Day; today: Day}
+type Days = {birthDate: Day; today: Day}
 
-const mostHours = 5000
 /** How many years ahead a day may be: a contract may end in four years. */
 export const yearsAhead = 6
 
-function schemaOf({kind, optional, values = [], max = 255}: EntryField): z.ZodType<string | number | null> {
-  if (kind === 'select') return optional ? optionalChoice(values) : choice(values)
-  if (kind === 'number') return optional ? optionalWholeNumber(1, mostHours) : wholeNumber(1, mostHours)
-  if (kind === 'money') return optional ? optionalBaht() : baht()
-  return optional ? optionalText(max) : requiredText(max)
-}
+const byName = (details: EntryFormInput['details'] = []) =>
+  Object.fromEntries(details.map(({key, value}) => [key, value]))
 
-const dayOf = (rule: 'required' | 'optional' | 'none') =>
-  rule === 'required'
-    ? thaiDate()
-    : rule === 'optional'
-      ? optionalThaiDate()
-      : z
-          .unknown()
-          .optional()
-          .transform(() => null)
+export const entryInput = (kind: EntryKind, {validFrom, validTo, details}: EntryFormInput): EntryInput => ({
+  validFrom,
+  validTo,
+  details: tidy(kind, byName(details) as Details),
+})
 
-/** @throws Refusal invalid with all problems of the form */
-export function readEntry(kind: EntryKind, body: Body, days: Days, more: Problem[] = []): EntryInput {
-  const fields = Object.fromEntries(kind.fields.map((field) => [field.name, schemaOf(field)]))
-  const schema = z.object({...fields, validFrom: dayOf(kind.from), validTo: dayOf(kind.to)})
-  const input: Record<string, string | number | null> = readForm(
-    withCrossChecks(schema, (values) => problemsBetween(kind, values, days)),
-    body,
-    more,
-  )
-  const {validFrom, validTo, ...details} = input
-  return {validFrom: validFrom as Day | null, validTo: validTo as Day | null, details: tidy(kind, details)}
-}
-
-function problemsBetween(kind: EntryKind, input: Record<string, unknown>, {birthDate, today}: Days): Problem[] {
+export function checkEntry(
+  kind: EntryKind,
+  {validFrom, validTo, details}: Partial<EntryFormInput>,
+  {birthDate, today}: Days,
+): Problem[] {
   const problems: Problem[] = []
-  const {validFrom, validTo} = input as {validFrom?: Day | null; validTo?: Day | null}
+  const input = byName(details)
   if (validFrom) {
     if (kind.name !== 'family' && validFrom < birthDate)
       problems.push(problemAt('validFrom', 'official.form.beforeBirth', {day: birthDate}))
@@ -79,7 +45,7 @@ function problemsBetween(kind: EntryKind, input: Record<string, unknown>, {birth
   if (kind.name === 'name') problems.push(...nameProblems(input))
   if (typeof input.appraisalScore === 'string' && !isScore(input.appraisalScore))
     problems.push(problemAt('appraisalScore', 'entry.problem.notScore'))
-  if (kind.name === 'belonging' && kind.fields.every(({name}) => name in input && input[name] === null))
+  if (kind.name === 'belonging' && kind.fields.every(({name}) => input[name] === null))
     problems.push(problemAt('', 'entry.problem.nothingSaid'))
   return problems
 }
@@ -91,13 +57,13 @@ function nameProblems(input: Record<string, unknown>): Problem[] {
   const problems: Problem[] = []
   for (const field of ['formerTitle', 'newTitle'])
     if (typeof input[field] === 'string') {
-      const read = readTitle(input[field])
-      if (!read.ok) problems.push({field, message: read.problem})
+      const parsed = readTitle(input[field])
+      if (!parsed.ok) problems.push({field, message: parsed.problem})
     }
   for (const field of ['formerFirstName', 'formerSurname', 'newFirstName', 'newSurname'])
     if (typeof input[field] === 'string') {
-      const read = readPersonName(input[field])
-      if (!read.ok) problems.push({field, message: read.problem})
+      const parsed = readPersonName(input[field])
+      if (!parsed.ok) problems.push({field, message: parsed.problem})
     }
   const parts = ['Title', 'FirstName', 'Surname']
   const isSame = parts.every(

@@ -1,0 +1,67 @@
+// The fields of an entry's forms, which follow from the definition of its kind.
+import {z} from 'zod'
+import {acceptedFiles} from '#lib/file-kinds'
+import {titles} from '#thai'
+import {field, type Input} from '#web'
+import {plainOptions} from '../fields.ts'
+import {approvalKinds} from './entry-files.ts'
+import type {EntryField, EntryKind} from './entry-kind.ts'
+
+const mostHours = 5000
+
+/** Fields that the kind of a record decides, as one list of values by their names. */
+export const detailFields = (fields: Readonly<Record<string, field.Field>>) =>
+  field.rows({
+    keys: Object.keys(fields),
+    fieldsOf: (name) => ({value: fields[name] ?? field.hidden(z.unknown())}),
+    nameOf: (_, name) => name,
+  })
+
+/** What every kind may have. `fieldsOfKind` adapts them. */
+export const entryFields = {
+  details: detailFields({}),
+  validFrom: field.omissible(field.date()),
+  validTo: field.omissible(field.date()),
+}
+export type EntryFormInput = Input<typeof entryFields>
+
+export const documentField = field.files({
+  label: 'entry.document',
+  help: 'official.document.help',
+  accept: acceptedFiles([...approvalKinds]),
+  multiple: false,
+})
+
+export const reasonField = field.textarea(2000, {label: 'official.field.reason', help: 'official.help.reason', rows: 2})
+
+function detailField(kind: EntryKind, definition: EntryField): field.Field {
+  const {name, optional, values = [], suggestions, help, max = 255} = definition
+  const extras = {
+    label: `entry.field.${kind.name}.${name}`,
+    ...(optional && {optional}),
+    ...(help && {help: `entry.help.${name}`}),
+    ...(suggestions && {suggestions}),
+  }
+  if (definition.kind === 'select')
+    return field.select(values, `entry.value.${name}`, {
+      ...extras,
+      width: 'medium',
+      ...(optional && {blank: 'entry.unknown'}),
+    })
+  if (definition.kind === 'number') return field.integer(1, mostHours, extras)
+  if (definition.kind === 'money') return field.money({}, extras)
+  const text = field.text(max, extras)
+  if (!name.endsWith('Title')) return text
+  return field.custom({...extras, kind: 'select', options: plainOptions(titles), width: 'medium'}, text.schema)
+}
+
+function dayField(kind: EntryKind, name: 'validFrom' | 'validTo', rule: EntryKind['from']) {
+  const label = `entry.${name}.${kind.name}`
+  return rule === 'none' ? null : field.date({label, optional: rule === 'optional'})
+}
+
+export const fieldsOfKind = (kind: EntryKind) => ({
+  details: detailFields(Object.fromEntries(kind.fields.map((each) => [each.name, detailField(kind, each)]))),
+  validFrom: dayField(kind, 'validFrom', kind.from),
+  validTo: dayField(kind, 'validTo', kind.to),
+})

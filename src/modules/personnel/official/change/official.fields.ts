@@ -1,0 +1,110 @@
+// The form of an official: the same fields for a new one and for a correction, in the order of the file.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import {titles} from '#thai'
+import {type Fields, field, optionsOf} from '#web'
+import {plainOptions} from '../../fields.ts'
+import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
+import {personnelTypes} from '../official.ts'
+import {officialStatuses} from '../official-status.ts'
+import {confirmationFields} from '../unusual.fields.ts'
+import {manners} from './step.ts'
+
+/**
+ * `manner`: the fields for how the new values are meant. `folded`: the section is open only if something in it is
+ * filled in.
+ */
+export type Section = {name: string; fields: Fields; manner?: Fields; folded?: true}
+
+/** Passed on as it was typed: the actions read it by the rules of the workbook, in `readOfficialForm`. */
+const cell = (kind: field.Widget['kind'], extras: Partial<field.Widget> = {}) =>
+  field.custom({kind, ...extras}, z.unknown())
+
+export const person = {
+  nationalId: cell('text', {width: 'medium', max: 40, autocomplete: 'off', help: true}),
+  title: cell('select', {options: plainOptions(titles), width: 'medium'}),
+  firstName: cell('text', {max: 255, autocomplete: 'off'}),
+  surname: cell('text', {max: 255, autocomplete: 'off'}),
+  birthDate: cell('date'),
+  enteredOn: cell('date'),
+  education: cell('text', {max: 255, optional: true}),
+}
+
+export const contact = {
+  phone: cell('tel', {max: 255, width: 'medium', autocomplete: 'off', optional: true}),
+  email: cell('email', {max: 255, width: 'medium', autocomplete: 'off', optional: true}),
+}
+
+const levels = positionLevels.map((level) => ({
+  value: level,
+  label: `${level} (${positionTypes.filter((type) => levelBelongsTo(level, type)).join(', ')})`,
+}))
+
+const post = {
+  personnelType: cell('radios', {options: plainOptions(personnelTypes)}),
+  positionTitle: cell('text', {max: 255, help: true}),
+  positionNumber: cell('text', {max: 255, width: 'medium', help: true}),
+  positionType: cell('radios', {options: plainOptions(positionTypes), help: true}),
+  positionLevel: cell('select', {options: levels, width: 'medium', help: true}),
+  unitId: cell('select', {help: true}),
+  positionSince: cell('date', {optional: true}),
+}
+
+const salary = cell('money', {optional: true})
+const status = cell('radios', {options: plainOptions(officialStatuses)})
+
+const probation = {
+  onProbationSince: cell('date', {optional: true, help: true}),
+  probationEvaluations: cell('number', {optional: true, help: true}),
+  probationExtended: cell('checkbox', {optional: true}),
+  probationExtendedAgain: cell('checkbox', {optional: true}),
+}
+
+const excuses = (t: Translate) => [
+  ...optionsOf(['yes', 'no'], 'official.excused', t),
+  {value: '', label: t('official.excused.unknown')},
+]
+
+const absence = {
+  absentSince: cell('date', {optional: true, help: true}),
+  absenceExcused: cell('radios', {options: excuses, optional: true}),
+  disciplinaryCaseOpenedOn: cell('date', {optional: true, help: true}),
+}
+
+/** The fields for how new values are meant (a change, or a correction of a mistake) and from which day they count. */
+const manner = (kind: string) => ({
+  [`${kind}Manner`]: cell('radios', {
+    options: (t) => optionsOf(manners, 'official.manner', t),
+    optional: true,
+    help: 'official.help.manner',
+  }),
+  [`${kind}Since`]: cell('date', {help: 'official.help.since', optional: true}),
+})
+
+export const newSections: Section[] = [
+  {name: 'person', fields: person},
+  {name: 'post', fields: post},
+  {name: 'payAndStatus', fields: {salary, status}},
+  {name: 'contact', fields: contact},
+  {name: 'probation', fields: probation, folded: true},
+  {name: 'unusual', fields: confirmationFields},
+]
+
+/** The national id is not shown and can only be replaced. */
+const nationalId = cell('text', {...person.nationalId.widget, optional: true, help: 'official.help.nationalIdKept'})
+
+export const correctionSections: Section[] = [
+  {name: 'person', fields: {...person, nationalId}},
+  {name: 'post', fields: post, manner: manner('posting')},
+  {name: 'pay', fields: {salary}, manner: manner('salary')},
+  {name: 'status', fields: {status}, manner: manner('status')},
+  {name: 'contact', fields: contact},
+  {name: 'leaving', fields: {retiresOn: cell('date', {optional: true, help: true})}},
+  {name: 'probation', fields: probation, folded: true},
+  {name: 'absence', fields: absence, folded: true},
+  {name: 'reason', fields: {reason: cell('textarea', {max: 2000, rows: 3, help: true})}},
+  {name: 'unusual', fields: confirmationFields},
+]
+
+export const fieldsOf = (sections: readonly Section[]): Fields =>
+  Object.assign({}, ...sections.flatMap(({fields, manner}) => [fields, manner]))

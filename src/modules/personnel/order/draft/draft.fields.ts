@@ -1,0 +1,92 @@
+// The heading of an order, and what the paper of another office says.
+import {paperYears, readPaperNumber} from '#services/registers'
+import {field, type Input} from '#web'
+import {problemAt, requiredText} from '#web/fields'
+import {leftOut} from '../../fields.ts'
+import {answered, orderFacts} from '../facts/facts.fields.ts'
+import {signedFields} from '../order.fields.ts'
+import {type OrderKind, orderKinds, undoes, writtenOrder} from '../order.ts'
+import type {OrderTable} from '../tables.ts'
+
+export const kindField = field.select(orderKinds, 'order.kind', {label: 'order.kindTitle'})
+
+export const headFields = {
+  subject: field.text(200, {label: 'order.subject', help: 'order.subjectHelp'}),
+  effectiveOn: field.date({label: 'order.effectiveOn', help: 'order.effectiveOnHelp'}),
+  cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', optional: true}),
+  delegationCited: orderFacts.delegationCited,
+  correctsOrderId: field.reference({label: 'order.correctsOrderId', help: 'order.correctsHelp', optional: true}),
+  secret: field.checkbox({label: 'order.secret', optional: true}),
+}
+
+export const paperFields = {
+  issuer: field.text(200, {label: 'order.issuer', help: 'order.issuerHelp'}),
+  orderedBy: orderFacts.orderedBy,
+  number: field.parsedBy(
+    field.text(40, {label: 'order.number', help: 'order.numberHelp', width: 'medium'}),
+    requiredText(40).transform(readPaperNumber),
+  ),
+  numberYear: field.integer(paperYears.from, paperYears.to, {
+    label: 'order.numberYear',
+    help: 'order.numberYearHelp',
+    optional: true,
+  }),
+  ...signedFields,
+}
+
+type Head = Input<typeof headFields>
+type Paper = Input<typeof paperFields>
+
+export type NewOrder = Omit<Head, 'delegationCited'> & {kind: OrderKind; delegationCited?: boolean | null}
+
+/** An order of another office, as written on its paper. */
+export type RecordedOrder = NewOrder & ReturnType<typeof paperOf>
+
+export type OrderHeading = Omit<NewOrder & Partial<RecordedOrder>, 'kind'> & {version: number}
+
+export const checkCorrected = ({kind, correctsOrderId}: {kind?: OrderKind; correctsOrderId?: string | null}) =>
+  kind && undoes(kind) && correctsOrderId === null ? [problemAt('correctsOrderId', 'form.choiceRequired')] : []
+
+/** The year may be typed with the number, in its own field, or in both alike. */
+export function checkYear({number, numberYear}: Partial<Paper>) {
+  if (number?.year && numberYear && number.year !== numberYear)
+    return [problemAt('number', 'order.problem.otherYear', {typed: number.year, year: numberYear})]
+  return numberYear === null && !number?.year ? [problemAt('numberYear', 'form.required')] : []
+}
+
+/** The columns of the heading, without the form's other fields. */
+export const headOf = ({subject, effectiveOn, cites, delegationCited, correctsOrderId, secret}: Head): Head => ({
+  subject,
+  effectiveOn,
+  cites,
+  delegationCited,
+  correctsOrderId,
+  secret,
+})
+
+export const paperOf = ({issuer, orderedBy, number, numberYear, orderedOn, signedByName, signedByPost}: Paper) => ({
+  issuer,
+  ...(orderedBy !== undefined && {orderedBy}),
+  orderedOn,
+  signedByName,
+  signedByPost,
+  number: number.number,
+  numberYear: numberYear ?? number.year ?? 0,
+})
+
+/** The kind of an order cannot be changed, because its lines depend on it. Only a recorded order has a paper. */
+export const headingFields = {...paperFields, ...headFields}
+
+export const withoutPaper = ({origin}: OrderTable): object => (origin === 'own' ? leftOut(paperFields) : {})
+
+export const headingOf = ({origin}: OrderTable, input: Head & Paper) => ({
+  ...headOf(input),
+  ...(origin === 'recorded' && paperOf(input)),
+})
+
+export const headingValues = (order: OrderTable) => ({
+  ...order,
+  delegationCited: answered(order.delegationCited),
+  // with its year, so that what follows a stroke of its own is not taken for one
+  number: order.number?.includes('/') ? writtenOrder(order) : order.number,
+})

@@ -1,0 +1,104 @@
+// The fields of a line. Orders that give power and orders that renew a contract have their own.
+import {z} from 'zod'
+import {offices} from '#core'
+import {field, type Input, type Option} from '#web'
+import {choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
+import {plainOptions} from '../../fields.ts'
+import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
+import {appointmentFacts, resignationFacts} from '../facts/facts.fields.ts'
+import {kindsOfAction, type OrderAction} from '../order.ts'
+
+const officialId = field.reference({label: 'order.line.official'})
+
+const optional = (name: string) => ({label: `order.line.${name}`, optional: true}) as const
+const belonging = (name: string) => field.text(200, {...optional(name), help: 'order.line.belongingHelp'})
+const oneOf = <V extends string>(name: string, values: readonly V[]) =>
+  field.custom({kind: 'select', ...optional(name), options: plainOptions(values)}, optionalChoice(values))
+
+export const lineFields = {
+  officialId,
+  toUnitId: field.reference(optional('toUnitId')),
+  toPositionTitle: field.text(200, optional('toPositionTitle')),
+  toPositionNumber: field.parsedBy(field.text(60, optional('toPositionNumber')), optionalNumberText(60)),
+  toPositionType: oneOf('toPositionType', positionTypes),
+  toPositionLevel: oneOf('toPositionLevel', positionLevels),
+  toDepartment: belonging('toDepartment'),
+  toRegisterKeeper: belonging('toRegisterKeeper'),
+  toPayer: belonging('toPayer'),
+  toSalary: field.money({}, optional('toSalary')),
+  untilOn: field.date({...optional('untilOn'), help: 'order.line.untilHelp'}),
+  ...appointmentFacts,
+  ...resignationFacts,
+}
+
+export const checkLevel = ({toPositionType: type, toPositionLevel: level}: Partial<Input<typeof lineFields>>) =>
+  type && level && !levelBelongsTo(level, type)
+    ? [problemAt('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
+    : []
+
+/** Shows only what this kind of order can say. Programs may send the rest, and the order's own checks judge it. */
+export function lineWidgets(does: OrderAction | null, units: readonly Option[]) {
+  const kinds = does === null ? [] : kindsOfAction[does]
+  const only = (isShown: boolean, ...names: (keyof typeof lineFields)[]) =>
+    Object.fromEntries(isShown ? [] : names.map((name) => [name, null]))
+  return {
+    toUnitId: {options: units},
+    toSalary: {optional: does !== 'salary'},
+    administration: null,
+    lowerLevel: null,
+    ...only(
+      kinds.includes('posting'),
+      'toUnitId',
+      'toPositionTitle',
+      'toPositionNumber',
+      'toPositionType',
+      'toPositionLevel',
+      'consent',
+    ),
+    ...only(does === 'transfer', 'toDepartment', 'toRegisterKeeper', 'toPayer'),
+    ...only(kinds.includes('salary'), 'toSalary'),
+    ...only(does === 'second', 'untilOn'),
+    ...only(does === 'resign', 'submittedOn', 'politicalOrElection', 'heldDays'),
+  }
+}
+
+const mandate = (name: string) => ({label: `mandate.${name}`, help: `mandate.${name}Help`})
+
+const ids = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((sent) => [sent ?? []].flat().filter(Boolean))
+
+/** Who acts, for which office, with which power and until when. `matters` are all kinds of paper there are. */
+export const actingFields = (matters: readonly string[]) => ({
+  officialId,
+  office: field.radios(offices.toReversed(), 'decision.office', mandate('office')),
+  toUnitId: field.reference({label: 'order.acting.toUnitId', help: 'mandate.unitHelp'}),
+  position: field.text(200, mandate('position')),
+  untilOn: field.date({label: 'order.acting.untilOn', help: 'order.acting.untilHelp', optional: true}),
+  matters: field.custom({kind: 'checkboxes', ...mandate('matters'), optional: true}, choices(matters)),
+  limit: field.money({}, {...mandate('limit'), optional: true}),
+  agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, ids),
+  consent: appointmentFacts.consent,
+})
+
+/** Whose contract is renewed and until when. */
+export const renewalFields = {
+  officialId,
+  untilOn: field.date({label: 'order.renewal.untilOn'}),
+  contractNumber: field.text(60, {
+    label: 'order.renewal.contractNumber',
+    help: 'order.renewal.contractNumberHelp',
+    optional: true,
+  }),
+}
+
+const {office, toUnitId, position, matters, limit, agencies} = actingFields([])
+
+/** The fields of all kinds, in an order that suits each of them. */
+export const anyLineFields = {
+  ...{officialId, office, toUnitId, position},
+  ...lineFields,
+  officialId: field.omissible(officialId),
+  ...{contractNumber: renewalFields.contractNumber, matters, limit, agencies},
+}

@@ -1,0 +1,78 @@
+import type {Problem} from '#lib'
+import {field, type Input, type Versioned} from '#web'
+import {choice, numberText, optionalChoice, problemAt} from '#web/fields'
+import {mannerOptions, plainOptions} from '../fields.ts'
+import {civilServant, personnelTypes} from '../official/official.ts'
+import {administrations} from './position.ts'
+import {levelBelongsTo, levelRank, positionLevels, positionTypes} from './position-level.ts'
+
+const oneOf = <V extends string>(values: readonly V[], extras: {help?: true} = {}) =>
+  field.custom(
+    {kind: 'select', options: plainOptions(values), optional: true, width: 'medium', ...extras},
+    optionalChoice(values),
+  )
+
+const positionFields = {
+  kind: field.custom({kind: 'radios', options: plainOptions(personnelTypes)}, choice(personnelTypes)),
+  number: field.parsedBy(field.text(60, {width: 'medium'}), numberText(60)),
+  title: field.text(255),
+  positionType: oneOf(positionTypes, {help: true}),
+  levelLow: oneOf(positionLevels),
+  levelHigh: oneOf(positionLevels),
+  unitId: field.reference({help: true}),
+  ministry: field.text(255),
+  department: field.text(60, {help: true}),
+  administration: field.select(administrations, 'position.administration', {
+    help: true,
+    blank: 'position.administration.unknown',
+    optional: true,
+  }),
+  registerKeeper: field.text(255, {optional: true}),
+  payer: field.text(255, {optional: true}),
+}
+
+const reason = field.text(255, {label: 'position.reason', help: true})
+
+export const newPositionFields = {
+  ...positionFields,
+  since: field.date({label: 'position.since', help: 'position.help.sinceNew', optional: true}),
+}
+
+/**
+ * `change`: the values are new from a day on. `correction`: the old ones were a mistake. The kind of staff cannot be
+ * changed.
+ */
+export const changeFields = {
+  ...positionFields,
+  manner: field.radios(['change', 'correction'], 'position.manner', {
+    label: 'position.mannerLabel',
+    options: mannerOptions('position'),
+  }),
+  since: field.date({label: 'position.since', help: 'position.help.sinceChange', optional: true}),
+  reason,
+}
+
+/** To freeze, release or abolish a post. */
+export const dayFields = {since: field.date({label: 'position.since'}), reason}
+
+export type PositionInput = Input<typeof positionFields>
+export type PositionChange = Versioned<typeof changeFields>
+export type PositionFreeze = Versioned<typeof dayFields>
+
+/**
+ * Types and levels are those of the Civil Service Act 2551, s.45 and s.46. A range goes from the lower to the higher
+ * level.
+ */
+export function checkLevels(input: Partial<PositionInput>): Problem[] {
+  const {kind, positionType: type, levelLow: low, levelHigh: high} = input
+  if (kind === undefined || type === undefined) return []
+  if (kind !== civilServant)
+    return type || low || high ? [problemAt('positionType', 'position.problem.noLevels', {kind})] : []
+  if (type === null) return [problemAt('positionType', 'form.choiceRequired')]
+  const problems = (['levelLow', 'levelHigh'] as const).flatMap((name) => {
+    const level = input[name]
+    return level && !levelBelongsTo(level, type) ? [problemAt(name, 'position.problem.otherType', {level, type})] : []
+  })
+  if (problems.length > 0 || !low || !high) return problems
+  return levelRank(type, low) > levelRank(type, high) ? [problemAt('levelHigh', 'position.problem.rangeBackward')] : []
+}
