@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {tellResults} from '#modules/performance/appraisal/appraisal.actions.ts'
 import {makeForms} from '#modules/performance/appraisal/forms.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
-import {percentField, publishHonours} from '#modules/performance/calibration/honours/index.ts'
+import {publishHonours} from '#modules/performance/calibration/honours/index.ts'
 import {remind} from '#modules/performance/calibration/progress/index.ts'
 import {announceRound, makeRounds, proposeRound} from '#modules/performance/round/round.actions.ts'
 import {rounds, roundsOfUnit} from '#modules/performance/round/round.store.ts'
@@ -75,15 +75,10 @@ async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
 
 /** Publishes the names of officials with the upper grades. */
 function published(deps: Deps, {id, number, fiscalYear}: AppraisalRoundTable): Promise<unknown> {
-  const percents = ['3.4', '3', '2.6', '2'].map((percent, at) => [percentField(at), percent])
-  const announced = {publishedOn: spoken(deps.clock.today()), number: `${number + 60}/${fiscalYear}`, version: 0}
-  return as(deps, 'hr-head', (tx) =>
-    publishHonours(tx, deps, id, (form) => form.parse({...announced, ...Object.fromEntries(percents)})),
-  )
+  const percents = [340, 300, 260, 200].map((percent, at) => ({key: String(at), percent}))
+  const input = {publishedOn: deps.clock.today(), number: `${number + 60}/${fiscalYear}`, percents, version: 0}
+  return as(deps, 'hr-head', (tx) => publishHonours(tx, deps, id, input))
 }
-
-const spoken = (day: Day): string =>
-  `${Number(day.slice(8))}/${Number(day.slice(5, 7))}/${Number(day.slice(0, 4)) + 543}`
 
 /** Two assessors in three have settled the indicators; the others have been reminded. */
 async function underWay(deps: Deps, round: AppraisalRoundTable): Promise<void> {

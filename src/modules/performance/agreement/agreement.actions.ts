@@ -3,8 +3,9 @@ import {conflict, invalidField} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
+import type {NewAgreement} from './agreement.fields.ts'
 import {agreements, assertFirst, officialParty} from './agreement.store.ts'
-import {agreementKinds, isPersonal, type NewAgreement} from './agreement.ts'
+import {agreementKinds, isPersonal} from './agreement.ts'
 import {makerOf, receiverOf} from './parties.ts'
 
 export const recordedBy = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name, version: 1})

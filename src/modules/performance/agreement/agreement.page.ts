@@ -13,7 +13,7 @@ import {progressIn, reportPath, scoreOfPeriod} from '../report/report.ts'
 import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementsPath, isInForce, partyText, periodsOf, stateBadge} from './agreement.ts'
-import {shortTitle} from './agreement-form.page.ts'
+import {shortTitle} from './agreement-crumbs.ts'
 import {scoreShown} from './agreements.page.ts'
 import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
 

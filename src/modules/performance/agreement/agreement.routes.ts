@@ -1,43 +1,69 @@
-import {can, canSome, type Deps, transact} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {type Caller, can, canSome, type Deps} from '#core'
+import {forbidden, idPattern, notFound, once} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, panelsOf, queryOf, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {frameworks, levels} from '../framework/framework.ts'
+import {type Ctx, formGroup, panelsOf, queryOf, type Routes, show} from '#web'
+import {frameworkName, frameworks, type Level, levels} from '../framework/framework.ts'
 import {draftOf} from '../indicator/draft.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {papersOf} from '../papers-open.store.ts'
-import {type PageReader, readerOf} from '../reader.ts'
+import {readerOf} from '../reader.ts'
 import {latestScores, reportsOf} from '../report/report.store.ts'
 import {draftAgreement} from './agreement.actions.ts'
+import {newAgreementFields} from './agreement.fields.ts'
 import {agreementPage} from './agreement.page.ts'
 import {agreedYears, agreementsFound, countAgreements} from './agreement.store.ts'
-import {agreementPath, agreementSubject, agreementsPath, newAgreement} from './agreement.ts'
+import {agreementKinds, agreementPath, agreementSubject, agreementsPath, isPersonal} from './agreement.ts'
 import {agreementOf} from './agreement-of.routes.ts'
-import {agreementsPage, listedStates, newAgreementPage} from './agreements.page.ts'
+import {agreementsPage, listedStates} from './agreements.page.ts'
 import {changesOf} from './change.store.ts'
 
 const pageSize = 50
 
 export function agreementRoutes(router: Routes, deps: Deps): void {
   router.get(agreementsPath, (ctx) => showAgreements(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'agreement',
+    keyOf: () => 'agreement.new',
+    above: (_, t) => [{label: t('agreement.many'), href: agreementsPath}],
+  })
+  form('new', {
     path: `${agreementsPath}/new`,
-    action: agreementsPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: agreementsPath,
+    load({state: {caller}}) {
+      if (!canSome(caller.ability, 'draft', 'Agreement')) throw forbidden()
+      return {choices: once(() => draftable(deps, caller))}
+    },
+    fields: newAgreementFields,
+    async widgets({choices}, t, {state}) {
+      const {units, kinds} = await choices()
+      const options = kinds.map(({value, framework, level}) => ({
+        value,
+        label: frameworkName(framework, state.lang),
+        help: t(`agreement.level.${level}`),
+      }))
+      return {kind: {options}, ...(units.length > 0 ? {unitId: {options: units}} : {unitId: null, official: null})}
+    },
+    async values({choices}, ctx) {
+      const {units, kinds} = await choices()
+      const only = (options: {value: string}[]) => (options.length === 1 ? options[0]?.value : null)
+      return {kind: only(kinds), fiscalYear: requestedYear(ctx, deps), unitId: only(units)}
+    },
+    run: (tx, _, input) => draftAgreement(tx, deps, input),
+    redirect: agreementPath,
+    flash: 'agreement.said.drafted',
+    created: true,
   })
   router.get(`${agreementsPath}/:id`, (ctx) => showAgreement(ctx as Ctx, deps))
 }
 
 const requestedYear = (ctx: Ctx, deps: Deps): number => {
-  const asked = Number(queryOf(ctx).year)
-  return Number.isInteger(asked) && asked > 2500 && asked < 2700 ? asked : fiscalYearOf(deps.clock.today())
+  const year = Number(queryOf(ctx).year)
+  return Number.isInteger(year) && year > 2500 && year < 2700 ? year : fiscalYearOf(deps.clock.today())
 }
 
 async function showAgreements(ctx: Ctx, deps: Deps): Promise<void> {
@@ -60,31 +86,21 @@ async function showAgreements(ctx: Ctx, deps: Deps): Promise<void> {
   )
   const years = [...new Set([filter.fiscalYear, ...(await agreedYears(deps.db, ability))])].sort((a, b) => b - a)
   const total = await countAgreements(deps.db, ability, filter)
-  const read = {rows, scores, years, filter, after: place, more: found.length > pageSize, total}
-  show(ctx, deps, 'performance/agreement/index', agreementsPage(read, reader))
+  const data = {rows, scores, years, filter, after: place, more: found.length > pageSize, total}
+  show(ctx, deps, 'performance/agreement/index', agreementsPage(data, reader))
 }
 
-/** Open units for which the reader may draft an agreement of at least one level. */
-async function unitsToDraft(deps: Deps, {ability}: PageReader) {
-  const units = [...(await directoryFor(deps.db, ability)).values()].filter(({closedOn}) => closedOn === null)
-  return units
-    .filter(({id}) => levels.some((level) => can(ability, 'draft', 'Agreement', {unitId: id, level, officialId: null})))
+/** The open units and the kinds of agreement that the reader may draft. Without a role officials draft only their own. */
+async function draftable({db}: Deps, {ability, actor}: Caller) {
+  const mayDraft = (level: Level, unitId: string, officialId: string | null = null) =>
+    (officialId === null || isPersonal(level)) && can(ability, 'draft', 'Agreement', {unitId, level, officialId})
+  const units = [...(await directoryFor(db, ability)).values()]
+    .filter(({id, closedOn}) => closedOn === null && levels.some((level) => mayDraft(level, id)))
     .map(({id, label}) => ({value: id, label}))
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const reader = readerOf(ctx, deps)
-  if (!canSome(reader.ability, 'draft', 'Agreement')) throw forbidden()
-  const units = await unitsToDraft(deps, reader)
-  show(ctx, deps, 'form', newAgreementPage(units, requestedYear(ctx, deps), formState, reader), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'draft', 'Agreement')) throw forbidden()
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    agreementPath(await draftAgreement(tx, deps, readForm(newAgreement, ctx.state.body))),
+  const kinds = agreementKinds.filter(
+    ({level}) => units.some(({value}) => mayDraft(level, value)) || mayDraft(level, '', actor.officialId),
   )
-  return {location, flash: {key: 'agreement.said.drafted'}, created: true}
+  return {units, kinds}
 }
 
 async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
@@ -94,7 +110,7 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const indicators = await indicatorsOf(db, row.id)
   const draft = await draftOf(db, row)
-  const read = {
+  const data = {
     row,
     indicators,
     draft,
@@ -108,5 +124,5 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await panelsOf(deps, caller, {subject: agreementSubject, id: row.id}, lang),
     history: await timelineFor(deps, caller, agreementSubject, row.id, lang),
   }
-  show(ctx, deps, 'performance/agreement/show', agreementPage(read, reader))
+  show(ctx, deps, 'performance/agreement/show', agreementPage(data, reader))
 }

@@ -1,8 +1,5 @@
-// คำรับรองการปฏิบัติราชการ: what one side promises another for a fiscal year, and the indicators that measure it.
-import {z} from 'zod'
 import type {Translate} from '#core'
-import {choice, choices, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
-import {frameworks, type Level, possiblePeriods, scales} from '../framework/framework.ts'
+import {frameworks, type Level} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 
 export const agreementSubject = 'Agreement'
@@ -17,37 +14,6 @@ export const agreementKinds = frameworks.flatMap(({framework, levels}) =>
 
 /** Whether a person gives the agreement, and not the head of a unit for the unit. */
 export const isPersonal = (level: Level): boolean => level === 'group' || level === 'person'
-
-const version = z.coerce.number().int().catch(0)
-
-export const newAgreement = z.object({
-  kind: choice(agreementKinds.map(({value}) => value)),
-  fiscalYear: wholeNumber(2546, 2600),
-  unitId: optionalText(26),
-  official: optionalText(255),
-})
-export type NewAgreement = z.output<typeof newAgreement>
-
-export const agreementTerms = z.object({
-  makerName: requiredText(255),
-  makerPost: requiredText(255),
-  receiverName: optionalText(255),
-  receiverPost: requiredText(255),
-  scale: choice(scales),
-  periods: choices(possiblePeriods.map(String)).pipe(z.array(z.string()).min(1, 'form.choiceRequired')),
-  version,
-})
-export type AgreementTerms = z.output<typeof agreementTerms>
-/** A change in mid-period does not touch the parties. */
-export const changeTerms = agreementTerms.pick({scale: true, periods: true, version: true})
-export type ChangeTerms = z.output<typeof changeTerms>
-
-export const agreementProposal = z.object({note: optionalText(2000), version})
-/** What somebody else records when an official has signed on paper. */
-export const penned = z.object({signedOn: thaiDate(), note: optionalText(2000), version})
-/** The signature of a side that does not use this program. */
-export const outsideSignature = z.object({receiverName: requiredText(255), signedOn: thaiDate(), version})
-export const cancellation = z.object({reason: requiredText(2000), version})
 
 export const periodsOf = ({periods}: Pick<AgreementTable, 'periods'>): number[] => JSON.parse(periods) as number[]
 

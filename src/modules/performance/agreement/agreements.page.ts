@@ -1,12 +1,12 @@
-import {can, canSome} from '#core'
-import {type FormState, formModel, formPage, type Option} from '#web'
+import {canSome} from '#core'
+import {formModel} from '#web'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
 import type {PageReader} from '../reader.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
-import {agreementKinds, agreementPath, agreementsPath, isPersonal, stateBadge} from './agreement.ts'
+import {agreementPath, agreementsPath, stateBadge} from './agreement.ts'
 
 export const listedStates = [
   'draft',
@@ -107,57 +107,4 @@ const filterFields = ({framework, state}: AgreementFilter, {lang, t}: PageReader
     {...one, name: 'state', label: 'agreement.field.state', options: ofState},
   ]
   return formModel({fields, submission: null}, {framework, state}, [], t).list
-}
-
-/** The kinds of agreement that the reader may draft somewhere. An official without a role may only draft their own. */
-const kindsFor = ({ability, actor}: PageReader, unitIds: readonly string[]) =>
-  agreementKinds.filter(({level}) =>
-    [...unitIds.map((unitId) => ({unitId, officialId: null})), {unitId: '', officialId: actor.officialId}].some(
-      (side) => (side.officialId === null || isPersonal(level)) && can(ability, 'draft', 'Agreement', {...side, level}),
-    ),
-  )
-
-/** `/agreements/new`. `units`: those for which the reader may draft. */
-export function newAgreementPage(units: readonly Option[], year: number, formState: FormState, reader: PageReader) {
-  const {lang, t} = reader
-  const kinds = kindsFor(
-    reader,
-    units.map(({value}) => value),
-  )
-  const options = kinds.map(({value, framework, level}) => ({
-    value,
-    label: frameworkName(framework, lang),
-    help: t(`agreement.level.${level}`),
-  }))
-  const fields = [
-    {name: 'kind', kind: 'radios', label: 'agreement.field.framework', options},
-    {name: 'fiscalYear', kind: 'number', label: 'agreement.field.fiscalYear'},
-    ...(units.length > 0
-      ? ([
-          {name: 'unitId', kind: 'select', label: 'agreement.field.unit', options: units},
-          {
-            name: 'official',
-            kind: 'text',
-            label: 'agreement.field.official',
-            help: 'agreement.field.officialHelp',
-            optional: true,
-            max: 255,
-          },
-        ] as const)
-      : []),
-  ] as const
-  const place = {
-    title: t('agreement.new.title'),
-    lead: t('agreement.new.lead'),
-    verb: t('agreement.new.submit'),
-    above: [{label: t('agreement.many'), href: agreementsPath}],
-    action: agreementsPath,
-    back: agreementsPath,
-  }
-  const [only] = units
-  return formPage(place, fields, formState, t, {
-    kind: kinds.length === 1 ? (kinds[0]?.value ?? '') : '',
-    fiscalYear: String(year),
-    unitId: units.length === 1 ? (only?.value ?? '') : '',
-  })
 }

@@ -1,18 +1,9 @@
-// What a new edition of an agreement changes: its scale and periods, and indicators that are added, dropped, or given
-// other weights or targets.
-import {z} from 'zod'
 import type {Translate} from '#core'
-import {requiredText} from '#web/fields'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {isDropped, targetsOf} from '../indicator/indicator.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {periodsOf} from './agreement.ts'
-
-const version = z.coerce.number().int().catch(0)
-
-export const changeBeginning = z.object({reason: requiredText(2000), version})
-export const changeWithdrawal = z.object({version})
 
 /** The part of an agreement that a change may touch. `periods` are in months. */
 export type Edition = {scale: Scale; periods: number[]; indicators: IndicatorTable[]}
@@ -36,7 +27,7 @@ export const targetsText = (row: Pick<IndicatorTable, 'direction' | 'targets'>, 
   return targetsOf(row).map(formatValue).join(' / ') || t('agreement.noTargets')
 }
 
-const told: readonly [label: string, say: (row: IndicatorTable, t: Translate) => string][] = [
+const compared: readonly [label: string, say: (row: IndicatorTable, t: Translate) => string][] = [
   ['agreement.field.name', ({name}) => name],
   ['agreement.field.weight', ({weight}) => formatWeight(weight)],
   ['agreement.field.measure', ({measure}) => measure],
@@ -81,7 +72,7 @@ function indicatorsChanged(
   return [
     ...[...is.values()].flatMap((row): Difference[] => {
       const old = was.get(row.id)
-      const fields = told
+      const fields = compared
         .map(([label, say]) => ({label: t(label), before: old ? say(old, t) : '', after: say(row, t)}))
         .filter((field) => field.before !== field.after)
       return fields.length === 0 ? [] : [{kind: old ? 'changed' : 'added', name: old?.name ?? row.name, fields}]

@@ -6,16 +6,9 @@ import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
 import {editableRound} from '../round/round.actions.ts'
 import {roundById, rounds} from '../round/round.store.ts'
+import type {Development, GrievanceInput, Outcome, Review, ReviewOnPaper, ToldOnPaper} from './appraisal.fields.ts'
 import {developmentOf, someUntold, tellReviewed} from './appraisal.store.ts'
-import {
-  appraisalSubject,
-  type Development,
-  type GrievanceTyped,
-  type Outcome,
-  type Review,
-  type ReviewOnPaper,
-  type ToldOnPaper,
-} from './appraisal.ts'
+import {appraisalSubject} from './appraisal.ts'
 import {fileResults} from './file-results.actions.ts'
 import {developments, forms, grievances, reviews} from './records.store.ts'
 import type {AppraisalTable} from './tables.ts'
@@ -128,7 +121,7 @@ export async function dropDevelopment(tx: Tx, id: string, entryId: string): Prom
 }
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
-export async function fileGrievance(tx: Tx, id: string, input: GrievanceTyped): Promise<void> {
+export async function fileGrievance(tx: Tx, id: string, input: GrievanceInput): Promise<void> {
   const form = await formHeld(tx, id, 'grieve', null)
   if (input.filedOn > tx.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
   if (form.toldOn !== null && input.filedOn < form.toldOn)

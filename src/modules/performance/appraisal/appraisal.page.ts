@@ -35,7 +35,7 @@ export type FormContent = {
 
 export type FormRead = FormContent & {history: {events: TimelineEvent[]; all: string | null}}
 
-export const crumbsOf = (form: AppraisalRow, reader: PageReader) => [
+export const crumbsOf = (form: AppraisalRow, reader: Pick<PageReader, 't'>) => [
   {label: reader.t('appraisalRound.many'), href: appraisalsPath},
   {label: roundName({...form, number: form.roundNumber}, reader), href: roundPath(form.roundId)},
 ]

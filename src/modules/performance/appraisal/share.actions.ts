@@ -13,12 +13,26 @@ import {
   updateItem,
   visibleShare,
 } from './appraisal.store.ts'
-import {appraisalSubject, type Indicators, type Levels, shareSubject} from './appraisal.ts'
+import {appraisalSubject, shareSubject} from './appraisal.ts'
 import {forms, results, shares} from './records.store.ts'
 import {gradeOf, partScore, scoresOf} from './score.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 export type Place = {appraisalId: string; shareId: string}
+
+/** In their order; the weights add up to 100. `agreed`: the assessor settles them. */
+type Indicators = {
+  indicators: Pick<AppraisalItemTable, 'name' | 'target' | 'weight'>[]
+  agreed: boolean
+  version: number
+}
+
+type Levels = {
+  levels: {id: string; level: number | null; note: string | null}[]
+  comment: string | null
+  finished: boolean
+  version: number
+}
 
 type LockedShare = {form: AppraisalTable; share: AppraisalShareTable; items: AppraisalItemTable[]}
 
@@ -107,7 +121,7 @@ export async function scoreShare(tx: Tx, place: Place, input: Levels): Promise<v
   const {form, share, items} = await shareHeld(tx, place, input.version, 'assess', 'transcribe')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   if (input.finished && share.endsOn > tx.today) throw conflict('appraisal.problem.notOver')
-  const levels = new Map(input.levels.map(({id, ...said}) => [id, said]))
+  const levels = new Map(input.levels.map(({id, ...rating}) => [id, rating]))
   for (const [id, {level, note}] of levels) await updateItem(tx.db, id, {score: level, note})
   const scored = items.map((item) => ({...item, score: levels.get(item.id)?.level ?? null}))
   const scores = {

@@ -1,11 +1,11 @@
 import {can} from '#core'
-import {fullName} from '#thai'
-import {type FieldDefinition, type FormState, formPage} from '#web'
-import {formatWeight} from '../decimal.ts'
+import type {ShownForm} from '#web'
+import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {PageReader} from '../reader.ts'
-import {crumbsOf} from './appraisal.page.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {indicatorFields, mostIndicators, sharePath, shareSubject} from './appraisal.ts'
+import {shareSubject} from './appraisal.ts'
+import {levelField, noteField} from './share.fields.ts'
+import {sayScore} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 export type ShareRead = {
@@ -16,61 +16,74 @@ export type ShareRead = {
   back: string
 }
 
-/** The frame of a form about a share; its texts are the messages under `appraisal.<words>`. */
-export function placeOf({form, share, back}: ShareRead, keyPrefix: string, action: string, reader: PageReader) {
-  const {t} = reader
-  const name = fullName(form)
+type FormPage = Awaited<ReturnType<ShownForm['page']>>
+
+export const indicatorsIn = ({items}: ShareRead) => items.filter(({kind}) => kind === 'result')
+
+export const indicatorValues = (record: ShareRead) =>
+  Object.fromEntries(
+    indicatorsIn(record).flatMap(({name, target, weight}, at) => [
+      [`name${at}`, name],
+      [`target${at}`, target],
+      [`weight${at}`, formatWeight(weight)],
+    ]),
+  )
+
+/** `toSettle`: whether the reader is offered to settle the indicators. */
+export const indicatorsPage = (page: FormPage, keys: readonly string[], toSettle: boolean, {t}: PageReader) => ({
+  ...page,
+  rows: keys.map((key) => ({
+    name: page.form.fields[`name${key}`] ?? null,
+    target: page.form.fields[`target${key}`] ?? null,
+    weight: page.form.fields[`weight${key}`] ?? null,
+  })),
+  verb: toSettle ? t('appraisal.indicators.draft') : page.verb,
+  send: toSettle ? {name: 'agreed', label: t('appraisal.indicators.settle')} : null,
+})
+
+/** The prefix of the messages of the form for levels. */
+export function levelsKey({share}: ShareRead, assesses: boolean, {ability}: Pick<PageReader, 'ability'>): string {
+  if (!assesses) return 'appraisal.selfAssessment'
+  return can(ability, 'assess', shareSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
+}
+
+/** The form for levels from 1 to 5. Assessors also see how the official rated each item. */
+export function levelsPage(page: FormPage, record: ShareRead, assesses: boolean, reader: PageReader) {
+  const {items, share} = record
+  const {t, today} = reader
+  const row = (item: AppraisalItemTable) => ({
+    target: item.target,
+    expected: item.expected === null ? null : String(item.expected),
+    weight: formatWeight(item.weight),
+    selfScore: assesses ? sayScore(item.selfScore) : null,
+    level: page.form.fields[levelField(item)] ?? null,
+    note: page.form.fields[noteField(item)] ?? null,
+  })
+  const isOver = !assesses || share.endsOn <= today
   return {
-    title: t(`appraisal.${keyPrefix}.title`),
-    lead: t(`appraisal.${keyPrefix}.lead`, {name, from: share.startsOn, to: share.endsOn}),
-    verb: t(`appraisal.${keyPrefix}.submit`),
-    above: [...crumbsOf(form, reader), {label: name, href: back}],
-    action: `${sharePath(share)}/${action}`,
-    back,
-    version: share.version,
+    ...page,
+    help: t(assesses ? 'appraisal.levelsHelp' : 'appraisal.selfLevelsHelp'),
+    selfComment: assesses ? share.selfComment : null,
+    parts: (['result', 'competency'] as const).map((kind) => ({
+      title: t(`appraisal.part.${kind}`),
+      rows: items.filter((item) => item.kind === kind).map(row),
+    })),
+    comment: page.form.fields.comment ?? null,
+    send: isOver ? {name: 'finished', label: t(`${levelsKey(record, assesses, reader)}.send`)} : null,
+    notYet: isOver ? null : t('appraisal.scores.notYet', {day: share.endsOn}),
   }
 }
 
-const openRows = 4
-
-/** A row for each indicator and some empty ones. `settles`: whether the reader may settle the indicators. */
-export function indicatorsPage(read: ShareRead, settles: boolean, formState: FormState, reader: PageReader) {
-  const known = read.items.filter(({kind}) => kind === 'result')
-  const typed = formState.values ?? {}
-  const filled = Array.from({length: mostIndicators}, (_, at) => at).filter(
-    (at) => known[at] !== undefined || Object.values(indicatorFields(at)).some((name) => typed[name]),
-  )
-  const count = Math.min(mostIndicators, Math.max(openRows, (filled.at(-1) ?? 0) + 3))
-  const rows = Array.from({length: count}, (_, at) => ({at, names: indicatorFields(at)}))
-  const fields = rows.flatMap(({at, names}): FieldDefinition[] => {
-    const values = {at: String(at + 1)}
+/**
+ * The levels given so far. For assessors, an indicator taken from an agreement starts with the level reported there.
+ */
+export function levelValues({items, share}: ShareRead, reported: ReadonlyMap<string, number>, assesses: boolean) {
+  const levels = items.flatMap((item) => {
+    const level = assesses ? (item.score ?? reported.get(item.indicatorId ?? '') ?? null) : item.selfScore
     return [
-      {name: names.name, kind: 'text', label: 'appraisal.field.indicator', values, optional: at > 0, max: 1000},
-      {name: names.target, kind: 'text', label: 'appraisal.field.target', max: 2000},
-      {name: names.weight, kind: 'number', label: 'appraisal.field.weightPercent'},
+      [levelField(item), level === null ? '' : formatDecimal(level, 2)],
+      [noteField(item), item.note],
     ]
   })
-  const values: Record<string, string> = Object.fromEntries(
-    known.flatMap(({name, target, weight}, at) => {
-      const names = indicatorFields(at)
-      return [
-        [names.name, name],
-        [names.target, target ?? ''],
-        [names.weight, formatWeight(weight)],
-      ]
-    }),
-  )
-  const text = settles && !can(reader.ability, 'assess', shareSubject, read.share) ? 'indicatorsOnPaper' : 'indicators'
-  const page = formPage(placeOf(read, text, 'indicators', reader), fields, formState, reader.t, values)
-  const toSettle = settles && read.share.state === 'agreeing'
-  return {
-    ...page,
-    rows: rows.map(({names}) => ({
-      name: page.form.fields[names.name] ?? null,
-      target: page.form.fields[names.target] ?? null,
-      weight: page.form.fields[names.weight] ?? null,
-    })),
-    verb: toSettle ? reader.t('appraisal.indicators.draft') : page.verb,
-    send: toSettle ? {name: 'agreed', label: reader.t('appraisal.indicators.settle')} : null,
-  }
+  return {...Object.fromEntries(levels), comment: assesses ? share.comment : share.selfComment}
 }

@@ -1,57 +1,134 @@
-import {type Action, can, type Deps, type Tx, transact} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {fullName} from '#thai'
+import {type Ctx, formGroup, type Routes, show} from '#web'
+import {problemAt} from '#web/fields'
+import {textsOf} from '../forms.ts'
 import {readerOf} from '../reader.ts'
+import {crumbsOf} from './appraisal.page.ts'
 import {appraisalById, itemsOfShares, namesOf, visibleShare} from './appraisal.store.ts'
-import {appraisalSubject, formPath, indicatorsForm, levelsForm, sharePath, shareSubject} from './appraisal.ts'
-import {levelsPage} from './levels.page.ts'
+import {appraisalSubject, formPath, sharePath, shareSubject} from './appraisal.ts'
 import {reportedLevels} from './reported.store.ts'
 import {agreeIndicators, assessOneself, type Place, reopenShare, scoreShare} from './share.actions.ts'
-import {indicatorsPage, type ShareRead} from './share.page.ts'
+import {
+  checkIndicators,
+  indicatorKeys,
+  indicatorRows,
+  indicatorsFields,
+  levelField,
+  levelsFields,
+  noteField,
+  rowOf,
+} from './share.fields.ts'
+import {
+  indicatorsIn,
+  indicatorsPage,
+  indicatorValues,
+  levelsKey,
+  levelsPage,
+  levelValues,
+  type ShareRead,
+} from './share.page.ts'
 import {sharePage} from './share-part.page.ts'
 import {followingShown} from './tasks.page.ts'
 import {nextToAssess} from './tasks.store.ts'
 
 const one = sharePath({appraisalId: ':id', id: ':share'})
 
+type Actions = readonly Action<'AppraisalShare'>[]
+
 /** The assessor, or HR copying what the assessor signed on paper. */
-const scoring: Action<'AppraisalShare'>[] = ['assess', 'transcribe']
+const scoring: Actions = ['assess', 'transcribe']
+
+const may = (ctx: Ctx, actions: Actions, {share}: ShareRead): boolean =>
+  actions.some((action) => can(ctx.state.caller.ability, action, shareSubject, share))
+
+const placeOf = ({share}: ShareRead): Place => ({appraisalId: share.appraisalId, shareId: share.id})
+const leadOf = ({form, share}: ShareRead) => ({name: fullName(form), from: share.startsOn, to: share.endsOn})
+const keysOf = (record: ShareRead, ctx: Ctx) => indicatorKeys(indicatorsIn(record).length, ctx.state.body)
 
 /** The pages of one share: its indicators, the official's own view and the assessor's levels. */
 export function shareRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (ctx) => {
-    const read = await shareOf(ctx as Ctx, deps)
-    const reader = readerOf(ctx as Ctx, deps)
-    const {assessorId, unitId} = read.share
-    const names = await namesOf(deps.db, [assessorId], [unitId])
-    const following = followingShown(await nextToAssess(deps.db, reader.ability, [read.share], reader.today))
-    show(ctx as Ctx, deps, 'performance/appraisal/share', {...sharePage({...read, names}, reader), following})
+  router.get(one, (ctx) => showShare(ctx as Ctx, deps))
+  const form = formGroup(router, deps, {
+    messages: 'appraisal',
+    flashOf: (name) => `appraisal.said.${name}`,
+    load: (ctx) => shareOf(ctx, deps),
+    above: ({form, back}, t) => [...crumbsOf(form, {t}), {label: fullName(form), href: back}],
   })
-  formRoute(router, {
+  const shareFor = (actions: Actions) => async (ctx: Ctx) => {
+    const record = await shareOf(ctx, deps)
+    if (!may(ctx, actions, record)) throw forbidden()
+    return record
+  }
+  form('agreed', {
     path: `${one}/indicators`,
-    show: async (ctx, formState) => {
-      const read = await shareFor(ctx, deps, formState, ...scoring, 'self-assess')
-      const settles = scoring.some((action) => may(ctx, action, read))
-      if (!settles && read.share.state !== 'agreeing' && formState.values === null)
-        throw conflict('appraisal.problem.settled')
-      const page = indicatorsPage(read, settles, formState, readerOf(ctx, deps))
-      show(ctx, deps, 'performance/appraisal/indicators', page, formState.status)
+    load: shareFor([...scoring, 'self-assess']),
+    requireOpen(record, ctx) {
+      if (record.share.state === 'scored') throw conflict('appraisal.problem.scored')
+      if (record.share.state !== 'agreeing' && !may(ctx, scoring, record)) throw conflict('appraisal.problem.settled')
     },
-    submit: (ctx) =>
-      change(ctx, deps, 'agreed', (tx, place) => agreeIndicators(tx, place, readForm(indicatorsForm, ctx.state.body))),
+    fields: indicatorsFields,
+    adapt: (record, ctx) => ({indicators: indicatorRows(keysOf(record, ctx))}),
+    widgets: () => ({agreed: null}),
+    values: indicatorValues,
+    version: ({share}) => share.version,
+    page(record, t, ctx) {
+      const onPaper = may(ctx, ['transcribe'], record) && !may(ctx, ['assess'], record)
+      return textsOf(onPaper ? 'appraisal.indicatorsOnPaper' : 'appraisal.indicators', t, leadOf(record))
+    },
+    view: 'performance/appraisal/indicators',
+    async model(record, {page}, ctx) {
+      const toSettle = may(ctx, scoring, record) && record.share.state === 'agreeing'
+      return indicatorsPage(await page(), keysOf(record, ctx), toSettle, readerOf(ctx, deps))
+    },
+    check: checkIndicators,
+    run(tx, record, {indicators: rows, agreed}, {version}) {
+      const indicators = rows.flatMap(({name, target, weight}) => (name && weight ? [{name, target, weight}] : []))
+      return agreeIndicators(tx, placeOf(record), {indicators, agreed, version})
+    },
   })
-  formRoute(router, {
-    path: `${one}/self-assessment`,
-    show: (ctx, formState) => showLevels(ctx, deps, 'self', formState),
-    submit: (ctx) => submitLevels(ctx, deps, ['self-assess'], 'selfAssessed', assessOneself),
-  })
-  formRoute(router, {
-    path: `${one}/scores`,
-    show: (ctx, formState) => showLevels(ctx, deps, 'assessor', formState),
-    submit: (ctx) => submitLevels(ctx, deps, scoring, 'scored', scoreShare),
-  })
-  actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, deps, 'reopened', reopenShare))
+  for (const {name, path, actions, assesses, save} of [
+    {name: 'selfAssessed', path: 'self-assessment', actions: ['self-assess'], assesses: false, save: assessOneself},
+    {name: 'scored', path: 'scores', actions: scoring, assesses: true, save: scoreShare},
+  ] as const)
+    form(name, {
+      path: `${one}/${path}`,
+      load: shareFor(actions),
+      requireOpen({share: {state}}) {
+        if (state === 'scored') throw conflict('appraisal.problem.scored')
+        if (state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
+      },
+      fields: levelsFields([], assesses),
+      adapt: ({items}) => levelsFields(items, assesses),
+      widgets: ({items}) => ({
+        finished: null,
+        ...(!assesses && Object.fromEntries(items.map((item) => [noteField(item), null]))),
+      }),
+      async values(record) {
+        const indicatorIds = record.items.flatMap(({indicatorId}) => indicatorId ?? [])
+        return levelValues(record, await reportedLevels(deps.db, indicatorIds), assesses)
+      },
+      version: ({share}) => share.version,
+      page: (record, t, ctx) => textsOf(levelsKey(record, assesses, ctx.state.caller), t, leadOf(record)),
+      view: 'performance/appraisal/levels',
+      model: async (record, {page}, ctx) => levelsPage(await page(), record, assesses, readerOf(ctx, deps)),
+      check: (input, {items}) =>
+        items
+          .filter((item) => input.finished && rowOf(input, item)?.level === null)
+          .map((item) => problemAt(levelField(item), 'appraisal.problem.level')),
+      async run(tx, record, input, {version}) {
+        const {comment, finished} = input
+        const levels = record.items.map((item) => {
+          const {level = null, note = null} = rowOf(input, item) ?? {}
+          return {id: item.id, level, note}
+        })
+        await save(tx, placeOf(record), {levels, comment, finished, version})
+        return finished
+      },
+      flash: (finished) => `appraisal.said.${name}${finished ? '' : 'Draft'}`,
+    })
+  form('reopened', {postTo: `${one}/reopening`, run: (tx, record) => reopenShare(tx, placeOf(record))})
 }
 
 /**
@@ -69,60 +146,10 @@ async function shareOf(ctx: Ctx, deps: Deps): Promise<ShareRead> {
   return {form, share, items: await itemsOfShares(deps.db, [share.id]), back}
 }
 
-const may = (ctx: Ctx, action: Action<'AppraisalShare'>, {share}: Pick<ShareRead, 'share'>): boolean =>
-  can(ctx.state.caller.ability, action, shareSubject, share)
-
-/**
- * The same for a page with a form. It refuses to open when the share is already scored, unless it has typed values to
- * give back.
- */
-async function shareFor(
-  ctx: Ctx,
-  deps: Deps,
-  formState: FormState,
-  ...actions: Action<'AppraisalShare'>[]
-): Promise<ShareRead> {
-  const read = await shareOf(ctx, deps)
-  if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
-  if (formState.values === null && read.share.state === 'scored') throw conflict('appraisal.problem.scored')
-  return read
-}
-
-async function showLevels(ctx: Ctx, deps: Deps, by: 'self' | 'assessor', formState: FormState): Promise<void> {
-  const read = await shareFor(ctx, deps, formState, ...(by === 'self' ? (['self-assess'] as const) : scoring))
-  if (formState.values === null && read.share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
-  const reported = await reportedLevels(
-    deps.db,
-    read.items.flatMap(({indicatorId}) => indicatorId ?? []),
-  )
-  const page = levelsPage({...read, reported}, by, formState, readerOf(ctx, deps))
-  show(ctx, deps, 'performance/appraisal/levels', page, formState.status)
-}
-
-async function submitLevels(
-  ctx: Ctx,
-  deps: Deps,
-  actions: readonly Action<'AppraisalShare'>[],
-  flashKey: string,
-  act: typeof scoreShare,
-): Promise<Done> {
-  const read = await shareOf(ctx, deps)
-  if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
-  const input = readForm(levelsForm(read.items), ctx.state.body)
-  return change(ctx, deps, input.finished ? flashKey : `${flashKey}Draft`, (tx, place) => act(tx, place, input))
-}
-
-/** Changes the share in the address, then returns to the page on which the reader sees it. */
-async function change(
-  ctx: Ctx,
-  deps: Deps,
-  flashKey: string,
-  act: (tx: Tx, place: Place) => Promise<unknown>,
-): Promise<Done> {
-  const {share, back} = await shareOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, {appraisalId: share.appraisalId, shareId: share.id})
-    return back
-  })
-  return {location, flash: {key: `appraisal.said.${flashKey}`}}
+async function showShare(ctx: Ctx, deps: Deps): Promise<void> {
+  const record = await shareOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
+  const names = await namesOf(deps.db, [record.share.assessorId], [record.share.unitId])
+  const following = followingShown(await nextToAssess(deps.db, reader.ability, [record.share], reader.today))
+  show(ctx, deps, 'performance/appraisal/share', {...sharePage({...record, names}, reader), following})
 }

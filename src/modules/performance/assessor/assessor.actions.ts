@@ -6,14 +6,15 @@ import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {planJob} from '#services/jobs'
 import {addDays, numberKey} from '#thai'
 import {assessorInRound, namesOf, sharesOfForm, visibleAppraisal} from '../appraisal/appraisal.store.ts'
-import {type AssessorTyped, appraisalSubject, followJob} from '../appraisal/appraisal.ts'
+import {appraisalSubject, followJob} from '../appraisal/appraisal.ts'
 import {houseDuring} from '../appraisal/house.store.ts'
 import {placesOf} from '../appraisal/new-form.ts'
 import {forms, shares} from '../appraisal/records.store.ts'
 import type {Place} from '../appraisal/share.actions.ts'
 import {type AssessingHouse, inCircles, superiorsOn} from '../appraisal/superiors.ts'
+import type {AssessorEnd, Assignment, UnitAssessorInput} from './unit-assessor.fields.ts'
 import {assessorsOfUnit, unitAssessors, unitsOfOfficials} from './unit-assessor.store.ts'
-import {type AssessorEnd, type UnitAssessorTyped, unitAssessorSubject} from './unit-assessor.ts'
+import {unitAssessorSubject} from './unit-assessor.ts'
 
 /**
  * Finds an official by name; if several have it, the number of their post tells them apart.
@@ -39,7 +40,7 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
  * Names the assessor of one share, whatever the register says.
  * @throws Refusal invalid at `assessor`: the official, or somebody the official assesses; conflict
  */
-export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, input: AssessorTyped): Promise<void> {
+export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, input: Assignment): Promise<void> {
   const seen = await visibleAppraisal(tx.db, tx.ability, appraisalId)
   if (!seen) throw notFound()
   const form = await forms.locked(tx, appraisalId, null)
@@ -87,7 +88,7 @@ async function refuseCircle(db: Reader, roundId: string, officialId: string, ass
  * Names who assesses the people of a unit from a day on. The one named before ends the day before. Forms that nobody
  * has scored change at once.
  */
-export async function nameUnitAssessor(tx: Tx, input: UnitAssessorTyped): Promise<void> {
+export async function nameUnitAssessor(tx: Tx, input: UnitAssessorInput): Promise<void> {
   const {unitId, fromDay, reason} = input
   tx.require('edit', unitAssessorSubject, {unitId})
   const officialId = await officialMeant(tx.db, unitId, input.assessor)

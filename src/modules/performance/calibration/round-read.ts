@@ -1,9 +1,9 @@
 // Finds the round a page is about, and what the reader may know of it.
 import {type Caller, can, canSome, type Deps} from '#core'
-import {idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, queryOf} from '#web'
 import {type PageReader, readerOf} from '../reader.ts'
-import {appraisalsPath} from '../round/round.ts'
+import {appraisalsPath, roundSubject} from '../round/round.ts'
 import {type CalibrationQuery, parseQuery, screeningSubject} from './calibration.ts'
 import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'
 
@@ -75,6 +75,13 @@ export async function followedRound(ctx: Ctx, deps: Deps): Promise<FollowedRound
   const {id = ''} = ctx.params
   const [round] = idPattern.test(id) ? await roundsFollowed(deps.db, ctx.state.caller.ability, id) : []
   if (round?.id !== id) throw notFound()
+  return round
+}
+
+/** The same for HR. @throws Refusal not-found, forbidden */
+export async function editableFollowedRound(ctx: Ctx, deps: Deps): Promise<FollowedRound> {
+  const round = await followedRound(ctx, deps)
+  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
   return round
 }
 

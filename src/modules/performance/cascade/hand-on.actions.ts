@@ -7,7 +7,10 @@ import {type Draft, draftFor, keepDraft} from '../indicator/draft.actions.ts'
 import {indicators, visibleIndicator} from '../indicator/indicator.store.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {type HandOn, isBelow} from './hand-on.ts'
+import {isBelow} from './hand-on.ts'
+
+/** `weight`: the weight of the indicator in each agreement that takes it. */
+type HandOn = {agreements: readonly string[]; weight: number}
 
 const plain = (name: string): string => name.replace(/\s/g, '')
 

@@ -1,40 +1,14 @@
-import {problemText, tableField} from '#services/imports'
-import {confirmButton, type FormState, formPage} from '#web'
+import {problemText} from '#services/imports'
+import {confirmButton} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import {agreementPath} from '../agreement/agreement.ts'
-import {crumbsTo} from '../agreement/agreement-form.page.ts'
+import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import type {PageReader} from '../reader.ts'
 import type {AgreementImportTable} from '../tables.ts'
 import {contentOf, countRows, importsPath, ofIndicators} from './agreement-import.ts'
-import {type Column, mostRows} from './columns.ts'
 import type {ReadRow} from './read-rows.ts'
 
-const titleOf = (what: string, t: PageReader['t']): string =>
+export const titleOf = (what: string, t: PageReader['t']): string =>
   what === ofIndicators ? t('agreementImport.indicators') : t('agreementImport.results', {period: what})
-
-/** The form on which a workbook is sent. */
-export function uploadPage(
-  agreement: NamedAgreement,
-  {what, columns}: {what: string; columns: readonly Column[]},
-  formState: FormState,
-  {t}: PageReader,
-) {
-  const path = importsPath(agreement.id, what)
-  const page = formPage(
-    {
-      title: titleOf(what, t),
-      lead: t('agreementImport.lead', {columns: columns.map(({heading}) => heading).join(', ')}),
-      verb: t('agreementImport.read'),
-      above: crumbsTo(agreement, t),
-      action: path,
-      back: agreementPath(agreement.id),
-    },
-    [tableField('agreementImport.file', mostRows)],
-    formState,
-    t,
-  )
-  return {...page, template: `${path}/template.xlsx`}
-}
 
 const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
 const order = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}

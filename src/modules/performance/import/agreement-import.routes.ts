@@ -1,27 +1,18 @@
-import {can, type Deps, transact} from '#core'
+import {can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {readingPanel, receiveTable, sentOf, versionSeen} from '#services/imports'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  sendWorkbook,
-  show,
-} from '#web'
-import {agreementPath} from '../agreement/agreement.ts'
+import {readingPanel, receiveTable, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {type Ctx, formGroup, type Routes, sendWorkbook, show} from '#web'
+import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {readerOf} from '../reader.ts'
 import {applyImport, discardImport, importPlace} from './agreement-import.actions.ts'
-import {previewPage, uploadPage} from './agreement-import.page.ts'
+import {previewPage, titleOf} from './agreement-import.page.ts'
 import {importOf} from './agreement-import.store.ts'
 import {importsPath, ofIndicators} from './agreement-import.ts'
+import {mostRows} from './columns.ts'
 import {indicatorsTemplate, resultsTemplate} from './template.ts'
 
 const all = importsPath(':id', ':what')
@@ -31,23 +22,40 @@ const all = importsPath(':id', ':what')
  * applied.
  */
 export function agreementImportRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'agreementImport',
+    keyOf: () => 'agreementImport',
+    load: (ctx) => importAt(ctx, deps),
+    above: ({agreement}, t) => crumbsTo(agreement, t),
+  })
+  form('upload', {
     path: all,
-    show: async (ctx, formState: FormState) => {
-      const {agreement, office, ...of} = await importAt(ctx, deps)
-      const page = uploadPage(agreement, of, formState, readerOf(ctx, deps))
-      const keepsWords = can(ctx.state.caller.ability, 'edit', 'TableAnswer', office)
-      show(ctx, deps, 'performance/import/upload', {...page, keepsWords}, formState.status)
-    },
-    submit: (ctx) => receiveTable(ctx, deps, 'agreement', ctx.params),
+    fields: {file: tableUpload('agreementImport.file', mostRows)},
+    lead: ({columns}) => ({columns: columns.map(({heading}) => heading).join(', ')}),
+    page: ({what}, t) => ({title: titleOf(what, t), verb: t('agreementImport.read')}),
+    view: 'performance/import/upload',
+    model: async ({agreement, what, office}, {page}, ctx) => ({
+      ...(await page()),
+      template: `${importsPath(agreement.id, what)}/template.xlsx`,
+      keepsWords: can(ctx.state.caller.ability, 'edit', 'TableAnswer', office),
+    }),
+    handle: (_record, _input, {ctx}) => receiveTable(ctx, deps, 'agreement', ctx.params),
+    redirect: ({location}) => location,
+    flash: null,
+    created: true,
   })
   router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx as Ctx, deps))
   router.get(`${all}/:import`, (ctx) => showPreview(ctx as Ctx, deps))
-  actionRoute(router, `${all}/:import/application`, (ctx) => submitApplication(ctx, deps))
-  actionRoute(router, `${all}/:import/removal`, async (ctx) => {
-    const {agreement} = await importAt(ctx, deps)
-    await transact(deps, callerOf(ctx), (tx) => discardImport(tx, agreement.id, String(ctx.params.import)))
-    return {location: agreementPath(agreement.id), flash: {key: 'agreementImport.said.discarded'}}
+  form('apply', {
+    postTo: `${all}/:import/application`,
+    run: (tx, {agreement}, _, {param, ctx}) =>
+      applyImport(tx, agreement.id, param('import'), versionSeen(ctx.state.body)),
+    flash: (count) => ({key: 'agreementImport.said.applied', values: {count}}),
+  })
+  form('discard', {
+    postTo: `${all}/:import/removal`,
+    run: (tx, {agreement}, _, {param}) => discardImport(tx, agreement.id, param('import')),
+    flash: 'agreementImport.said.discarded',
   })
 }
 
@@ -79,14 +87,4 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
     ...previewPage(agreement, row, writes, readerOf(ctx, deps)),
     reading: readingPanel(ctx, await sentOf(deps, id), row.state === 'read'),
   })
-}
-
-async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {agreement} = await importAt(ctx, deps)
-  let count = 0
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    count = await applyImport(tx, agreement.id, String(ctx.params.import), versionSeen(ctx.state.body))
-    return agreementPath(agreement.id)
-  })
-  return {location, flash: {key: 'agreementImport.said.applied', values: {count}}}
 }

@@ -1,13 +1,13 @@
 import {differs} from '#core'
 import {cleanCell, rowAt, type Table, type TableRow} from '#lib/tables'
 import {atColumns} from '#services/imports'
-import {zodProblems} from '#web/fields'
 import {formatValue} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
-import {indicatorForm, readable, targetNames, targetProblems, targetsOf} from '../indicator/indicator.ts'
+import {type IndicatorInput, indicatorFields} from '../indicator/indicator.fields.ts'
+import {targetNames, targetProblems, targetsOf} from '../indicator/indicator.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {indicatorColumns} from './columns.ts'
-import {bare, emptiedBy, type ReadRow} from './read-rows.ts'
+import {bare, emptiedBy, parseRow, type ReadRow} from './read-rows.ts'
 
 /** An indicator from a row, as the table keeps it, without what the file has no column for. */
 export type ImportedIndicator = Pick<IndicatorTable, 'name' | 'weight' | 'measure' | 'direction' | 'targets'> &
@@ -18,6 +18,12 @@ function areFractions(rows: readonly TableRow[]): boolean {
   const total = rows.reduce((sum, {values}) => sum + (Number(values.weight) || 0), 0)
   return Math.abs(total - 1) < 0.025 && !rows.some(({written}) => /%|ร้อยละ/.test(cleanCell(written.weight)))
 }
+
+/** The cells that can be read, so that all problems of a row are found at once. */
+const readable = (cells: TableRow['values']): Partial<IndicatorInput> =>
+  Object.fromEntries(
+    Object.entries(indicatorFields).map(([name, {schema}]) => [name, schema.safeParse(cells[name]).data]),
+  )
 
 function directionOf(typed: TableRow['values']) {
   const input = readable(typed)
@@ -42,13 +48,13 @@ export function readIndicators({rows, reading}: Table, scale: Scale, indicators:
       (before ? targetsOf(before) : []).map((it, at) => [targetNames[at], formatValue(it)]),
     )
     // a dash is a unit of measure for what is only done or not
-    const typed = {...stored, ...values, measure: cleanCell(written.measure), version: '0'}
+    const typed = {...stored, ...values, measure: cleanCell(written.measure)}
     typed.direction ||= directionOf(typed) ?? before?.direction
-    const {data, error} = indicatorForm.safeParse(typed)
+    const {data, problems: inCells} = parseRow(indicatorFields, typed)
     const problems = atColumns(row, columns, [
       ...problemIf(isFraction, 'weight', 'agreementImport.fractions'),
       ...problemIf(!typed.direction, 'direction', 'agreementImport.noDirection'),
-      ...(error ? zodProblems(error) : []),
+      ...inCells,
       ...targetProblems(readable(typed), scale),
       ...problemIf(seen.has(key), 'name', 'agreementImport.twice'),
     ])

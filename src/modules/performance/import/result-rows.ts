@@ -2,11 +2,10 @@ import {langs, translator} from '#core'
 import type {Problem} from '#lib'
 import {cleanCell, rowAt, type Table} from '#lib/tables'
 import {atColumns} from '#services/imports'
-import {zodProblems} from '#web/fields'
-import {resultForm} from '../indicator/result.ts'
+import {resultFields} from '../indicator/indicator.fields.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {resultColumns} from './columns.ts'
-import {bare, emptiedBy, type ReadRow} from './read-rows.ts'
+import {bare, emptiedBy, parseRow, type ReadRow} from './read-rows.ts'
 
 /** `version`: the version of the result that existed when the workbook was read; 0 if there was none. */
 export type ImportedResult = {indicatorId: string; value: number | null; note: string | null; version: number}
@@ -22,12 +21,12 @@ const no = ['ไม่ได้', 'ไม่มี', 'ทำไม่ได้',
 
 /** The words people write for yes and no. */
 function answerOf(text: string): string {
-  const said = (key: string, more: string[]) =>
+  const means = (key: string, more: string[]) =>
     [...langs.map((lang) => translator(lang)(key).toLowerCase()), ...more].some(
       (word) => bare(word) === bare(text).toLowerCase(),
     )
-  if (said('layout.yes', yes)) return 'yes'
-  return said('layout.no', no) ? 'no' : text
+  if (means('layout.yes', yes)) return 'yes'
+  return means('layout.no', no) ? 'no' : text
 }
 
 export function readResults({rows, reading}: Table, {indicators, results}: Known): ReadRow<ImportedResult>[] {
@@ -42,15 +41,15 @@ export function readResults({rows, reading}: Table, {indicators, results}: Known
     if (indicator && row.problems.length === 0 && value === '' && !note)
       return {...payload, problems: [], outcome: 'empty', input: null}
     const isAnswer = indicator?.direction === 'yes-no'
-    const typed = {value: isAnswer ? answerOf(value) : value, note: note ?? before?.note, version: 0}
-    const parsed = resultForm(indicator?.direction ?? 'rising').safeParse(typed)
+    const typed = {value: isAnswer ? answerOf(value) : value, note: note ?? before?.note}
+    const parsed = parseRow(resultFields(indicator), typed)
     const wrong: Problem[] = [
       ...(indicator ? [] : [{field: 'name', message: {key: 'agreementImport.unknownIndicator'}}]),
       ...(indicator && seen.has(indicator.id) ? [{field: 'name', message: {key: 'agreementImport.twice'}}] : []),
-      ...(parsed.success ? [] : zodProblems(parsed.error)),
+      ...parsed.problems,
     ]
     const all = atColumns(row, resultColumns, wrong)
-    if (!indicator || !parsed.success || all.length > 0)
+    if (!indicator || !parsed.data || all.length > 0)
       return {...payload, problems: all, outcome: 'refused', input: null}
     seen.add(indicator.id)
     const {value: reached, note: why} = parsed.data

@@ -7,15 +7,9 @@ import {formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {type Draft, draftFor, keepDraft} from './draft.actions.ts'
+import type {IndicatorInput} from './indicator.fields.ts'
 import {indicators} from './indicator.store.ts'
-import {
-  type IndicatorInput,
-  overWhole,
-  type ReadableInput,
-  targetNames,
-  targetProblems,
-  weightsTotal,
-} from './indicator.ts'
+import {overWhole, targetNames, targetProblems, weightsTotal} from './indicator.ts'
 import {levelPoints} from './score.ts'
 
 /** Finds the official who answers for an indicator, by name within the province. */
@@ -36,10 +30,10 @@ export async function indicatorProblems(
   db: Reader,
   {agreement, indicators}: Draft,
   id: string | null,
-  input: ReadableInput,
+  input: Partial<IndicatorInput>,
 ) {
   const others = indicators.filter((row) => row.id !== id)
-  const owner = await ownerOf(db, agreement.unitId, input.owner)
+  const owner = await ownerOf(db, agreement.unitId, input.owner ?? null)
   return [
     ...overWhole(weightsTotal(others) + (input.weight ?? 0), 'weight'),
     ...targetProblems(input, agreement.scale),

@@ -1,99 +1,137 @@
 // The pages for drafting indicators, one by one, and for setting all their weights at once.
 
-import type {Deps} from '#core'
-import {invalid, notFound, type Problem} from '#lib'
-import {actionRoute, type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm, zodProblems} from '#web/fields'
+import {z} from 'zod'
+import type {Deps, Translate} from '#core'
+import {notFound} from '#lib'
+import {type Ctx, confirmButton, field, formGroup, type Routes, translatorFor} from '#web'
+import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
+import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf, drafted} from '../agreement/agreement-of.routes.ts'
-import {readerOf} from '../reader.ts'
-import type {Draft} from './draft.actions.ts'
+import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
+import type {IndicatorTable} from '../tables.ts'
 import {
   addIndicator,
   changeIndicator,
   indicatorProblems,
   notWholeAt,
   removeIndicator,
+  weighedVersion,
   weighIndicators,
 } from './indicator.actions.ts'
+import {indicatorFields, weightSchema} from './indicator.fields.ts'
 import {ownersOf} from './indicator.store.ts'
-import {indicatorForm, indicatorRemoval, readable, weightField} from './indicator.ts'
-import {indicatorFormPage, weightsPage} from './indicator-form.page.ts'
+import {targetNames, targetsOf, weightsTotal} from './indicator.ts'
+import {levelPoints} from './score.ts'
 
 const one = agreementPath(':id')
-const change = changing(agreementOf, agreementPath, 'agreement.said.')
+
+type OfAgreement = {agreement: NamedAgreement}
 
 export function indicatorRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup<OfAgreement>(router, deps, {
+    messages: 'agreement',
+    keyOf: (name) => `agreement.${name}`,
+    above: ({agreement}, t) => crumbsTo(agreement, t),
+  })
+  const draftOf = (ctx: Ctx) => drafted(ctx, deps)
+  const indicatorForm = {fields: indicatorFields, widgets: targetWidgets, view: 'performance/indicator/form'}
+  form('indicator', {
     path: `${one}/indicators/new`,
-    action: `${one}/indicators`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: async (ctx) => {
-      const input = await inputOf(ctx, deps)
-      return change(ctx, deps, 'indicatorAdded', (tx, id) => addIndicator(tx, id, input))
+    postTo: `${one}/indicators`,
+    load: draftOf,
+    ...indicatorForm,
+    values({draft}) {
+      const left = wholeWeight - weightsTotal(draft.indicators)
+      return {weight: left > 0 ? formatWeight(left) : '', direction: 'rising'}
     },
+    model: async (_, {page}) => ({...(await page()), removal: null}),
+    check: (input, {draft}) => indicatorProblems(deps.db, draft, null, input),
+    run: (tx, {agreement}, input, {version}) => addIndicator(tx, agreement.id, {...input, version}),
+    flash: 'agreement.said.indicatorAdded',
   })
-  formRoute(router, {
+  form('indicatorChange', {
     path: `${one}/indicators/:indicator`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: async (ctx) => {
-      const input = await inputOf(ctx, deps)
-      return change(ctx, deps, 'indicatorChanged', (tx, id) =>
-        changeIndicator(tx, id, String(ctx.params.indicator), input),
-      )
+    async load(ctx: Ctx) {
+      const {agreement, draft} = await draftOf(ctx)
+      const row = draft.indicators.find(({id}) => id === ctx.params.indicator)
+      if (!row) throw notFound()
+      return {agreement, draft, row}
     },
+    ...indicatorForm,
+    values: async ({row}) => ({
+      ...row,
+      weight: formatWeight(row.weight),
+      ...Object.fromEntries(targetsOf(row).map((target, at) => [targetNames[at], formatValue(target)])),
+      owner: (await ownersOf(deps.db, [row])).get(row.ownerOfficialId ?? ''),
+    }),
+    version: ({row}) => row.version,
+    async model({row}, shown, ctx) {
+      const page = await shown.page()
+      return {...page, removal: removalButton(page.action, row, translatorFor(ctx))}
+    },
+    check: (input, {draft, row}) => indicatorProblems(deps.db, draft, row.id, input),
+    run: (tx, {agreement, row}, input, {version}) => changeIndicator(tx, agreement.id, row.id, {...input, version}),
+    flash: 'agreement.said.indicatorChanged',
   })
-  actionRoute(router, `${one}/indicators/:indicator/removal`, (ctx) =>
-    change(ctx, deps, 'indicatorRemoved', (tx, id) =>
-      removeIndicator(tx, id, String(ctx.params.indicator), readForm(indicatorRemoval, ctx.state.body).version),
-    ),
-  )
-  formRoute(router, {
+  form('indicatorRemoval', {
+    postTo: `${one}/indicators/:indicator/removal`,
+    load: async (ctx) => ({agreement: await agreementOf(ctx, deps)}),
+    run: (tx, {agreement}, _, {param, version}) => removeIndicator(tx, agreement.id, param('indicator'), version),
+    flash: 'agreement.said.indicatorRemoved',
+  })
+  form('weights', {
     path: `${one}/weights`,
-    show: async (ctx, formState) => {
-      const {agreement, draft} = await drafted(ctx, deps)
-      show(ctx, deps, 'form', weightsPage(agreement, draft, formState, readerOf(ctx, deps)), formState.status)
+    load: draftOf,
+    fields: {weights: weightRows([]), seen: field.hidden(z.string().catch(''))},
+    adapt: ({draft}) => ({weights: weightRows(draft.indicators)}),
+    values: ({draft}) =>
+      Object.fromEntries(draft.indicators.map(({id, weight}) => [`weight-${id}`, formatWeight(weight)])),
+    // like a version, it is the present one also when the form comes back
+    page: ({draft}) => ({hidden: [{name: 'seen', value: weighedVersion(draft.indicators)}]}),
+    check({weights = []}, {draft}) {
+      const problem = weights.every(({weight}) => weight) && notWholeAt(draft.indicators, weightsTotal(weights))
+      return problem ? [problem] : []
     },
-    submit: (ctx) => submitWeights(ctx, deps),
+    run: (tx, {agreement}, {weights, seen}) =>
+      weighIndicators(tx, agreement.id, new Map(weights.map(({key, weight}) => [key, weight])), seen),
+    flash: 'agreement.said.weighed',
   })
 }
 
-const indicatorAt = (ctx: Ctx, {indicators}: Draft) => {
-  const {indicator: id} = ctx.params
-  const row = id === undefined ? null : indicators.find((each) => each.id === id)
-  if (row === undefined) throw notFound()
-  return row
-}
+/** Targets beyond the scale are not shown, but read, so that whoever sends one is told. */
+const targetWidgets = ({agreement: {scale}}: OfAgreement) =>
+  Object.fromEntries(
+    targetNames.map((name, at) => [
+      name,
+      at < levelPoints[scale].length ? {label: `agreement.target.${scale}.${at + 1}`} : null,
+    ]),
+  )
 
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {agreement, draft} = await drafted(ctx, deps)
-  const row = indicatorAt(ctx, draft)
-  const owner = row ? ((await ownersOf(deps.db, [row])).get(row.ownerOfficialId ?? '') ?? null) : null
-  const page = indicatorFormPage(agreement, draft, {row, owner}, formState, readerOf(ctx, deps))
-  show(ctx, deps, 'performance/indicator/form', page, formState.status)
-}
+const weightRows = (indicators: readonly IndicatorTable[]) =>
+  field.rows({
+    keys: indicators.map(({id}) => id),
+    nameOf: (_, id) => `weight-${id}`,
+    fieldsOf(id) {
+      const {number = '', name = ''} = indicators.find((row) => row.id === id) ?? {}
+      const values = {number: String(number), name}
+      return {
+        weight: field.custom(
+          {kind: 'text', label: 'agreement.weightOf', values, width: 'short', max: 10},
+          weightSchema,
+        ),
+      }
+    },
+  })
 
-/** Collects problems with single fields and with the indicator among the others, so that all are shown at once. */
-async function inputOf(ctx: Ctx, deps: Deps) {
-  const {draft} = await drafted(ctx, deps)
-  const row = indicatorAt(ctx, draft)
-  const more = await indicatorProblems(deps.db, draft, row?.id ?? null, readable(ctx.state.body))
-  return readForm(indicatorForm, ctx.state.body, more)
-}
-
-async function submitWeights(ctx: Ctx, deps: Deps) {
-  const {draft} = await drafted(ctx, deps)
-  const problems: Problem[] = []
-  const weights = new Map<string, number>()
-  for (const {id} of draft.indicators) {
-    const field = `weight-${id}`
-    const read = weightField().safeParse(ctx.state.body[field])
-    if (read.success) weights.set(id, read.data)
-    else problems.push(...zodProblems(read.error).map(({message}) => ({field, message})))
-  }
-  const total = [...weights.values()].reduce((sum, weight) => sum + weight, 0)
-  const whole = problems.length === 0 ? notWholeAt(draft.indicators, total) : null
-  if (whole) problems.push(whole)
-  if (problems.length > 0) throw invalid(problems)
-  return change(ctx, deps, 'weighed', (tx, id) => weighIndicators(tx, id, weights, String(ctx.state.body.seen ?? '')))
-}
+const removalButton = (path: string, {version}: IndicatorTable, t: Translate) =>
+  confirmButton(
+    {
+      action: `${path}/removal`,
+      label: t('agreement.indicatorRemoval.title'),
+      what: t('agreement.indicatorRemoval.lead'),
+      danger: true,
+      version,
+    },
+    t,
+  )

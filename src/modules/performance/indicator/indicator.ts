@@ -1,51 +1,14 @@
-// ตัวชี้วัด: what is measured, its weight, and a target for each level of the agreement's scale.
-import {z} from 'zod'
 import type {Problem} from '#lib'
-import {choice, optionalText, requiredText} from '#web/fields'
-import {formatValue, formatWeight, valuePlaces, weightPlaces, wholeWeight} from '../decimal.ts'
-import {decimal, optionalDecimal} from '../decimal-field.ts'
+import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {Direction, IndicatorTable} from '../tables.ts'
 import {levelPoints} from './score.ts'
 
 export const directions = ['rising', 'falling', 'yes-no'] as const satisfies Direction[]
 
-const version = z.coerce.number().int().catch(0)
-const target = () => optionalDecimal({places: valuePlaces})
+export const targetNames = ['target1', 'target2', 'target3', 'target4', 'target5'] as const
 
-export const weightField = () => decimal({places: weightPlaces, min: 1, max: wholeWeight})
-
-const targetFields = {target1: target(), target2: target(), target3: target(), target4: target(), target5: target()}
-export const targetNames = Object.keys(targetFields) as (keyof typeof targetFields)[]
-
-export const indicatorForm = z.object({
-  name: requiredText(2000),
-  weight: weightField(),
-  measure: requiredText(255),
-  direction: choice(directions),
-  ...targetFields,
-  dataSource: optionalText(2000),
-  evidence: optionalText(2000),
-  owner: optionalText(255),
-  version,
-})
-export type IndicatorInput = z.output<typeof indicatorForm>
-
-/**
- * Reads as many fields of a form as possible, so that all problems can be shown at once. Unreadable fields count as
- * empty.
- */
-export type ReadableInput = {[Name in keyof IndicatorInput]: IndicatorInput[Name] | null}
-
-export const readable = (body: Readonly<Record<string, unknown>>): ReadableInput =>
-  Object.fromEntries(
-    Object.entries(indicatorForm.shape).map(([name, field]) => {
-      const read = field.safeParse(body[name])
-      return [name, read.success ? read.data : null]
-    }),
-  ) as ReadableInput
-
-export const indicatorRemoval = z.object({version})
+type Targets = Partial<{direction: Direction} & Record<(typeof targetNames)[number], number | null>>
 
 export const targetsOf = ({targets}: Pick<IndicatorTable, 'targets'>): number[] => JSON.parse(targets) as number[]
 
@@ -65,10 +28,10 @@ const at = (field: string, key: string, values?: Record<string, string | number>
  * Problems with targets, each at its field. Either all levels have a target or none, and each must go further than the
  * one before.
  */
-export function targetProblems(input: ReadableInput, scale: Scale): Problem[] {
-  if (input.direction === null) return []
+export function targetProblems(input: Targets, scale: Scale): Problem[] {
+  if (!input.direction) return []
   const levels = levelPoints[scale].length
-  const typed = targetNames.map((name) => input[name])
+  const typed = targetNames.map((name) => input[name] ?? null)
   const some = typed.some((each) => each !== null)
   return targetNames.flatMap((name, place): Problem[] => {
     const value = typed[place] ?? null

@@ -6,10 +6,11 @@ import {agreements} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {lockedReport, reportsOf} from '../report/report.store.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
+import type {ResultInput} from './indicator.fields.ts'
 import {visibleIndicator} from './indicator.store.ts'
 import {isDropped, targetsOf} from './indicator.ts'
 import {lockedResult, results} from './result.store.ts'
-import {type ResultInput, resultSubject} from './result.ts'
+import {resultSubject} from './result.ts'
 import {scoreOf} from './score.ts'
 
 export const mayReport = (ability: Tx['ability'], agreement: AgreementTable, indicator: IndicatorTable): boolean =>

@@ -1,11 +1,9 @@
 import {can} from '#core'
-import {acceptedFiles} from '#lib/file-kinds'
 import type {ShownFile} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type FormState, formPage} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
-import {crumbsTo, field} from '../agreement/agreement-form.page.ts'
+import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
@@ -18,10 +16,22 @@ import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
 type Of = {indicator: IndicatorTable; agreement: NamedAgreement}
 
 /** Somebody who may not read the agreement returns to the list of their own indicators. */
-const above = ({agreement}: Of, {ability, t}: PageReader) =>
+const above = ({agreement}: Of, {ability, t}: Pick<PageReader, 'ability' | 't'>) =>
   can(ability, 'read', 'Agreement', agreement)
     ? crumbsTo(agreement, t)
     : [{label: t('agreement.own.title'), href: indicatorsPath}]
+
+/** The texts and crumbs of the form for the result of a period. */
+export function resultPlace(record: Of & {period: number}, reader: Pick<PageReader, 'ability' | 't'>) {
+  const {indicator, period} = record
+  const {t} = reader
+  const crumb = {label: t('agreement.numberOf', {number: indicator.number}), href: indicatorPath(indicator.id)}
+  return {
+    title: t('agreement.result.in', {months: period}),
+    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: targetsText(indicator, t)})}`,
+    above: [...above(record, reader), crumb],
+  }
+}
 
 export type IndicatorRead = Of & {
   owner: string | null
@@ -77,54 +87,6 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
       fact('owner', owner),
     ],
   }
-}
-
-/** `/indicators/:id/results/:period` */
-export function resultPage(
-  of: Of & {period: number; result: IndicatorResultTable | null},
-  formState: FormState,
-  reader: PageReader,
-) {
-  const {indicator, period, result} = of
-  const {t} = reader
-  const yesNo = indicator.direction === 'yes-no'
-  const options = ['yes', 'no'].map((value) => ({value, label: t(`layout.${value}`)}))
-  const fields = [
-    yesNo
-      ? field('value', 'radios', {optional: true, options})
-      : field('value', 'text', {
-          label: 'agreement.field.valueIn',
-          values: {measure: indicator.measure},
-          optional: true,
-          width: 'medium',
-          max: 40,
-        }),
-    field('note', 'textarea', {
-      label: 'agreement.field.resultNote',
-      help: 'agreement.field.resultNoteHelp',
-      optional: true,
-      max: 8000,
-    }),
-    field('evidence', 'file', {
-      label: 'agreement.field.evidenceFiles',
-      optional: true,
-      multiple: true,
-      accept: acceptedFiles(),
-    }),
-  ]
-  const back = indicatorPath(indicator.id)
-  const place = {
-    title: t('agreement.result.in', {months: period}),
-    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: targetsText(indicator, t)})}`,
-    verb: t('agreement.result.submit'),
-    above: [...above(of, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: back}],
-    action: resultPath(indicator.id, period),
-    back,
-    version: result?.version ?? 0,
-  }
-  const known = result?.value ?? null
-  const value = known === null ? '' : yesNo ? (known > 0 ? 'yes' : 'no') : formatValue(known)
-  return formPage(place, fields, formState, t, {value, note: result?.note ?? ''})
 }
 
 type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId: string | null; unitName: string}

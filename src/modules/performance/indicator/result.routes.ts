@@ -2,20 +2,20 @@
 
 import type {Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
+import {formatValue} from '../decimal.ts'
 import {readerOf} from '../reader.ts'
 import {reportsOf} from '../report/report.store.ts'
 import type {IndicatorTable} from '../tables.ts'
+import {resultFields} from './indicator.fields.ts'
 import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
 import {mayReport, recordResult} from './result.actions.ts'
-import {indicatorPage, ownIndicatorsPage, resultPage} from './result.page.ts'
+import {indicatorPage, ownIndicatorsPage, resultPlace} from './result.page.ts'
 import {resultsOfIndicator} from './result.store.ts'
-import {indicatorPath, indicatorsPath, resultForm, resultPath, resultSubject} from './result.ts'
-
-const change = changing(indicatorOf, indicatorPath, 'agreement.said.')
+import {indicatorPath, indicatorsPath, resultPath, resultSubject} from './result.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
   router.get(indicatorsPath, async (ctx) => {
@@ -26,42 +26,61 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     show(ctx as Ctx, deps, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
   })
   router.get(indicatorPath(':id'), (ctx) => showIndicator(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup<{indicator: IndicatorTable}>(router, deps, {
+    messages: 'agreement',
+    keyOf: () => 'agreement.result',
+    back: ({indicator}) => indicatorPath(indicator.id),
+  })
+  form('result', {
     path: resultPath(':id', ':period'),
-    show: (ctx, formState) => showResult(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {direction} = await indicatorOf(ctx, deps)
-      const input = readForm(resultForm(direction), ctx.state.body)
-      return change(ctx, deps, 'resultRecorded', (tx, id) =>
-        recordResult(tx, id, Number(ctx.params.period), input, ctx.state.uploads),
-      )
+    async load(ctx: Ctx) {
+      const {indicator, agreement} = await indicatorOf(ctx, deps)
+      if (!mayReport(ctx.state.caller.ability, agreement, indicator)) throw forbidden()
+      const period = Number(ctx.params.period)
+      const result = (await resultsOfIndicator(deps.db, indicator.id)).find((row) => row.period === period)
+      return {indicator, agreement, period, result}
     },
+    fields: {
+      ...resultFields(),
+      evidence: field.files({label: 'agreement.field.evidenceFiles', accept: acceptedFiles()}),
+    },
+    adapt: ({indicator}) => resultFields(indicator),
+    values({indicator, result}) {
+      const {value = null, note} = result ?? {}
+      if (value === null) return {value, note}
+      return {value: indicator.direction === 'yes-no' ? (value > 0 ? 'yes' : 'no') : formatValue(value), note}
+    },
+    version: ({result}) => result?.version ?? 0,
+    async page(record, t, ctx) {
+      // not in `load`: an unsigned agreement has no reports yet, and a program that sends a result is told why
+      if (!(await reportsOf(deps.db, record.agreement.id)).some(({period}) => period === record.period))
+        throw notFound()
+      return resultPlace(record, {ability: ctx.state.caller.ability, t})
+    },
+    run: (tx, {indicator, period}, input, {version, ctx}) =>
+      recordResult(tx, indicator.id, period, {...input, version}, ctx.state.uploads),
+    flash: 'agreement.said.resultRecorded',
   })
 }
 
-async function indicatorOf(ctx: Ctx, deps: Deps): Promise<IndicatorTable> {
+async function indicatorOf(ctx: Ctx, {db}: Deps) {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleIndicator(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
-}
-
-async function withAgreement(ctx: Ctx, deps: Deps) {
-  const indicator = await indicatorOf(ctx, deps)
-  const agreement = await agreementById(deps.db, indicator.agreementId)
-  if (!agreement) throw notFound()
+  const indicator = idPattern.test(id) ? await visibleIndicator(db, ctx.state.caller.ability, id) : undefined
+  const agreement = indicator && (await agreementById(db, indicator.agreementId))
+  if (!indicator || !agreement) throw notFound()
   return {indicator, agreement}
 }
 
 async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
-  const of = await withAgreement(ctx, deps)
+  const {indicator, agreement} = await indicatorOf(ctx, deps)
   const reader = readerOf(ctx, deps)
-  const results = await resultsOfIndicator(deps.db, of.indicator.id)
-  const read = {
-    ...of,
+  const results = await resultsOfIndicator(deps.db, indicator.id)
+  const data = {
+    indicator,
+    agreement,
     results,
-    owner: (await ownersOf(deps.db, [of.indicator])).get(of.indicator.ownerOfficialId ?? '') ?? null,
-    reports: await reportsOf(deps.db, of.agreement.id),
+    owner: (await ownersOf(deps.db, [indicator])).get(indicator.ownerOfficialId ?? '') ?? null,
+    reports: await reportsOf(deps.db, agreement.id),
     evidence: await filesForMany(
       deps,
       resultSubject,
@@ -69,14 +88,5 @@ async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
       reader.t,
     ),
   }
-  show(ctx, deps, 'performance/indicator/show', indicatorPage(read, reader))
-}
-
-async function showResult(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const of = await withAgreement(ctx, deps)
-  if (!mayReport(ctx.state.caller.ability, of.agreement, of.indicator)) throw forbidden()
-  const period = Number(ctx.params.period)
-  if (!(await reportsOf(deps.db, of.agreement.id)).some((report) => report.period === period)) throw notFound()
-  const result = (await resultsOfIndicator(deps.db, of.indicator.id)).find((row) => row.period === period) ?? null
-  show(ctx, deps, 'form', resultPage({...of, period, result}, formState, readerOf(ctx, deps)), formState.status)
+  show(ctx, deps, 'performance/indicator/show', indicatorPage(data, reader))
 }

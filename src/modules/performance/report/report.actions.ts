@@ -6,8 +6,9 @@ import {isInForce} from '../agreement/agreement.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {reportSheet} from '../paper/report.paper.ts'
+import type {ReportInput} from './report.fields.ts'
 import {lockedReport, reports} from './report.store.ts'
-import {progressOf, type ReportInput, scoreOfPeriod} from './report.ts'
+import {progressOf, scoreOfPeriod} from './report.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
 async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
@@ -19,10 +20,10 @@ async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agr
   return {agreement, report, about: {unitId: agreement.unitId, after: {period}}}
 }
 
-export async function writeReport(tx: Tx, id: string, period: number, {version, ...said}: ReportInput) {
+export async function writeReport(tx: Tx, id: string, period: number, {version, ...texts}: ReportInput) {
   const {report, about} = await reportFor(tx, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-  await reports.change(tx, report, {...said, ...signature(tx)}, 'report-written', about)
+  await reports.change(tx, report, {...texts, ...signature(tx)}, 'report-written', about)
 }
 
 /**

@@ -1,8 +1,8 @@
 import {can} from '#core'
-import {confirmButton, type FormState, formPage} from '#web'
+import {confirmButton, type FormState} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
-import {crumbsTo, field, shortTitle} from '../agreement/agreement-form.page.ts'
+import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
 import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
@@ -91,38 +91,4 @@ const sendButton = (path: string, {version}: AgreementReportTable, t: PageReader
       version,
     },
     t,
-  )
-
-type Of = {agreement: NamedAgreement; report: AgreementReportTable}
-
-const placeOf = ({agreement, report}: Of, form: 'writing' | 'reopening', action: string, {t}: PageReader) => {
-  const back = reportPath(agreement.id, report.period)
-  return {
-    title: t(`agreement.report.${form}.title`),
-    lead: t(`agreement.report.${form}.lead`),
-    verb: t(`agreement.report.${form}.submit`),
-    above: [...crumbsTo(agreement, t), {label: t('agreement.report.title', {months: report.period}), href: back}],
-    action: `${back}/${action}`,
-    back,
-    version: report.version,
-  }
-}
-
-export function reportFormPage(of: Of, formState: FormState, reader: PageReader) {
-  const fields = [
-    field('achievements', 'textarea', {max: 20_000, rows: 8}),
-    field('obstacles', 'textarea', {max: 20_000, rows: 5, optional: true}),
-    field('plans', 'textarea', {max: 20_000, rows: 5, optional: true}),
-  ]
-  const {achievements, obstacles, plans} = of.report
-  const values = {achievements: achievements ?? '', obstacles: obstacles ?? '', plans: plans ?? ''}
-  return formPage(placeOf(of, 'writing', 'edit', reader), fields, formState, reader.t, values)
-}
-
-export const reopeningPage = (of: Of, formState: FormState, reader: PageReader) =>
-  formPage(
-    placeOf(of, 'reopening', 'reopening', reader),
-    [field('reason', 'textarea', {max: 2000})],
-    formState,
-    reader.t,
   )

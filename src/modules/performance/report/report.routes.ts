@@ -1,56 +1,64 @@
-import {can, type Deps, type Tx} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, changing, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, type FormState, field, formGroup, fresh, type Routes, show} from '#web'
+import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {readerOf} from '../reader.ts'
 import {reopenReport, sendReport, writeReport} from './report.actions.ts'
-import {reopeningPage, reportFormPage, reportPage} from './report.page.ts'
+import {reportFields} from './report.fields.ts'
+import {reportPage} from './report.page.ts'
 import {reportsOf} from './report.store.ts'
-import {progressIn, reportForm, reportPath, reportReopening, reportSending} from './report.ts'
+import {progressIn, reportPath} from './report.ts'
 
 const one = reportPath(':id', ':period')
-
-/** Changes the report in the address and returns to its page. */
-const change = (ctx: Ctx, deps: Deps, flashKey: string, act: (tx: Tx, id: string) => Promise<unknown>) =>
-  changing(agreementOf, (id) => reportPath(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, flashKey, act)
-
-const asShown: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
+const view = 'performance/report/show'
 
 export function reportRoutes(router: Routes, deps: Deps): void {
-  const periodOf = (ctx: Ctx) => Number(ctx.params.period)
-  router.get(one, (ctx) => showReport(ctx as Ctx, deps, asShown))
-  formRoute(router, {
+  router.get(one, async (context) => {
+    const ctx = context as Ctx
+    show(ctx, deps, view, await pageOf(ctx, deps, await reportAt(ctx, deps), fresh))
+  })
+  const form = formGroup(router, deps, {
+    messages: 'agreement',
+    keyOf: (name) => `agreement.report.${name}`,
+    load: (ctx) => reportAt(ctx, deps),
+    above: ({agreement, report: {period}}, t) => [
+      ...crumbsTo(agreement, t),
+      {label: t('agreement.report.title', {months: period}), href: reportPath(agreement.id, period)},
+    ],
+  })
+  const reportTo = (action: 'report' | 'reopen') => async (ctx: Ctx) => {
+    const record = await reportAt(ctx, deps)
+    if (!can(ctx.state.caller.ability, action, 'Agreement', record.agreement)) throw forbidden()
+    return record
+  }
+  form('writing', {
     path: `${one}/edit`,
-    show: async (ctx, formState) => {
-      const of = await reportTo(ctx, deps, 'report')
-      show(ctx, deps, 'form', reportFormPage(of, formState, readerOf(ctx, deps)), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'reportWritten', (tx, id) =>
-        writeReport(tx, id, periodOf(ctx), readForm(reportForm, ctx.state.body)),
-      ),
+    load: reportTo('report'),
+    fields: reportFields,
+    values: ({report}) => report,
+    version: ({report}) => report.version,
+    run: (tx, {agreement, report}, input, {version}) =>
+      writeReport(tx, agreement.id, report.period, {...input, version}),
+    flash: 'agreement.said.reportWritten',
   })
-  formRoute(router, {
+  form('sending', {
     path: `${one}/sending`,
-    show: (ctx, formState) => showReport(ctx, deps, formState),
-    submit: (ctx) =>
-      change(ctx, deps, 'reported', (tx, id) =>
-        sendReport(tx, deps, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
-      ),
+    view,
+    model: (record, {state}, ctx) => pageOf(ctx, deps, record, state),
+    run: (tx, {agreement, report}, _, {version}) => sendReport(tx, deps, agreement.id, report.period, version),
+    flash: 'agreement.said.reported',
   })
-  formRoute(router, {
+  form('reopening', {
     path: `${one}/reopening`,
-    show: async (ctx, formState) => {
-      const of = await reportTo(ctx, deps, 'reopen')
-      show(ctx, deps, 'form', reopeningPage(of, formState, readerOf(ctx, deps)), formState.status)
-    },
-    submit: (ctx) =>
-      change(ctx, deps, 'reopened', (tx, id) =>
-        reopenReport(tx, id, periodOf(ctx), readForm(reportReopening, ctx.state.body)),
-      ),
+    load: reportTo('reopen'),
+    fields: {reason: field.textarea(2000)},
+    version: ({report}) => report.version,
+    run: (tx, {agreement, report}, {reason}, {version}) =>
+      reopenReport(tx, agreement.id, report.period, {reason, version}),
+    flash: 'agreement.said.reopened',
   })
 }
 
@@ -61,21 +69,8 @@ async function reportAt(ctx: Ctx, deps: Deps) {
   return {agreement, report}
 }
 
-async function reportTo(ctx: Ctx, deps: Deps, action: 'report' | 'reopen') {
-  const of = await reportAt(ctx, deps)
-  if (!can(ctx.state.caller.ability, action, 'Agreement', of.agreement)) throw forbidden()
-  return of
-}
-
-async function showReport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const of = await reportAt(ctx, deps)
-  const {id} = of.agreement
-  const progress = progressIn(of.report, await indicatorsOf(deps.db, id), await resultsOf(deps.db, id))
-  show(
-    ctx,
-    deps,
-    'performance/report/show',
-    reportPage({...of, progress, formState}, readerOf(ctx, deps)),
-    formState.status,
-  )
+async function pageOf(ctx: Ctx, deps: Deps, record: Awaited<ReturnType<typeof reportAt>>, formState: FormState) {
+  const {id} = record.agreement
+  const progress = progressIn(record.report, await indicatorsOf(deps.db, id), await resultsOf(deps.db, id))
+  return reportPage({...record, progress, formState}, readerOf(ctx, deps))
 }

@@ -1,24 +1,9 @@
-// รายงานการประเมินตนเอง: what was achieved in a period, what got in the way, and what is planned next.
-import {z} from 'zod'
-import {optionalText, requiredText} from '#web/fields'
 import {agreementPath} from '../agreement/agreement.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {weightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 export const reportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
-
-const version = z.coerce.number().int().catch(0)
-
-export const reportForm = z.object({
-  achievements: requiredText(20_000),
-  obstacles: optionalText(20_000),
-  plans: optionalText(20_000),
-  version,
-})
-export type ReportInput = z.output<typeof reportForm>
-export const reportSending = z.object({version})
-export const reportReopening = z.object({reason: requiredText(2000), version})
 
 export type Progress = {indicator: IndicatorTable; result: IndicatorResultTable | null}
 

@@ -7,9 +7,10 @@ import {addDays, addMonths, fiscalYearStart} from '#thai'
 import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
 import {wholeWeight} from '../decimal.ts'
 import {announcement} from './announcement.paper.ts'
-import {usualCompetencies} from './competencies.ts'
+import {type Competencies, positionTypes, usualCompetencies} from './competencies.ts'
+import type {Announcement, Publication} from './round.fields.ts'
 import {rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
-import {type Announcement, type Publication, roundMatter, roundSubject} from './round.ts'
+import {bandsOf, roundMatter, roundSubject} from './round.ts'
 import {periodsOf, schemeOn, staffKinds} from './scheme.ts'
 
 type Made = {unitId: string; fiscalYear: number}
@@ -89,16 +90,20 @@ export async function editableRound(tx: Tx, id: string, ...states: RoundState[])
 /**
  * Changes the rules that are to be announced. @throws Refusal conflict: no longer a draft, or changed by somebody else
  */
-export async function settleAnnouncement(
-  tx: Tx,
-  id: string,
-  read: (round: AppraisalRoundTable) => {changes: Announcement; version: number},
-): Promise<void> {
+export async function settleAnnouncement(tx: Tx, id: string, input: Announcement): Promise<void> {
   const round = await editableRound(tx, id, 'draft')
-  const {changes, version} = read(round)
+  const {bands, forAll, byType, version, ...rules} = input
   assertUnchanged(round, version)
+  const grades = bandsOf(round).map(({grade}, at) => ({grade, from: bands[at]?.from ?? 0}))
+  const competencies: Competencies = {
+    forAll,
+    byType: Object.fromEntries(positionTypes.map((type, at) => [type, distinctLines(byType[at]?.names ?? '')])),
+  }
+  const changes = {...rules, bands: JSON.stringify(grades), competencies: JSON.stringify(competencies)}
   await rounds.change(tx, round, changes, 'settled')
 }
+
+const distinctLines = (text: string) => [...new Set(text.split('\n').map((line) => line.trim()))].filter(Boolean)
 
 /** Removes a round that was made but never used. @throws Refusal conflict: its announcement is under way or decided */
 export async function removeRound(tx: Tx, id: string, version: number): Promise<void> {

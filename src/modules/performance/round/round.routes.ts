@@ -1,88 +1,109 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {canSome, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {decisionPath, proposal, stateBadge} from '#services/approvals'
+import {decisionPath, proposalFor, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf, fullName} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, queryOf, type Routes, show} from '#web'
 import {tellResults} from '../appraisal/appraisal.actions.ts'
 import {planForms} from '../appraisal/forms.actions.ts'
-import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
+import type {RoundState} from '../appraisal/tables.ts'
 import {formCounts, ownAppraisals, withoutAssessor} from '../appraisal/tasks.store.ts'
 import {isScreened} from '../calibration/screening/index.ts'
+import {optionsByName} from '../forms.ts'
 import {papersOf} from '../papers-open.store.ts'
 import {readerOf} from '../reader.ts'
 import {announcement} from './announcement.paper.ts'
 import {announceRound, keepsRound, makeRounds, proposeRound, removeRound, settleAnnouncement} from './round.actions.ts'
+import {announcementFields, announcementValues, bandRows, checkAnnouncement, publicationFields} from './round.fields.ts'
 import {roundPage} from './round.page.ts'
+import {roundPaper} from './round.paper.ts'
 import {type RoundRow, roundsOfYear, roundYears, unitsToAppraise, visibleRound} from './round.store.ts'
-import {
-  announcementForm,
-  appraisalsPath,
-  newRounds,
-  publication,
-  roundName,
-  roundPath,
-  roundStep,
-  roundSubject,
-  roundsPath,
-} from './round.ts'
-import {announcementPage, newRoundsForm, proposalPage, publicationPage} from './round-form.page.ts'
+import {appraisalsCrumb, appraisalsPath, bandsOf, roundName, roundPath, roundSubject, roundsPath} from './round.ts'
 import {roundsPage} from './rounds.page.ts'
 
 const one = roundPath(':id')
-const change = changing(roundOf, roundPath, 'appraisalRound.said.')
+
+const requireState =
+  (expected: RoundState) =>
+  ({state}: RoundRow) => {
+    if (state !== expected) throw conflict(`appraisalRound.problem.state.${state}`)
+  }
 
 export function roundRoutes(router: Routes, deps: Deps): void {
   router.get(appraisalsPath, (ctx) => showRounds(ctx as Ctx, deps))
-  formRoute(router, {
+  const messages = {messages: 'appraisalRound', keyOf: (name: string) => `appraisalRound.${name}`}
+  const thisYear = () => fiscalYearOf(deps.clock.today())
+  formGroup(router, deps, {...messages, above: (_, t) => [appraisalsCrumb(t)]})('make', {
     path: `${roundsPath}/new`,
-    action: roundsPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: roundsPath,
+    load({state: {caller}}) {
+      if (!canSome(caller.ability, 'edit', roundSubject)) throw forbidden()
+      return unitsToAppraise(deps.db, caller.ability)
+    },
+    fields: {fiscalYear: field.integer(2550, 2700, {kind: 'select', blank: null}), unitId: field.reference()},
+    widgets: (units) => ({
+      fiscalYear: {
+        options: [0, 1, -1].map((ahead) => String(thisYear() + ahead)).map((value) => ({value, label: value})),
+      },
+      unitId: {options: optionsByName(units)},
+    }),
+    values: (units) => ({
+      fiscalYear: thisYear(),
+      unitId: (units.find(({kind}) => kind === 'province') ?? units[0])?.id,
+    }),
+    run: async (tx, _, input) => ({count: await makeRounds(tx, input), year: input.fiscalYear}),
+    redirect: ({year}) => `${appraisalsPath}?year=${year}`,
+    flash: ({count}) => ({key: 'appraisalRound.said.made', values: {count}}),
+    created: true,
   })
   router.get(one, (ctx) => showRound(ctx as Ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    ...messages,
+    async load(ctx) {
+      const round = await roundOf(ctx, deps)
+      if (!keepsRound(ctx.state.caller.ability, round)) throw forbidden()
+      return round
+    },
+    above: (round, t) => [appraisalsCrumb(t), {label: roundName(round, {t}), href: roundPath(round.id)}],
+  })
+  form('settle', {
     path: `${one}/edit`,
-    show: (ctx, formState) => showOwn(ctx, deps, formState, 'draft', announcementPage),
-    submit: (ctx) =>
-      change(ctx, deps, 'settled', (tx, id) =>
-        settleAnnouncement(tx, id, (round) => readForm(announcementForm(round), ctx.state.body)),
-      ),
+    requireOpen: requireState('draft'),
+    fields: announcementFields,
+    adapt: (round) => ({bands: bandRows(bandsOf(round))}),
+    values: announcementValues,
+    version: (round) => round.version,
+    check: checkAnnouncement,
+    run: (tx, {id}, input, {version}) => settleAnnouncement(tx, id, {...input, version}),
+    flash: 'appraisalRound.said.settled',
   })
-  formRoute(router, {
+  form('propose', {
     path: `${one}/proposal`,
-    show: (ctx, formState) => showOwn(ctx, deps, formState, 'draft', proposalPage),
-    submit: (ctx) => submitProposal(ctx, deps),
+    requireOpen: requireState('draft'),
+    ...proposalFor(roundPaper.routes, 'appraisalRound.field'),
+    run: (tx, {id}, input) => proposeRound(tx, deps, id, input),
+    flash: 'appraisalRound.said.proposed',
   })
-  formRoute(router, {
+  form('publish', {
     path: `${one}/announcement`,
-    show: (ctx, formState) => showOwn(ctx, deps, formState, 'approved', publicationPage),
-    submit: (ctx) =>
-      change(ctx, deps, 'announced', (tx, id) => announceRound(tx, deps, id, readForm(publication, ctx.state.body))),
+    requireOpen: requireState('approved'),
+    fields: publicationFields,
+    values: () => ({announcedOn: deps.clock.today()}),
+    version: (round) => round.version,
+    run: (tx, {id}, input, {version}) => announceRound(tx, deps, id, {...input, version}),
+    flash: 'appraisalRound.said.announced',
   })
-  actionRoute(router, `${one}/removal`, async (ctx) => {
-    const {id} = await roundOf(ctx, deps)
-    const {version} = readForm(roundStep, ctx.state.body)
-    await transact(deps, callerOf(ctx), (tx) => removeRound(tx, id, version))
-    return {location: appraisalsPath, flash: {key: 'appraisalRound.said.removed'}}
+  form('remove', {
+    postTo: `${one}/removal`,
+    run: (tx, {id}, _, {version}) => removeRound(tx, id, version),
+    redirect: () => appraisalsPath,
+    flash: 'appraisalRound.said.removed',
   })
-  actionRoute(router, `${one}/forms`, (ctx) => submitForms(ctx, deps))
-  actionRoute(router, `${one}/results`, (ctx) => change(ctx, deps, 'told', tellResults))
+  form('forms', {postTo: `${one}/forms`, run: (tx, {id}) => planForms(tx, id), redirect: (job) => job, flash: null})
+  form('tell', {postTo: `${one}/results`, run: (tx, {id}) => tellResults(tx, id), flash: 'appraisalRound.said.told'})
 }
 
 async function roundOrRest(ctx: Ctx, deps: Deps): Promise<RoundRow> {
@@ -104,31 +125,12 @@ async function showRounds(ctx: Ctx, deps: Deps): Promise<void> {
   const {actor} = ctx.state.caller
   if (!canSome(reader.ability, 'read', roundSubject)) throw forbidden()
   const now = fiscalYearOf(reader.today)
-  const asked = queryOf(ctx).year ?? ''
-  const year = /^2[567]\d\d$/.test(asked) ? Number(asked) : now
+  const requested = queryOf(ctx).year ?? ''
+  const year = /^2[567]\d\d$/.test(requested) ? Number(requested) : now
   const years = [...new Set([now, year, ...(await roundYears(deps.db, reader.ability))])].sort((a, b) => b - a)
   const own = actor.officialId === null ? null : await ownAppraisals(deps.db, actor.officialId)
   const rounds = await roundsOfYear(deps.db, reader.ability, year)
   show(ctx, deps, 'performance/round/index', roundsPage({year, years, rounds, own}, reader))
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const reader = readerOf(ctx, deps)
-  if (!canSome(reader.ability, 'edit', roundSubject)) throw forbidden()
-  const now = fiscalYearOf(reader.today)
-  const units = await unitsToAppraise(deps.db, reader.ability)
-  show(ctx, deps, 'form', newRoundsForm({units, years: [now, now + 1, now - 1]}, formState, reader), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'edit', roundSubject)) throw forbidden()
-  const input = readForm(newRounds, ctx.state.body)
-  let count = 0
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    count = await makeRounds(tx, input)
-    return `${appraisalsPath}?year=${input.fiscalYear}`
-  })
-  return {location, flash: {key: 'appraisalRound.said.made', values: {count}}, created: true}
 }
 
 async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
@@ -136,13 +138,13 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const {id, destroyedOn} = round
   if (destroyedOn) {
-    const above = [{label: reader.t('appraisalRound.many'), href: appraisalsPath}]
+    const above = [appraisalsCrumb(reader.t)]
     return showDestroyed(ctx, deps, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
   }
   const keeps = keepsRound(reader.ability, round)
   const without = keeps ? await withoutAssessor(deps.db, reader.ability, round.id) : []
   const papers = keeps ? await papersOf(deps.db, reader.ability, roundSubject, round.id) : []
-  const read = {
+  const data = {
     round,
     forms: keeps
       ? {
@@ -158,34 +160,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
     })),
     history: keeps ? await timelineFor(deps, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
   }
-  show(ctx, deps, 'performance/round/show', roundPage(read, reader))
-}
-
-type OwnPage = (
-  round: AppraisalRoundTable,
-  formState: FormState,
-  reader: ReturnType<typeof readerOf>,
-) => ReturnType<typeof announcementPage>
-
-/** Opens a form only for HR, and only in the state in which it can be sent. */
-async function showOwn(ctx: Ctx, deps: Deps, formState: FormState, state: RoundState, page: OwnPage): Promise<void> {
-  const round = await roundOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
-  if (formState.values === null && round.state !== state) throw conflict(`appraisalRound.problem.state.${round.state}`)
-  show(ctx, deps, 'form', page(round, formState, readerOf(ctx, deps)), formState.status)
-}
-
-async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await roundOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    decisionPath(await proposeRound(tx, deps, id, readForm(proposal, ctx.state.body))),
-  )
-  return {location, flash: {key: 'appraisalRound.said.proposed'}}
-}
-
-async function submitForms(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {id} = await roundOf(ctx, deps)
-  return {location: await transact(deps, callerOf(ctx), (tx) => planForms(tx, id))}
+  show(ctx, deps, 'performance/round/show', roundPage(data, reader))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -3,9 +3,9 @@ import {conflict, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {editableRound, requireOwnNumber} from '../../round/round.actions.ts'
 import {bandsOf} from '../../round/round.ts'
+import type {HonoursInput} from './honours.fields.ts'
 import {honoursList} from './honours.paper.ts'
 import {honours, lockHonours} from './honours.store.ts'
-import {type HonoursInput, honoursForm} from './honours.ts'
 
 /**
  * Publishes the names of officials with the upper grades, as the announcement promises. Publishing again corrects the
@@ -15,11 +15,10 @@ export async function publishHonours(
   tx: Tx,
   deps: Deps,
   roundId: string,
-  read: (form: ReturnType<typeof honoursForm>) => HonoursInput,
+  {percents: rows, version, ...published}: HonoursInput,
 ): Promise<void> {
   const round = await editableRound(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
-  const {percents, version, ...published} = read(honoursForm(bandsOf(round)))
   if (published.publishedOn > tx.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
   if (published.publishedOn < round.toldOn)
     throw invalidField('publishedOn', 'appraisal.problem.beforeTold', {day: round.toldOn})
@@ -27,6 +26,9 @@ export async function publishHonours(
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (published.number && published.number !== before?.number)
     await requireOwnNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})
+  const percents = bandsOf(round)
+    .map(({grade}, at) => ({grade, percent: rows[at]?.percent ?? null}))
+    .filter(({percent}) => percent !== null)
   const input = {roundId, ...published, percents: JSON.stringify(percents)}
   await honours.put(tx, before, input, 'names-published', {unitId: round.unitId})
   await archiveIssued(tx, deps, honoursList, roundId, {on: published.publishedOn})

@@ -1,17 +1,15 @@
 import {can, translator} from '#core'
 import {postName} from '#modules/personnel'
-import {formatDay, fullName} from '#thai'
-import {type FormState, formPage} from '#web'
+import {fullName} from '#thai'
 import {formatWeight} from '../../decimal.ts'
-import type {PageReader} from '../../reader.ts'
 import type {RoundRow} from '../../round/round.store.ts'
-import {appraisalsPath, bandsOf, roundName, roundPath, roundSubject, schemeOf} from '../../round/round.ts'
+import {appraisalsPath, roundName, roundPath, roundSubject, schemeOf} from '../../round/round.ts'
 import {type Directory, honoursPath, officeNamed, pathWith, tabsOf} from '../calibration.ts'
 import {knowsScores, type Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 import type {HonouredRow} from './honours.store.ts'
-import {honoursPaper, percentField, percentsOf, publicationPath, publishedGrades} from './honours.ts'
+import {honoursPaper, percentsOf, publicationPath, publishedGrades} from './honours.ts'
 
 export const pageSize = 50
 
@@ -93,55 +91,6 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
       next,
     },
   }
-}
-
-export function publicationPage(
-  round: FollowedRound,
-  honours: AppraisalHonoursTable | null,
-  formState: FormState,
-  reader: PageReader,
-) {
-  const {lang, t} = reader
-  const bands = bandsOf(round)
-  const known = honours ? percentsOf(honours) : []
-  const title = t(`calibration.honours.${honours ? 'correct' : 'publish'}`)
-  return formPage(
-    {
-      title,
-      above: [
-        {label: t('appraisalRound.many'), href: appraisalsPath},
-        {label: t('calibration.honours.title'), href: pathWith(honoursPath, {round: round.id})},
-      ],
-      lead: t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, reader)}),
-      verb: title,
-      action: publicationPath(round.id),
-      back: pathWith(honoursPath, {round: round.id}),
-      version: honours?.version ?? 0,
-    },
-    [
-      {name: 'publishedOn', kind: 'date', label: 'calibration.field.publishedOn'},
-      {name: 'number', kind: 'text', label: 'calibration.field.number', max: 120},
-      ...bands.map(({grade}, at) => ({
-        name: percentField(at),
-        kind: 'text' as const,
-        label: `calibration.field.percent${at}`,
-        optional: !publishedGrades.some((each) => each === grade),
-        max: 8,
-      })),
-    ],
-    formState,
-    t,
-    {
-      publishedOn: honours ? formatDay(honours.publishedOn, lang, 'numeric') : '',
-      number: honours?.number ?? '',
-      ...Object.fromEntries(
-        bands.map(({grade}, at) => {
-          const found = known.find((each) => each.grade === grade)
-          return [percentField(at), found ? formatWeight(found.percent) : '']
-        }),
-      ),
-    },
-  )
 }
 
 const thai = translator('th')

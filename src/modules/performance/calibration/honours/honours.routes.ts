@@ -1,33 +1,54 @@
-import {can, canSome, type Deps, transact} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {can, canSome, type Deps} from '#core'
+import {conflict, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showIssued} from '#services/documents'
-import {type Ctx, callerOf, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {readerOf} from '../../reader.ts'
-import {roundSubject} from '../../round/round.ts'
+import {type Ctx, formGroup, type Routes, show} from '#web'
+import {formatWeight} from '../../decimal.ts'
+import {appraisalsCrumb, bandsOf, roundName, roundSubject} from '../../round/round.ts'
 import {honoursPath, pathWith} from '../calibration.ts'
-import {followedRound, noRoundPage, readingOf} from '../round-read.ts'
+import {editableFollowedRound, followedRound, noRoundPage, readingOf} from '../round-read.ts'
 import {publishHonours} from './honours.actions.ts'
-import {honoursPage, pageSize, publicationPage} from './honours.page.ts'
+import {honoursFields, percentRows} from './honours.fields.ts'
+import {honoursPage, pageSize} from './honours.page.ts'
 import {honoursList} from './honours.paper.ts'
 import {honouredCounts, honouredNames, honoursOf, placeOfName} from './honours.store.ts'
-import {honoursPaper, publicationPath, publishedGrades} from './honours.ts'
+import {honoursPaper, percentsOf, publicationPath, publishedGrades} from './honours.ts'
 
 /** The published names. Register these routes before those of the rounds, which would take their addresses. */
 export function honoursRoutes(router: Routes, deps: Deps): void {
   router.get(honoursPath, (ctx) => showHonours(ctx as Ctx, deps))
   router.get(honoursPaper(':id'), (ctx) => printHonours(ctx as Ctx, deps))
-  formRoute(router, {
-    path: publicationPath(':id'),
-    show: (ctx, formState) => showPublication(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {id} = await followedRound(ctx, deps)
-      await transact(deps, callerOf(ctx), (tx) =>
-        publishHonours(tx, deps, id, (form) => readForm(form, ctx.state.body)),
-      )
-      return {location: pathWith(honoursPath, {round: id}), flash: {key: 'calibration.said.honours'}}
+  const form = formGroup(router, deps, {
+    messages: 'calibration',
+    async load(ctx) {
+      const round = await editableFollowedRound(ctx, deps)
+      return {round, honours: await honoursOf(deps.db, round.id)}
     },
+    above: ({round}, t) => [
+      appraisalsCrumb(t),
+      {label: t('calibration.honours.title'), href: pathWith(honoursPath, {round: round.id})},
+    ],
+  })
+  form('honours', {
+    path: publicationPath(':id'),
+    requireOpen({round}) {
+      if (round.toldOn === null) throw conflict('calibration.problem.notTold')
+    },
+    fields: honoursFields,
+    adapt: ({round}) => ({percents: percentRows(bandsOf(round))}),
+    values({round, honours}) {
+      const known = new Map(honours && percentsOf(honours).map(({grade, percent}) => [grade, formatWeight(percent)]))
+      const percents = bandsOf(round).map(({grade}, at) => [`percent${at}`, known.get(grade)])
+      return {publishedOn: honours?.publishedOn, number: honours?.number, ...Object.fromEntries(percents)}
+    },
+    version: ({honours}) => honours?.version ?? 0,
+    page({round, honours}, t) {
+      const title = t(`calibration.honours.${honours ? 'correct' : 'publish'}`)
+      const lead = t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, {t})})
+      return {title, lead, verb: title}
+    },
+    run: (tx, {round}, input, {version}) => publishHonours(tx, deps, round.id, {...input, version}),
+    flash: 'calibration.said.honours',
   })
 }
 
@@ -42,7 +63,7 @@ async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
   const keeps = can(ability, 'edit', roundSubject, round)
   const after = params.after === null ? null : await placeOfName(db, round.id, params.after)
-  const read = {
+  const data = {
     round,
     honours,
     grade,
@@ -50,15 +71,7 @@ async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
     rows: honours ? await honouredNames(db, {roundId: round.id, grade, after: after ?? null, limit: pageSize + 1}) : [],
     directory: await directoryFor(db, ability),
   }
-  show(ctx, deps, 'performance/calibration/honours', honoursPage(read, reading))
-}
-
-async function showPublication(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const round = await followedRound(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
-  if (round.toldOn === null) throw conflict('calibration.problem.notTold')
-  const honours = (await honoursOf(deps.db, round.id)) ?? null
-  show(ctx, deps, 'form', publicationPage(round, honours, formState, readerOf(ctx, deps)), formState.status)
+  show(ctx, deps, 'performance/calibration/honours', honoursPage(data, reading))
 }
 
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {

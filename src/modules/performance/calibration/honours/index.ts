@@ -3,4 +3,3 @@
 export {publishHonours} from './honours.actions.ts'
 export {honoursList} from './honours.paper.ts'
 export {honoursRoutes} from './honours.routes.ts'
-export {percentField} from './honours.ts'

@@ -1,7 +1,7 @@
-import {type Deps, transact} from '#core'
+import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {actionRoute, type Ctx, callerOf, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, show} from '#web'
 import {roundPath} from '../../round/round.ts'
 import {pathWith, progressPath} from '../calibration.ts'
 import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
@@ -14,15 +14,17 @@ import {lastReminders} from './reminder.store.ts'
 /** How far a round is. Register these routes before those of the rounds, which would take their addresses. */
 export function progressRoutes(router: Routes, deps: Deps): void {
   router.get(progressPath, (ctx) => showProgress(ctx as Ctx, deps))
-  actionRoute(router, `${roundPath(':id')}/reminders/:step`, async (ctx) => {
-    const {id = '', step: input = ''} = ctx.params
-    const step = remindable.find((each) => each === input)
-    if (!idPattern.test(id) || !step) throw notFound()
-    const count = await transact(deps, callerOf(ctx), (tx) => remind(tx, id, step))
-    return {
-      location: pathWith(progressPath, {round: id}),
-      flash: {key: 'calibration.remind.said', values: {count}},
-    }
+  formGroup(router, deps, {messages: 'calibration'})('remind', {
+    postTo: `${roundPath(':id')}/reminders/:step`,
+    load({params}) {
+      const {id = ''} = params
+      const step = remindable.find((each) => each === params.step)
+      if (!idPattern.test(id) || !step) throw notFound()
+      return {id, step}
+    },
+    run: (tx, {id, step}) => remind(tx, id, step),
+    redirect: (_, {id}) => pathWith(progressPath, {round: id}),
+    flash: (count) => ({key: 'calibration.remind.said', values: {count}}),
   })
 }
 
@@ -33,11 +35,11 @@ async function showProgress(ctx: Ctx, deps: Deps): Promise<void> {
   const reading = await readingOf(ctx, deps, 'progress')
   const {round} = reading
   if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('progress', reading.reader))
-  const read = {
+  const data = {
     round,
     counts: await countForms(db, ability, round.id),
     directory: await directoryFor(db, ability),
     reminded: await lastReminders(db, round.id),
   }
-  show(ctx, deps, 'performance/calibration/progress', progressPage(read, reading))
+  show(ctx, deps, 'performance/calibration/progress', progressPage(data, reading))
 }

@@ -10,6 +10,7 @@ import {editableRound} from '../../round/round.actions.ts'
 import {rounds} from '../../round/round.store.ts'
 import {screeningSubject} from '../calibration.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
+import type {AnswerInput, OpinionInput, ScreeningInput} from './screening.fields.ts'
 import {
   firstScoredAt,
   lockOpinion,
@@ -21,7 +22,7 @@ import {
   screenings,
   visibleScreening,
 } from './screening.store.ts'
-import {type AnswerInput, type OpinionInput, type ScreeningInput, screeningKind, underScreening} from './screening.ts'
+import {screeningKind, underScreening} from './screening.ts'
 
 /**
  * Names the committee that screens a round. It can be replaced as long as it has given no opinion.
@@ -66,11 +67,11 @@ export async function recordOpinion(tx: Tx, roundId: string, input: OpinionInput
   const day = scoredAt && bangkokDay(scoredAt)
   if (day && meeting.heldOn < day) throw invalidField('meetingId', 'calibration.problem.beforeScores', {day})
   const about = {appraisalId: form?.id ?? null, unitId: form ? null : input.unit}
-  const said = await opinionsOf(tx.db, roundId)
-  const isSaid = said.some(
+  const earlier = await opinionsOf(tx.db, roundId)
+  const isRepeated = earlier.some(
     (each) => each.appraisalId === about.appraisalId && each.unitId === about.unitId && each.meetingId === meeting.id,
   )
-  if (isSaid) throw conflict('calibration.problem.saidAlready')
+  if (isRepeated) throw conflict('calibration.problem.saidAlready')
   const row = {
     roundId,
     ...about,

@@ -1,95 +1,105 @@
-import {can, type Deps, type Tx, transact} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, queryOf, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {readerOf} from '../../reader.ts'
-import {roundSubject} from '../../round/round.ts'
+import {formatDay} from '#thai'
+import {type Ctx, formGroup, optionsOf, queryOf, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {optionsByName} from '../../forms.ts'
+import {appraisalsCrumb} from '../../round/round.ts'
 import {officeNamed, pathWith, screeningSubject, spreadPath} from '../calibration.ts'
-import {followedRound} from '../round-read.ts'
+import {editableFollowedRound, followedRound} from '../round-read.ts'
 import {answerOpinion, nameCommittee, recordOpinion} from './screening.actions.ts'
-import {answerPage, committeePage, opinionPage} from './screening.page.ts'
+import {answerFields, opinionFields, screeningFields} from './screening.fields.ts'
 import {nameOnForm, opinionsOf, visibleScreening} from './screening.store.ts'
-import {
-  answerForm,
-  answerPath,
-  opinionForm,
-  opinionsPath,
-  screeningForm,
-  screeningKind,
-  screeningPath,
-} from './screening.ts'
+import {answerPath, answers, opinionsPath, screeningKind, screeningPath} from './screening.ts'
 
 export function screeningRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: screeningPath(':id'),
-    show: (ctx, formState) => showCommittee(ctx, deps, formState),
-    submit: (ctx) =>
-      changing(ctx, deps, 'committee', (tx, id) => nameCommittee(tx, id, readForm(screeningForm, ctx.state.body))),
-  })
-  formRoute(router, {
-    path: opinionsPath(':id'),
-    show: (ctx, formState) => showOpinion(ctx, deps, formState),
-    submit: (ctx) =>
-      changing(ctx, deps, 'opinion', (tx, id) => recordOpinion(tx, id, readForm(opinionForm, ctx.state.body))),
-  })
-  formRoute(router, {
-    path: answerPath(':id', ':opinion'),
-    show: (ctx, formState) => showAnswer(ctx, deps, formState),
-    submit: (ctx) =>
-      changing(ctx, deps, 'answer', (tx, id) =>
-        answerOpinion(tx, id, ctx.params.opinion ?? '', readForm(answerForm, ctx.state.body)),
-      ),
-  })
-}
-
-type Act = (tx: Tx, roundId: string) => Promise<unknown>
-
-async function changing(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
-  const {id} = await followedRound(ctx, deps)
-  await transact(deps, callerOf(ctx), (tx) => act(tx, id))
-  return {location: pathWith(spreadPath, {round: id}), flash: {key: `calibration.said.${flashKey}`}}
-}
-
-async function showCommittee(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const round = await followedRound(ctx, deps)
-  const {ability} = ctx.state.caller
-  if (!can(ability, 'edit', roundSubject, round)) throw forbidden()
-  const read = {
-    committees: await committeesOfKind(deps.db, ability, screeningKind),
-    screening: (await visibleScreening(deps.db, ability, round.id)) ?? null,
-  }
-  show(ctx, deps, 'form', committeePage(round, read, formState, readerOf(ctx, deps)), formState.status)
-}
-
-async function showOpinion(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const {db} = deps
-  const {ability} = ctx.state.caller
-  const round = await followedRound(ctx, deps)
-  const screening = await visibleScreening(db, ability, round.id)
-  if (!screening) throw notFound()
-  if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
-  const params = formState.values ?? queryOf(ctx)
-  const idIn = (name: string) =>
-    typeof params[name] === 'string' && idPattern.test(params[name]) ? params[name] : null
-  const form = idIn('form')
-  const unit = idIn('unit')
-  const name = form === null ? null : await nameOnForm(db, round.id, form)
-  if (name === undefined) throw notFound()
-  const read = {
-    about: name ?? officeNamed(await directoryFor(db, ability), unit),
-    form,
-    unit,
-    meetings: await meetingsHeld(db, screening.committeeId),
-  }
-  show(ctx, deps, 'form', opinionPage(round, read, formState, readerOf(ctx, deps)), formState.status)
+  const form = formGroup<{id: string}>(router, deps, {
+    messages: 'calibration',
+    keyOf: (name) => `calibration.${name}`,
+    flashOf: (name) => `calibration.said.${name}`,
+    above: ({id}, t) => [
+      appraisalsCrumb(t),
+      {label: t('calibration.spread.title'), href: pathWith(spreadPath, {round: id})},
+    ],
+  })
+  form('committee', {
+    path: screeningPath(':id'),
+    async load(ctx: Ctx) {
+      const {id} = await editableFollowedRound(ctx, deps)
+      const {ability} = ctx.state.caller
+      const committees = await committeesOfKind(db, ability, screeningKind)
+      return {id, committees, screening: await visibleScreening(db, ability, id)}
+    },
+    fields: screeningFields,
+    widgets: ({committees}) => ({committeeId: {options: optionsByName(committees)}}),
+    values: ({screening}) => ({committeeId: screening?.committeeId}),
+    version: ({screening}) => screening?.version ?? 0,
+    page: ({committees}, t) => (committees.length === 0 ? {lead: t('calibration.committee.none')} : {}),
+    run: (tx, {id}, input, {version}) => nameCommittee(tx, id, {...input, version}),
+  })
+  form('opine', {
+    path: opinionsPath(':id'),
+    async load(ctx: Ctx) {
+      const {id} = await followedRound(ctx, deps)
+      const {ability} = ctx.state.caller
+      const screening = await visibleScreening(db, ability, id)
+      if (!screening) throw notFound()
+      if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
+      return {id, meetings: await meetingsHeld(db, screening.committeeId)}
+    },
+    fields: opinionFields,
+    widgets: ({meetings}, _, {state}) => ({
+      meetingId: {
+        options: meetings.map(({id, number, year, heldOn}) => ({
+          value: id,
+          label: `${number}/${year} · ${formatDay(heldOn, state.lang, 'short')}`,
+        })),
+      },
+    }),
+    values: ({meetings}) => ({meetingId: meetings[0]?.id}),
+    async page({id, meetings}, t, ctx) {
+      const {name, hidden} = await opinionSubject(ctx, deps, id)
+      const about = name ?? t('calibration.opinion.all')
+      return {
+        hidden,
+        lead: t(meetings.length === 0 ? 'calibration.opine.noMeeting' : 'calibration.opine.lead', {about}),
+      }
+    },
+    check: ({agrees, opinion}) =>
+      agrees === false && opinion === null ? [problemAt('opinion', 'calibration.problem.reason')] : [],
+    run: (tx, {id}, input) => recordOpinion(tx, id, input),
+    flash: 'calibration.said.opinion',
+  })
+  form('answer', {
+    path: answerPath(':id', ':opinion'),
+    async load(ctx: Ctx) {
+      const {id} = await editableFollowedRound(ctx, deps)
+      const row = (await opinionsOf(db, id)).find((each) => each.id === ctx.params.opinion)
+      if (!row || row.agrees === 1) throw notFound()
+      return {id, row}
+    },
+    fields: answerFields,
+    widgets: ({row}, t) => ({
+      answer: {options: optionsOf(answers, `calibration.answer.${row.appraisalId === null ? 'list' : 'person'}`, t)},
+    }),
+    version: ({row}) => row.version,
+    page: ({row}) => ({lead: row.opinion ?? ''}),
+    run: (tx, {id, row}, input, {version}) => answerOpinion(tx, id, row.id, {...input, version}),
+  })
 }
 
-async function showAnswer(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const round = await followedRound(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round)) throw forbidden()
-  const row = (await opinionsOf(deps.db, round.id)).find(({id}) => id === ctx.params.opinion)
-  if (!row || row.agrees === 1) throw notFound()
-  show(ctx, deps, 'form', answerPage(round, row, formState, readerOf(ctx, deps)), formState.status)
+/** The official or office that an opinion is to be about; `name` is null for the whole list. */
+async function opinionSubject(ctx: Ctx, {db}: Deps, roundId: string) {
+  const params = ctx.method === 'POST' ? ctx.state.body : queryOf(ctx)
+  const idIn = (value: unknown) => (typeof value === 'string' && idPattern.test(value) ? value : null)
+  const form = idIn(params.form)
+  const unit = idIn(params.unit)
+  const name = form
+    ? await nameOnForm(db, roundId, form)
+    : officeNamed(await directoryFor(db, ctx.state.caller.ability), unit)
+  if (form && name === undefined) throw notFound()
+  return {name, hidden: Object.entries({form, unit}).map(([name, id]) => ({name, value: id ?? ''}))}
 }

@@ -1,0 +1,36 @@
+// The fields with which an agreement is drafted and gets its terms.
+import {field, type Input, type Versioned} from '#web'
+import {choice, optionalText} from '#web/fields'
+import {someOf} from '../forms.ts'
+import {possiblePeriods, scales} from '../framework/framework.ts'
+import {agreementKinds} from './agreement.ts'
+
+export const newAgreementFields = {
+  kind: field.custom(
+    {kind: 'radios', label: 'agreement.field.framework'},
+    choice(agreementKinds.map(({value}) => value)),
+  ),
+  fiscalYear: field.integer(2546, 2600),
+  unitId: field.custom({kind: 'select', label: 'agreement.field.unit'}, optionalText(26)),
+  official: field.text(255, {help: 'agreement.field.officialHelp', optional: true}),
+}
+export type NewAgreement = Input<typeof newAgreementFields>
+
+/** A change in mid-period leaves out the parties, which stay the same. */
+export const termsFields = {
+  makerName: field.omissible(field.text(255)),
+  makerPost: field.omissible(field.text(255)),
+  receiverName: field.parsedBy(field.text(255), optionalText(255)),
+  receiverPost: field.omissible(field.text(255)),
+  scale: field.radios(scales, 'agreement.scale', {help: 'agreement.field.scaleHelp'}),
+  periods: field.custom(
+    {
+      kind: 'checkboxes',
+      help: 'agreement.field.periodsHelp',
+      options: (t) =>
+        possiblePeriods.map((months) => ({value: String(months), label: t('agreement.months', {months})})),
+    },
+    someOf(possiblePeriods.map(String)),
+  ),
+}
+export type AgreementTerms = Versioned<typeof termsFields>

@@ -1,0 +1,131 @@
+// The forms with which an appraisal is reviewed, acknowledged or complained about.
+
+import {type Action, can, type Deps} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {fullName} from '#thai'
+import {type Ctx, formGroup, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {
+  acknowledge,
+  dropDevelopment,
+  fileGrievance,
+  planDevelopment,
+  recordOutcome,
+  recordReviewOnPaper,
+  recordToldOnPaper,
+  reviewForm,
+} from './appraisal.actions.ts'
+import {
+  checkReview,
+  developmentFields,
+  grievanceFields,
+  outcomeFields,
+  reviewFields,
+  reviewOnPaperFields,
+  toldOnPaperFields,
+} from './appraisal.fields.ts'
+import {crumbsOf} from './appraisal.page.ts'
+import {type AppraisalRow, grievancesOf, visibleAppraisal} from './appraisal.store.ts'
+import {appraisalSubject, formPath, grievanceSubject} from './appraisal.ts'
+import {sayScore} from './share-card.page.ts'
+
+const one = formPath(':id')
+
+/** The permission depends on the state, so it is not checked in `load`: who sends an old form is told of the change. */
+const openTo = (action: Action<'Appraisal'>) => ({
+  requireOpen(row: AppraisalRow, ctx: Ctx) {
+    if (!can(ctx.state.caller.ability, action, appraisalSubject, row)) throw forbidden()
+  },
+  lead: (row: AppraisalRow) => ({name: fullName(row), score: sayScore(row.score) ?? '-', grade: row.grade ?? '-'}),
+})
+
+export function appraisalFormRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<AppraisalRow>(router, deps, {
+    messages: 'appraisal',
+    keyOf: (name) => `appraisal.${name}`,
+    load: (ctx) => formOf(ctx, deps),
+    above: (row, t) => [...crumbsOf(row, {t}), {label: fullName(row), href: formPath(row.id)}],
+  })
+  form('review', {
+    path: `${one}/review`,
+    ...openTo('review'),
+    fields: reviewFields,
+    version: (row) => row.version,
+    check: checkReview,
+    run: (tx, {id}, input, {version}) => reviewForm(tx, id, {...input, version}),
+    flash: 'appraisal.said.reviewed',
+  })
+  form('reviewOnPaper', {
+    path: `${one}/review/paper`,
+    ...openTo('transcribe'),
+    fields: reviewOnPaperFields,
+    values: () => ({agrees: 'yes', on: deps.clock.today()}),
+    version: (row) => row.version,
+    check: checkReview,
+    run: (tx, {id}, input, {version}) => recordReviewOnPaper(tx, id, {...input, version}),
+    flash: 'appraisal.said.reviewed',
+  })
+  form('acknowledge', {
+    postTo: `${one}/acknowledgement`,
+    run: (tx, {id}, _, {version}) => acknowledge(tx, id, version),
+    flash: 'appraisal.said.acknowledged',
+  })
+  form('toldOnPaper', {
+    path: `${one}/paper`,
+    ...openTo('witness'),
+    fields: toldOnPaperFields,
+    values: () => ({signed: 'yes', on: deps.clock.today()}),
+    version: (row) => row.version,
+    check: ({signed, witness}) =>
+      signed === false && witness === null ? [problemAt('witness', 'appraisal.problem.witness')] : [],
+    run: (tx, {id}, input, {version}) => recordToldOnPaper(tx, id, {...input, version}),
+    flash: 'appraisal.said.toldOnPaper',
+  })
+  form('develop', {
+    path: `${one}/development/new`,
+    postTo: `${one}/development`,
+    ...openTo('develop'),
+    fields: developmentFields,
+    run: (tx, {id}, input) => planDevelopment(tx, id, input),
+    flash: 'appraisal.said.planned',
+  })
+  form('dropDevelopment', {
+    postTo: `${one}/development/:entry/removal`,
+    run: (tx, {id}, _, {param}) => dropDevelopment(tx, id, param('entry')),
+    flash: 'appraisal.said.dropped',
+  })
+  form('grieve', {
+    path: `${one}/grievances/new`,
+    postTo: `${one}/grievances`,
+    ...openTo('grieve'),
+    fields: grievanceFields,
+    values: () => ({filedOn: deps.clock.today()}),
+    run: (tx, {id}, input) => fileGrievance(tx, id, input),
+    flash: 'appraisal.said.grieved',
+  })
+  form('outcome', {
+    path: `${one}/grievances/:grievance`,
+    async load(ctx: Ctx) {
+      const row = await formOf(ctx, deps)
+      const {ability} = ctx.state.caller
+      const grievance = (await grievancesOf(deps.db, ability, row.id)).find(({id}) => id === ctx.params.grievance)
+      if (!grievance) throw notFound()
+      if (!can(ability, 'edit', grievanceSubject, grievance)) throw forbidden()
+      return {...row, grievance}
+    },
+    fields: outcomeFields,
+    values: () => ({decidedOn: deps.clock.today()}),
+    version: ({grievance}) => grievance.version,
+    page: ({grievance}) => ({lead: grievance.reason}),
+    run: (tx, {id, grievance}, input, {version}) => recordOutcome(tx, id, grievance.id, {...input, version}),
+    flash: 'appraisal.said.decided',
+  })
+}
+
+/** The form in the address. @throws Refusal not-found, also where the reader may not see it */
+export async function formOf(ctx: Ctx, deps: Deps) {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await visibleAppraisal(deps.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}

@@ -1,0 +1,43 @@
+// The fields of the forms about an appraisal as a whole.
+import {field, type Input, type Versioned} from '#web'
+import {problemAt} from '#web/fields'
+import {yesOrNo} from '../forms.ts'
+
+export const reviewFields = {
+  agrees: yesOrNo('appraisal.review.agrees', 'appraisal.review.differs'),
+  reason: field.textarea(4000, {optional: true, help: 'appraisal.field.reasonHelp'}),
+}
+export type Review = Versioned<typeof reviewFields>
+
+/** Whoever disagrees must give a reason. */
+export const checkReview = ({agrees, reason}: Partial<Review>) =>
+  agrees === false && reason === null ? [problemAt('reason', 'appraisal.problem.reason')] : []
+
+export const reviewOnPaperFields = {...reviewFields, on: field.date({label: 'appraisal.field.signedOn'})}
+export type ReviewOnPaper = Versioned<typeof reviewOnPaperFields>
+
+/** What happened to the printed result: the official signed it, or refused to before a witness. */
+export const toldOnPaperFields = {
+  signed: yesOrNo('appraisal.toldOnPaper.signed', 'appraisal.toldOnPaper.refused'),
+  on: field.date(),
+  witness: field.text(240, {optional: true, help: 'appraisal.field.witnessHelp'}),
+  reason: field.textarea(4000, {optional: true, label: 'appraisal.field.refusalReason'}),
+}
+export type ToldOnPaper = Versioned<typeof toldOnPaperFields>
+
+export const developmentFields = {
+  need: field.text(1000),
+  way: field.text(1000),
+  period: field.text(240, {width: 'medium', label: 'appraisal.field.developmentPeriod'}),
+}
+export type Development = Input<typeof developmentFields>
+
+export const grievanceFields = {
+  reason: field.textarea(20_000, {rows: 8, label: 'appraisal.field.grievance'}),
+  filedWith: field.text(240, {help: 'appraisal.field.filedWithHelp'}),
+  filedOn: field.date(),
+}
+export type GrievanceInput = Input<typeof grievanceFields>
+
+export const outcomeFields = {outcome: field.textarea(20_000, {rows: 6}), decidedOn: field.date()}
+export type Outcome = Versioned<typeof outcomeFields>

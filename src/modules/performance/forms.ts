@@ -1,0 +1,31 @@
+// What the forms of this module share.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import {field} from '#web'
+import {answer, choices} from '#web/fields'
+
+/** A question that must be answered. `yes` and `no` are the message keys of the two choices. */
+export function yesOrNo(yes: string, no: string) {
+  const options = (t: Translate) => [
+    {value: 'yes', label: t(yes)},
+    {value: 'no', label: t(no)},
+  ]
+  return field.custom({kind: 'radios', options}, answer().pipe(z.boolean('form.choiceRequired')))
+}
+
+/** At least one of the values. */
+export const someOf = (values: readonly string[]) =>
+  choices(values).pipe(z.array(z.string()).min(1, 'form.choiceRequired'))
+
+/** The keys of repeated rows that are numbered from 0. */
+export const rowKeys = (count: number): string[] => Array.from({length: count}, (_, at) => String(at))
+
+export const optionsByName = (rows: readonly {id: string; name: string}[]) =>
+  rows.map(({id, name}) => ({value: id, label: name}))
+
+/** For a form whose messages depend on the record or on the reader. `values` are those of its lead. */
+export const textsOf = (prefix: string, t: Translate, values?: Parameters<Translate>[1]) => ({
+  title: t(`${prefix}.title`),
+  lead: t(`${prefix}.lead`, values),
+  verb: t(`${prefix}.submit`),
+})

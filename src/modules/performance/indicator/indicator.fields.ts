@@ -1,0 +1,64 @@
+// The fields of an indicator, and those of its result for a period.
+import {field, type Versioned} from '#web'
+import {answer, choice} from '#web/fields'
+import {oneUnit, valuePlaces, weightPlaces, wholeWeight} from '../decimal.ts'
+import {decimal, optionalDecimal} from '../decimal-field.ts'
+import type {IndicatorTable} from '../tables.ts'
+import {directions} from './indicator.ts'
+
+export const weightSchema = decimal({places: weightPlaces, min: 1, max: wholeWeight})
+
+const valueSchema = optionalDecimal({places: valuePlaces})
+
+/** Its label depends on the scale of the agreement. */
+const target = field.custom({kind: 'text', optional: true, width: 'figure'}, valueSchema)
+
+export const indicatorFields = {
+  name: field.textarea(2000, {rows: 2}),
+  weight: field.custom({kind: 'text', width: 'short', help: 'agreement.field.weightHelp', max: 10}, weightSchema),
+  measure: field.text(255, {width: 'medium', help: 'agreement.field.measureHelp'}),
+  direction: field.custom(
+    {
+      kind: 'radios',
+      help: 'agreement.field.targetsHelp',
+      options: (t) =>
+        directions.map((value) => ({
+          value,
+          label: t(`agreement.direction.${value}`),
+          help: t(`agreement.directionHelp.${value}`),
+        })),
+    },
+    choice(directions),
+  ),
+  target1: target,
+  target2: target,
+  target3: target,
+  target4: target,
+  target5: target,
+  dataSource: field.text(2000, {optional: true}),
+  evidence: field.textarea(2000, {optional: true, rows: 2}),
+  owner: field.text(255, {optional: true, help: 'agreement.field.ownerHelp'}),
+}
+export type IndicatorInput = Versioned<typeof indicatorFields>
+
+const answered = field.parsedBy(
+  field.radios(['yes', 'no'], 'layout', {optional: true}),
+  answer().transform((yes) => (yes === null ? null : yes ? oneUnit : 0)),
+)
+
+const measured = (measure: string) =>
+  field.custom(
+    {kind: 'text', label: 'agreement.field.valueIn', values: {measure}, optional: true, width: 'medium', max: 40},
+    valueSchema,
+  )
+
+/** Without an indicator the value is a number. */
+export const resultFields = (indicator?: IndicatorTable) => ({
+  value: indicator?.direction === 'yes-no' ? answered : measured(indicator?.measure ?? ''),
+  note: field.textarea(8000, {
+    label: 'agreement.field.resultNote',
+    help: 'agreement.field.resultNoteHelp',
+    optional: true,
+  }),
+})
+export type ResultInput = Versioned<ReturnType<typeof resultFields>>
