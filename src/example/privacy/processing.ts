@@ -7,7 +7,7 @@ import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
 import {recordBreach, sendNotice, tellPersons} from '#modules/privacy/breach/breach.actions.ts'
 import {answerRequest, askToSee, recordRequest} from '#modules/privacy/request/request.actions.ts'
 import {actorNamed} from '#services/accounts'
-import {addDays, formatDay} from '#thai'
+import {addDays} from '#thai'
 import {exampleYears} from '../duties/years.ts'
 
 const purposes: Partial<Record<OwnCode, [purpose: string, recipients: string]>> = {
@@ -96,7 +96,9 @@ export async function demo(deps: Deps): Promise<void> {
       contact: '12 หมู่ 3 ตำบลบางทรายใหญ่ อำเภอเมืองมุกดาหาร',
       identifiedBy: 'แสดงบัตรประจำตัวประชาชนต่อเจ้าหน้าที่',
       words: 'ขอสำเนาข้อมูลของตนที่ศูนย์ดำรงธรรมเก็บไว้',
-      receivedOn: formatDay(dayOf(18), 'th', 'numeric'),
+      postNumber: null,
+      receivedOn: dayOf(18),
+      files: [],
     })
     await recordBreach(tx, deps, {
       title: 'ส่งบัญชีเงินเดือนทางอีเมลผิดผู้รับ',

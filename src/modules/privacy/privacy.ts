@@ -8,8 +8,6 @@ export const privacyPath = '/duties/privacy'
 
 export const privacyCrumb = (t: Translate): Crumb => ({label: t('privacy.title'), href: privacyPath})
 
-export const saved = () => ({key: 'privacy.saved'})
-
 /** A card of the first page. `items`: what waits there, or further pages. */
 type Card = {
   title: string

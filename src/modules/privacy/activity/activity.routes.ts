@@ -6,7 +6,7 @@ import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {copiedColumns} from '../copy/copy.text.ts'
 import {ownProvince} from '../law.ts'
 import {paperOf, paperView} from '../paper.ts'
-import {type CardFor, privacyCrumb, saved} from '../privacy.ts'
+import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {activityFields, keepActivity} from './activity.actions.ts'
 import {activitiesPath, activityPath, activityRows, activitySubject} from './activity.store.ts'
 import {type Activity, activitiesOf, factsOf, recordBlocks} from './activity.ts'
@@ -32,7 +32,11 @@ export const activityCard: CardFor = async (deps, _caller, lang) => {
 export function activityRoutes(router: Routes, deps: Deps): void {
   router.get(activitiesPath, (ctx) => showList(ctx as Ctx, deps))
   router.get(`${activitiesPath}/print`, (ctx) => showPaper(ctx as Ctx, deps))
-  const form = formGroup(router, deps, {messages: 'processing', above: (_, t) => above(t)})
+  const form = formGroup(router, deps, {
+    messages: 'processing',
+    flashOf: () => 'privacy.saved',
+    above: (_, t) => above(t),
+  })
   form('new', {
     path: `${activitiesPath}/new`,
     async load(ctx) {
@@ -44,7 +48,6 @@ export function activityRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => ({title: t('processing.add'), lead: t('processing.outsideLead'), verb: t('privacy.save')}),
     run: (tx, _, input) => keepActivity(tx, null, input, 0),
     redirect: activityPath,
-    flash: saved,
     created: true,
   })
   form('edit', {
@@ -66,7 +69,6 @@ export function activityRoutes(router: Routes, deps: Deps): void {
     }),
     run: (tx, {key}, input, {version}) => keepActivity(tx, key, input, version),
     redirect: activityPath,
-    flash: saved,
   })
   router.get(activityPath(':key'), (ctx) => showOne(ctx as Ctx, deps))
 }

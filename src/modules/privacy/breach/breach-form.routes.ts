@@ -4,7 +4,6 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {bangkokDay, bangkokMinute} from '#thai'
 import {type Ctx, field, formGroup, loadById, type Routes, type Submission} from '#web'
 import {problemAt} from '#web/fields'
-import {saved} from '../privacy.ts'
 import * as act from './breach.actions.ts'
 import {
   checkFacts,
@@ -19,7 +18,7 @@ import {breachCrumbs} from './breach.page.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachPath, breachSubject, type StepName, steps} from './breach.ts'
 
-const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')}), flash: saved}
+const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')})}
 
 export function breachFormRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
@@ -28,6 +27,7 @@ export function breachFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<BreachTable | null>(router, deps, {
     messages: 'dataBreach',
     keyOf: (name) => `dataBreach.step.${name}`,
+    flashOf: () => 'privacy.saved',
     above: (row, t) => [...breachCrumbs(t), ...(row ? [{label: row.title, href: breachPath(row.id)}] : [])],
   })
   const step = (name: StepName) => ({
@@ -35,9 +35,10 @@ export function breachFormRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const row = await loadById(deps, breaches, steps[name].action)(ctx)
       if (row.destroyedOn) throw notFound()
-      // a form that was sent is refused by its action, and comes back with what was typed
-      if (ctx.method !== 'POST' && !steps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
       return row
+    },
+    requireOpen(row: BreachTable) {
+      if (!steps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
     },
     ...saving,
   })

@@ -1,28 +1,21 @@
-import {z} from 'zod'
-import type {Deps, NewRow, Tx} from '#core'
-import {conflict, forbidden} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
+import type {Deps, NewRow, Reader, Tx} from '#core'
+import {conflict, forbidden, invalid} from '#lib'
 import {officialsCalled} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
 import {addDays, type Day, fullName, numberKey} from '#thai'
-import {field, type Input, type State, type Upload} from '#web'
-import {choice, optionalNumberText, problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
+import {problemAt} from '#web/fields'
 import {lawOf, ownProvince} from '../law.ts'
+import type {Answer, Letter} from './request.fields.ts'
 import {answerPaper} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
-import {hasCopy, type RequestTable, requestKinds, requestSubject} from './request.ts'
-
-type Body = State['body']
+import {hasCopy, requestSubject} from './request.ts'
 
 const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) =>
   addDays(receivedOn, (await lawOf(deps, db))('answerDays', receivedOn))
 
 const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
   requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn), state: 'waiting'})
-
-export const notAhead = (name: string, day: Day | undefined, today: Day) =>
-  day && day > today ? [problemAt(name, 'privacy.ahead')] : []
 
 /** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
 export async function askToSee(tx: Tx, deps: Deps, words: string | null): Promise<string> {
@@ -35,22 +28,11 @@ export async function askToSee(tx: Tx, deps: Deps, words: string | null): Promis
   return receive(tx, deps, {...params, unitId: await ownProvince(tx.db)})
 }
 
-export const applicants = ['official', 'public'] as const
-
-const sender = z.object({from: choice(applicants), applicant: requiredText(240), postNumber: optionalNumberText(60)})
-const letter = sender.extend({
-  kind: choice(requestKinds),
-  contact: requiredText(500),
-  identifiedBy: requiredText(240),
-  words: requiredText(4000),
-  receivedOn: thaiDate(),
-})
-
-async function officialMeant(tx: Tx, unitId: string, body: Body) {
-  const input = sender.safeParse({...body}).data
-  if (input?.from !== 'official') return {officialId: null, problems: []}
-  const {applicant, postNumber} = input
-  const called = (await officialsCalled(tx.db, unitId, [applicant])).get(applicant) ?? []
+/** The official who wrote a letter; none if it comes from the public, or if one of the fields is wrong in itself. */
+export async function officialMeant(db: Reader, unitId: string, {from, applicant, postNumber}: Partial<Letter>) {
+  if (from !== 'official' || applicant === undefined || postNumber === undefined)
+    return {officialId: null, problems: []}
+  const called = (await officialsCalled(db, unitId, [applicant])).get(applicant) ?? []
   const [one, other] = called.filter(
     ({positionNumber}) => postNumber === null || numberKey(positionNumber ?? '') === numberKey(postNumber),
   )
@@ -62,14 +44,14 @@ async function officialMeant(tx: Tx, unitId: string, body: Body) {
 }
 
 /** Records a request that came by letter. @throws Refusal forbidden, invalid */
-export async function recordRequest(tx: Tx, deps: Deps, body: Body, uploads: readonly Upload[] = []) {
+export async function recordRequest(tx: Tx, deps: Deps, letter: Letter) {
   const unitId = await ownProvince(tx.db)
   tx.require('record', requestSubject, {unitId})
-  const {officialId, problems} = await officialMeant(tx, unitId, body)
-  const schema = withCrossChecks(letter, ({receivedOn}) => notAhead('receivedOn', receivedOn, tx.today))
-  const {from: _, postNumber: __, ...input} = readForm(schema, body, problems)
+  const {officialId, problems} = await officialMeant(tx.db, unitId, letter)
+  if (problems.length > 0) throw invalid(problems)
+  const {from: _, postNumber: __, files, ...input} = letter
   const id = await receive(tx, deps, {...input, unitId, officialId, channel: 'letter'})
-  await attachAll(tx, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
+  await attachAll(tx, files, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
   return id
 }
 
@@ -80,27 +62,6 @@ export async function correctReceipt(tx: Tx, deps: Deps, id: string, receivedOn:
   const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
   await requests.change(tx, row, days, 'redated', {after: {reason}})
 }
-
-export const answerFields = {
-  state: field.radios(['granted', 'refused'], 'dataRequest.state'),
-  answer: field.textarea(8000, {optional: true, help: true}),
-  answeredOn: field.date(),
-  letter: field.text(120, {optional: true}),
-  files: field.files({accept: acceptedFiles()}),
-}
-
-type Answer = Input<typeof answerFields>
-
-/** Only a copy that Mukda makes needs no words. */
-export const checkAnswer = ({state, answer, answeredOn}: Partial<Answer>, row: RequestTable, today: Day) => [
-  ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
-    ? [problemAt('answer', `dataRequest.problem.${state}`)]
-    : []),
-  ...notAhead('answeredOn', answeredOn, today),
-  ...(answeredOn && answeredOn < row.receivedOn
-    ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})]
-    : []),
-]
 
 /** @throws Refusal not-found, forbidden, conflict */
 export async function answerRequest(tx: Tx, deps: Deps, id: string, {files, ...input}: Answer) {

@@ -1,56 +1,34 @@
 import {canSome, type Deps, type Translate, transact} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
 import {showDestroyed} from '#services/disposal'
 import {showDocument, showIssued} from '#services/documents'
-import {filesFor, uploadsOf} from '#services/files'
+import {filesFor} from '#services/files'
 import {readBefore, timelineFor} from '#services/history'
-import {formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FormState,
-  field,
-  fieldsIn,
-  formGroup,
-  formPage,
-  formRoute,
-  loadById,
-  optionsOf,
-  panelsOf,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
 import {copyOf, zipOf} from '../copy/copy.ts'
+import {ownProvince} from '../law.ts'
 import {paperView} from '../paper.ts'
-import {privacyCrumb, saved} from '../privacy.ts'
-import {
-  answerFields,
-  answerRequest,
-  applicants,
-  askToSee,
-  checkAnswer,
-  correctReceipt,
-  notAhead,
-  noteCopy,
-  recordRequest,
-} from './request.actions.ts'
+import {privacyCrumb} from '../privacy.ts'
+import {answerRequest, askToSee, correctReceipt, noteCopy, officialMeant, recordRequest} from './request.actions.ts'
+import {answerFields, checkAnswer, letterFields, notAhead} from './request.fields.ts'
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerPaper} from './request.paper.ts'
 import {requests} from './request.store.ts'
-import {type RequestTable, requestKinds, requestPath, requestSubject, requestsPath} from './request.ts'
+import {type RequestTable, requestPath, requestSubject, requestsPath} from './request.ts'
 
 const one = requestPath(':id')
 const above = (t: Translate) => [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
-const received = {key: 'dataRequest.received'}
 const answering = ({kind, officialId}: RequestTable) =>
   kind === 'correct' ? 'correct' : officialId ? 'copy' : 'public'
 
 export function requestRoutes(router: Routes, deps: Deps): void {
   const known = loadById(deps, requests, 'know')
-  const form = formGroup(router, deps, {messages: 'dataRequest', above: (_, t) => above(t)})
+  const answerable = loadById(deps, requests, 'answer')
+  const form = formGroup(router, deps, {
+    messages: 'dataRequest',
+    flashOf: () => 'privacy.saved',
+    above: (_, t) => above(t),
+  })
   router.get(requestsPath, async (params) => {
     const ctx = params as Ctx
     const {caller, lang} = ctx.state
@@ -65,25 +43,30 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     fields: {words: field.textarea(4000, {optional: true})},
     run: (tx, _, {words}) => askToSee(tx, deps, words),
     redirect: requestPath,
-    flash: () => received,
+    flash: 'dataRequest.received',
     created: true,
   })
-  formRoute(router, {
+  form('new', {
     path: requestPath('new'),
-    show: async (ctx, formState) => showLetterForm(ctx, deps, formState),
-    async submit(ctx) {
-      const location = await transact(deps, callerOf(ctx), async (tx) =>
-        requestPath(await recordRequest(tx, deps, ctx.state.body, uploadsOf(ctx.state.uploads))),
-      )
-      return {location, flash: received, created: true}
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
     },
+    fields: letterFields,
+    values: () => ({receivedOn: deps.clock.today()}),
+    check: async (input) => [
+      ...notAhead('receivedOn', input.receivedOn, deps.clock.today()),
+      ...(await officialMeant(deps.db, await ownProvince(deps.db), input)).problems,
+    ],
+    run: (tx, _, input) => recordRequest(tx, deps, input),
+    redirect: requestPath,
+    flash: 'dataRequest.received',
+    created: true,
   })
   form('answer', {
     path: `${one}/answer`,
-    async load(ctx: Ctx) {
-      const row = await loadById(deps, requests, 'answer')(ctx)
-      if (ctx.method !== 'POST' && row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
-      return row
+    load: answerable,
+    requireOpen({state}) {
+      if (state !== 'waiting') throw conflict('dataRequest.problem.answered')
     },
     fields: answerFields,
     // shown as required, but `checkAnswer` says what is missing
@@ -101,7 +84,6 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     check: (input, row) => checkAnswer(input, row, deps.clock.today()),
     run: (tx, {id}, input) => answerRequest(tx, deps, id, input),
     redirect: (_, {id}) => requestPath(id),
-    flash: saved,
   })
   form('receipt', {
     path: `${one}/receipt`,
@@ -112,7 +94,6 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     check: ({receivedOn}) => notAhead('receivedOn', receivedOn, deps.clock.today()),
     run: (tx, {id}, {receivedOn, reason}) => correctReceipt(tx, deps, id, receivedOn, reason),
     redirect: (_, {id}) => requestPath(id),
-    flash: saved,
   })
   router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
   router.get(`${one}/letter`, async (ctx) => showIssued(ctx as Ctx, deps, answerPaper, (await known(ctx as Ctx)).id))
@@ -125,29 +106,6 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     ctx.attachment(`${copy.model.title}.zip`, {fallback: 'personal-data.zip'})
     ctx.type = 'application/zip'
   })
-}
-
-/** Not declared, because the applicant is looked up in the database and reported together with the other problems. */
-function showLetterForm(ctx: Ctx, deps: Deps, formState: FormState): void {
-  if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
-  const t = translatorFor(ctx)
-  const of = fieldsIn('dataRequest')
-  const fields = [
-    of('kind', 'radios', {options: optionsOf(requestKinds, 'dataRequest.kind', t)}),
-    of('from', 'radios', {options: optionsOf(applicants, 'dataRequest.from', t)}),
-    of('applicant', 'text', {max: 240}),
-    of('postNumber', 'text', {max: 60, optional: true, help: true, width: 'short'}),
-    of('contact', 'textarea', {max: 500, rows: 2}),
-    of('identifiedBy', 'text', {max: 240, help: true}),
-    of('words', 'textarea', {max: 4000}),
-    of('receivedOn', 'date'),
-    of('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()}),
-  ]
-  const say = (part: string) => t(`dataRequest.form.new.${part}`)
-  const texts = {title: say('title'), lead: say('lead'), verb: say('submit')}
-  const place = {...texts, above: above(t), action: requestPath('new'), back: requestsPath}
-  const values = {receivedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }
 
 async function taken(ctx: Ctx, deps: Deps) {

@@ -1,5 +1,3 @@
-// A list is made, approved by somebody else, and then carried out record by record.
-import {z} from 'zod'
 import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
 import {conflict, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
@@ -8,7 +6,6 @@ import {propose, withdrawRequest} from '#services/approvals'
 import type {Disposable, Ended} from '#services/disposal'
 import {holdsOn, type JobRunner, planJob} from '#services/jobs'
 import {buddhistOffset, type Day, yearOf} from '#thai'
-import {optionalText, requiredText, ticked} from '#web/fields'
 import {disposals, lines, linesOf, listedIds, nextNumber, yearsOf} from './retention.store.ts'
 import {
   type DisposalTable,
@@ -24,11 +21,6 @@ import {
   mostLines,
   runOutBy,
 } from './retention.ts'
-
-const version = z.coerce.number().int().catch(0)
-export const listInput = z.object({records: ticked(), note: optionalText(2000)})
-export const destroyInput = z.object({archives: requiredText(1000), version})
-export const givingUpInput = z.object({reason: requiredText(1000), version})
 
 async function heldAsKind(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
   const holds = ids.length > 0 ? await holdsOn(db, kind) : []
@@ -84,7 +76,12 @@ export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<str
 }
 
 /** Makes a list and sends it up. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
-export async function listForDisposal(tx: Tx, deps: Deps, kind: string, input: z.output<typeof listInput>) {
+export async function listForDisposal(
+  tx: Tx,
+  deps: Deps,
+  kind: string,
+  input: {records: string[]; note: string | null},
+) {
   const unitId = await lockRetention(tx, deps)
   tx.require('edit', disposalSubject, {unitId, kind})
   const {years, records} = await runOut(deps, tx, kind)
@@ -101,7 +98,7 @@ export async function listForDisposal(tx: Tx, deps: Deps, kind: string, input: z
 }
 
 /** What was not destroyed yet stays, and can be listed again. */
-export async function giveUp(tx: Tx, deps: Deps, id: string, input: z.output<typeof givingUpInput>) {
+export async function giveUp(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
   if (!isLive(list)) throw conflict('disposal.problem.over')
@@ -110,7 +107,7 @@ export async function giveUp(tx: Tx, deps: Deps, id: string, input: z.output<typ
 }
 
 /** May be ordered again, should the job have failed. @returns the job's id */
-export async function orderDestruction(tx: Tx, id: string, {archives, version}: z.output<typeof destroyInput>) {
+export async function orderDestruction(tx: Tx, id: string, {archives, version}: {archives: string; version: number}) {
   const list = await disposals.lockForUpdate(tx, id, 'edit', version)
   if (list.state !== 'approved') throw conflict('disposal.problem.notApproved')
   await disposals.change(tx, list, {archives}, 'ordered')

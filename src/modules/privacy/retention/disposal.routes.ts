@@ -1,22 +1,10 @@
-import {can, type Deps, type Translate, transact, translator} from '#core'
+import {can, type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
 import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {bangkokDay, formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FormState,
-  formPage,
-  formRoute,
-  listPage,
-  loadById,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, listPage, loadById, type Routes, show, translatorFor} from '#web'
 import * as act from './disposal.actions.ts'
 import {listTable, listTitle} from './disposal.paper.ts'
 import {mustKnow} from './period.routes.ts'
@@ -44,30 +32,40 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
   router.get(disposalsPath, (ctx) => showLists(ctx as Ctx, deps))
   router.get(one, (ctx) => showList(ctx as Ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${one}/destroy`,
-    show: (ctx, formState) => showStep(ctx, deps, formState, 'destroy', 'archives'),
-    async submit(ctx) {
-      const {id} = await loadById(deps, disposals, 'edit')(ctx)
-      const input = readForm(act.destroyInput, ctx.state.body)
-      return {
-        location: await transact(
-          deps,
-          callerOf(ctx),
-          async (tx) => `/jobs/${await act.orderDestruction(tx, id, input)}`,
-        ),
-      }
-    },
+  const form = formGroup<DisposalTable>(router, deps, {
+    messages: 'disposal',
+    keyOf: (name) => `disposal.${name}`,
+    load: loadById(deps, disposals, 'edit'),
+    above: (list, t) => [...crumbsTo('disposal', t), {label: listNumber(list), href: disposalPath(list.id)}],
   })
-  formRoute(router, {
-    path: `${one}/give-up`,
-    show: (ctx, formState) => showStep(ctx, deps, formState, 'give-up', 'reason'),
-    async submit(ctx) {
-      const {id} = await loadById(deps, disposals, 'edit')(ctx)
-      const input = readForm(act.givingUpInput, ctx.state.body)
-      await transact(deps, callerOf(ctx), (tx) => act.giveUp(tx, deps, id, input))
-      return {location: disposalPath(id), flash: {key: 'disposal.give-up.said'}}
+  const step = {
+    version: (list: DisposalTable) => list.version,
+    async lead(list: DisposalTable, t: Translate) {
+      const {going, held} = await standing(deps, list, t)
+      return {going, held, what: t(`retention.note.${list.kind}`)}
     },
+    page: () => ({grave: true as const}),
+  }
+  form('destroy', {
+    path: `${one}/destroy`,
+    ...step,
+    requireOpen({state}) {
+      if (state !== 'approved') throw conflict('disposal.problem.notApproved')
+    },
+    fields: {archives: field.textarea(1000, {help: 'disposal.destroy.help', rows: 3})},
+    values: (list) => list,
+    run: (tx, {id}, {archives}, {version}) => act.orderDestruction(tx, id, {archives, version}),
+    redirect: (jobId) => `/jobs/${jobId}`,
+    flash: null,
+  })
+  form('give-up', {
+    path: `${one}/give-up`,
+    ...step,
+    requireOpen(list) {
+      if (!isLive(list)) throw conflict('disposal.problem.over')
+    },
+    fields: {reason: field.textarea(1000, {help: 'disposal.give-up.help', rows: 3})},
+    run: (tx, {id}, {reason}, {version}) => act.giveUp(tx, deps, id, {reason, version}),
   })
 }
 
@@ -109,14 +107,14 @@ async function standing(deps: Deps, list: DisposalTable, t: Translate) {
   const fateOf = ({fate, recordId}: LineTable) =>
     held.has(recordId) ? 'held' : fate === 'listed' && !isLive(list) ? 'stays' : fate
   const textOf = (row: LineTable) => t(`disposal.fate.${fateOf(row)}`)
-  return {lines, fateOf, said: textOf, going: waiting.length - held.size, held: held.size}
+  return {lines, fateOf, textOf, going: waiting.length - held.size, held: held.size}
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const list = await loadById(deps, disposals, 'read')(ctx)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const [{lines, fateOf, said}, [paper], history, {subject}] = await Promise.all([
+  const [{lines, fateOf, textOf}, [paper], history, {subject}] = await Promise.all([
     standing(deps, list, t),
     decisionsOf(deps.db, disposalSubject, list.id),
     timelineFor(deps, caller, disposalSubject, list.id, lang),
@@ -161,7 +159,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
       keptUntil: retainedUntil(row.endedOn, list.years),
       fate: fateOf(row),
       badge: {
-        label: said(row),
+        label: textOf(row),
         tone: fateOf(row) === 'held' ? 'attention' : row.fate === 'destroyed' ? 'good' : 'neutral',
       },
     })),
@@ -169,38 +167,10 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showStep(ctx: Ctx, deps: Deps, formState: FormState, step: string, name: 'archives' | 'reason') {
-  const list = await loadById(deps, disposals, 'edit')(ctx)
-  const t = translatorFor(ctx)
-  if (formState.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
-    throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
-  const {going, held} = await standing(deps, list, t)
-  const back = disposalPath(list.id)
-  const place = {
-    title: t(`disposal.${step}.title`),
-    above: [...crumbsTo('disposal', t), {label: listNumber(list), href: back}],
-    lead: t(`disposal.${step}.lead`, {going, held, what: t(`retention.note.${list.kind}`)}),
-    verb: t(`disposal.${step}.submit`),
-    action: `${back}/${step}`,
-    back,
-    version: list.version,
-    grave: true as const,
-  }
-  const field = {
-    name,
-    kind: 'textarea',
-    label: `disposal.field.${name}`,
-    help: `disposal.${step}.help`,
-    max: 1000,
-    rows: 3,
-  } as const
-  show(ctx, deps, 'form', formPage(place, [field], formState, t, {archives: list.archives}), formState.status)
-}
-
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const list = await loadById(deps, disposals, 'read')(ctx)
   const thai = translator('th')
-  const {lines, said} = await standing(deps, list, thai)
+  const {lines, textOf} = await standing(deps, list, thai)
   const long = (day: string | null) => day && formatDay(day, 'th', 'long')
   await showDocument(ctx, deps, 'privacy/retention/print', {
     title: listTitle(list),
@@ -213,7 +183,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     approved: long(list.approvedOn),
     destroyed: long(list.destroyedOn),
     state: thai(`disposal.state.${list.state}`),
-    blocks: shownBlocks([listTable(list, lines, said)]),
+    blocks: shownBlocks([listTable(list, lines, textOf)]),
     signer: list.recordedByName,
   })
 }

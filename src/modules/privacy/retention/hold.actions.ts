@@ -1,11 +1,9 @@
-import {z} from 'zod'
-import {type Ability, can, canSome, type Deps, type Tx} from '#core'
-import {conflict, forbidden} from '#lib'
-import {arabicDigits} from '#thai'
-import {choice, optionalText, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
+import {type Ability, can, canSome, type Deps, type Reader, type Tx} from '#core'
+import {conflict, forbidden, invalidField} from '#lib'
+import {arabicDigits, type Day} from '#thai'
 import {lockRetention} from './disposal.actions.ts'
 import {holds} from './retention.store.ts'
-import {disposableOf, holdSubject, offeredKinds, passing, untitled} from './retention.ts'
+import {disposableOf, holdSubject, offeredKinds, passing} from './retention.ts'
 
 export const scopes = ['record', 'person', 'kind'] as const
 export type Scope = (typeof scopes)[number]
@@ -23,31 +21,31 @@ export async function kindsToHold(deps: Deps, ability: Ability, unitId: string |
 export const mayHoldPeople = (ability: Ability, unitId: string | null): boolean =>
   can(ability, 'place', holdSubject, {unitId, kind: null})
 
-const reason = requiredText(2000)
+const plainReference = (typed: string) => arabicDigits(typed).replaceAll(' ', '')
 
-const personInput = withCrossChecks(z.object({person: requiredText(240), reason}), ({person}) =>
-  person === undefined || untitled(person).includes(' ') ? [] : [problemAt('person', 'hold.problem.wholeName')],
-)
+/** The id of the record that bears this number, if the reader can see one. */
+export const recordNumbered = async (
+  deps: Deps,
+  {db, ability, today}: {db: Reader; ability: Ability; today: Day},
+  kind: string,
+  reference: string,
+) => (await disposableOf(deps, kind)).numbered(db, ability, plainReference(reference), today)
 
-type Body = Parameters<typeof readForm>[1]
+/** A hold names a person, a kind, or a kind and the number of one record. */
+export type NewHold = {reason: string; person?: string; kind?: string; reference?: string}
 
 /** @returns its id @throws Refusal forbidden; invalid */
-export async function placeHold(tx: Tx, deps: Deps, scope: Scope, body: Body): Promise<string> {
+export async function placeHold(tx: Tx, deps: Deps, scope: Scope, input: NewHold): Promise<string> {
   const unitId = await lockRetention(tx, deps)
-  const add = (input: {reason: string}) =>
-    holds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...input}, 'placed')
-  if (scope === 'person') return add(readForm(personInput, body))
-  const kinds = await kindsToHold(deps, tx.ability, unitId, scope)
-  if (kinds.length === 0) throw forbidden()
-  if (scope === 'kind') return add(readForm(z.object({kind: choice(kinds), reason}), body))
-  const kind = kinds.find((each) => each === body.kind)
-  const typed = arabicDigits(optionalText(40).safeParse(body.reference).data ?? '').replaceAll(' ', '')
-  const recordId =
-    kind && typed && (await (await disposableOf(deps, kind)).numbered(tx.db, tx.ability, typed, tx.today))
-  const unknown = recordId === undefined && kind ? [problemAt('reference', 'hold.problem.unknown')] : []
-  const input = readForm(z.object({kind: choice(kinds), reference: requiredText(40), reason}), body, unknown)
-  const held = {...input, reference: typed, recordId}
-  return add(held)
+  const add = (record?: {reference: string; recordId: string}) =>
+    holds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...input, ...record}, 'placed')
+  if (scope === 'person') return add()
+  const {kind = '', reference = ''} = input
+  if (!(await kindsToHold(deps, tx.ability, unitId, scope)).includes(kind)) throw forbidden()
+  if (scope === 'kind') return add()
+  const recordId = await recordNumbered(deps, tx, kind, reference)
+  if (!recordId) throw invalidField('reference', 'hold.problem.unknown')
+  return add({reference: plainReference(reference), recordId})
 }
 
 export async function releaseHold(tx: Tx, id: string, releaseReason: string, version: number) {

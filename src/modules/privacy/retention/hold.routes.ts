@@ -1,28 +1,24 @@
-import {can, type Deps, type Translate, transact} from '#core'
+import {can, type Deps, type Translate, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {timelineFor} from '#services/history'
 import type {HoldTable} from '#services/jobs'
 import {bangkokDay, formatDay} from '#thai'
+import {type Ctx, field, formGroup, listPage, loadById, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
 import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  field,
-  formGroup,
-  formPage,
-  formRoute,
-  listPage,
-  loadById,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {kindsToHold, mayHoldPeople, placeHold, releaseHold, type Scope, scopes} from './hold.actions.ts'
+  kindsToHold,
+  mayHoldPeople,
+  type NewHold,
+  placeHold,
+  recordNumbered,
+  releaseHold,
+  type Scope,
+  scopes,
+} from './hold.actions.ts'
 import {mustKnow} from './period.routes.ts'
 import {holds} from './retention.store.ts'
-import {crumbsTo, holdName, holdPath, holdSubject, holdsPath, placeOf} from './retention.ts'
+import {crumbsTo, holdName, holdPath, holdSubject, holdsPath, placeOf, untitled} from './retention.ts'
 
 const newPath = (scope: Scope) => `${holdsPath}/new/${scope}`
 
@@ -36,18 +32,7 @@ async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Prom
 
 export function holdRoutes(router: Routes, deps: Deps): void {
   router.get(holdsPath, (ctx) => showHolds(ctx as Ctx, deps))
-  for (const scope of scopes)
-    formRoute(router, {
-      path: newPath(scope),
-      show: (ctx, formState) => showForm(ctx, deps, scope, formState),
-      async submit(ctx) {
-        if (!(await offeredTo(ctx, deps, scope))) throw notFound()
-        const location = await transact(deps, callerOf(ctx), async (tx) =>
-          holdPath(await placeHold(tx, deps, scope, ctx.state.body)),
-        )
-        return {location, flash: {key: 'hold.said'}, created: true}
-      },
-    })
+  newHoldRoutes(router, deps)
   router.get(holdPath(':id'), (ctx) => showHold(ctx as Ctx, deps))
   const form = formGroup<HoldTable>(router, deps, {
     messages: 'hold',
@@ -56,16 +41,51 @@ export function holdRoutes(router: Routes, deps: Deps): void {
   })
   form('release', {
     path: `${holdPath(':id')}/release`,
-    async load(ctx: Ctx) {
-      const hold = await loadById(deps, holds, 'release')(ctx)
-      if (ctx.method !== 'POST' && hold.releasedOn) throw conflict('hold.problem.released')
-      return hold
+    load: loadById(deps, holds, 'release'),
+    requireOpen({releasedOn}) {
+      if (releasedOn) throw conflict('hold.problem.released')
     },
     fields: {releaseReason: field.textarea(2000, {rows: 3})},
     version: ({version}) => version,
     page: (_, t) => ({verb: t('hold.release.title')}),
     run: (tx, {id}, {releaseReason}, {version}) => releaseHold(tx, id, releaseReason, version),
   })
+}
+
+function newHoldRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {messages: 'hold', keyOf: () => 'hold', above: (_, t) => crumbsTo('hold', t)})
+  const kindAmong = (kinds: string[]) => ({kind: field.radios(kinds, 'retention.kind')})
+  const reason = field.textarea(2000, {help: true, rows: 3})
+  const placing = (scope: Scope) => ({
+    path: newPath(scope),
+    async load(ctx: Ctx) {
+      const kinds = await offeredTo(ctx, deps, scope)
+      if (!kinds) throw notFound()
+      return kinds
+    },
+    values: (kinds: string[]) => (kinds.length === 1 ? {kind: kinds[0]} : {}),
+    page: (_: unknown, t: Translate) => ({title: t(`hold.new.${scope}`), lead: t(`hold.keeps.${scope}`)}),
+    run: (tx: Tx, _: unknown, input: NewHold) => placeHold(tx, deps, scope, input),
+    redirect: holdPath,
+    created: true as const,
+  })
+  form('record', {
+    ...placing('record'),
+    fields: {...kindAmong([]), reference: field.text(40, {help: true}), reason},
+    adapt: kindAmong,
+    async check({kind, reference}, _, {state}) {
+      const reader = {db: deps.db, ability: state.caller.ability, today: deps.clock.today()}
+      const isUnknown = kind && reference && !(await recordNumbered(deps, reader, kind, reference))
+      return isUnknown ? [problemAt('reference', 'hold.problem.unknown')] : []
+    },
+  })
+  form('person', {
+    ...placing('person'),
+    fields: {person: field.text(240, {help: true}), reason},
+    check: ({person}) =>
+      person && !untitled(person).includes(' ') ? [problemAt('person', 'hold.problem.wholeName')] : [],
+  })
+  form('kind', {...placing('kind'), fields: {...kindAmong([]), reason}, adapt: kindAmong})
 }
 
 const badgeOf = ({releasedOn}: HoldTable, t: Translate) =>
@@ -102,35 +122,6 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
     t,
   )
   show(ctx, deps, 'privacy/retention/holds', page)
-}
-
-async function showForm(ctx: Ctx, deps: Deps, scope: Scope, formState: FormState): Promise<void> {
-  const kinds = await offeredTo(ctx, deps, scope)
-  const t = translatorFor(ctx)
-  if (!kinds) throw notFound()
-  const options = kinds.map((value) => ({value, label: t(`retention.kind.${value}`)}))
-  const kind = {name: 'kind', kind: 'radios', label: 'hold.field.kind', options} as const
-  const text = (name: string, max: number) =>
-    ({name, kind: 'text', label: `hold.field.${name}`, help: `hold.help.${name}`, max}) as const
-  const fields: FieldDefinition[] = [
-    ...{record: [kind, text('reference', 40)], person: [text('person', 240)], kind: [kind]}[scope],
-    {name: 'reason', kind: 'textarea', label: 'hold.field.reason', help: 'hold.help.reason', max: 2000, rows: 3},
-  ]
-  const place = {
-    title: t(`hold.new.${scope}`),
-    above: crumbsTo('hold', t),
-    lead: t(`hold.keeps.${scope}`),
-    verb: t('hold.submit'),
-    action: newPath(scope),
-    back: holdsPath,
-  }
-  show(
-    ctx,
-    deps,
-    'form',
-    formPage(place, fields, formState, t, kinds.length === 1 ? {kind: kinds[0]} : {}),
-    formState.status,
-  )
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,95 +1,69 @@
 // The form in which what has run out is put on a list.
 
-import {can, type Deps, transact} from '#core'
-import {notFound} from '#lib'
+import {can, type Deps, type Translate} from '#core'
+import {notFound, once} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  listPage,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import * as act from './disposal.actions.ts'
-import {
-  crumbsTo,
-  disposalPath,
-  disposalSubject,
-  leastInWords,
-  mostLines,
-  newDisposalPath,
-  retentionPath,
-} from './retention.ts'
+import {type Ctx, field, formGroup, listPage, type Routes, translatorFor} from '#web'
+import {ticked} from '#web/fields'
+import {listForDisposal, runOut} from './disposal.actions.ts'
+import {crumbsTo, disposalPath, disposalSubject, leastInWords, mostLines, newDisposalPath} from './retention.ts'
+
+const titleOf = (kind: string, t: Translate) => t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
 
 export function listingRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'disposal',
+    keyOf: () => 'disposal.new',
+    load: (ctx) => kindToList(ctx, deps),
+    above: (_, t) => crumbsTo('retention', t),
+  })
+  form('new', {
     path: newDisposalPath(':kind'),
-    show: (ctx, formState) => showRunOut(ctx, deps, formState),
-    async submit(ctx) {
-      const kind = await kindToList(ctx, deps)
-      const input = readForm(act.listInput, ctx.state.body)
-      const location = await transact(deps, callerOf(ctx), async (tx) =>
-        disposalPath(await act.listForDisposal(tx, deps, kind, input)),
-      )
-      return {location, flash: {key: 'disposal.new.said'}, created: true}
+    fields: {
+      records: field.custom({kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'}, ticked()),
+      note: field.textarea(2000, {label: 'disposal.new.note', help: 'disposal.new.noteHelp', optional: true, rows: 3}),
     },
+    async widgets({expired}, t, {state}) {
+      const options = (await expired()).records.map(({id, reference, endedOn}) => ({
+        value: id,
+        label: t('disposal.new.record', {reference, day: formatDay(endedOn, state.lang, 'short')}),
+      }))
+      return {records: {options}}
+    },
+    values: async ({expired}) => ({records: (await expired()).records.map(({id}) => id)}),
+    async page({kind, expired}, t) {
+      const {years, records} = await expired()
+      const lead = t('disposal.new.lead', {years, count: records.length, most: mostLines})
+      return {title: titleOf(kind, t), lead: `${lead} ${leastInWords(t)}`}
+    },
+    view: 'privacy/retention/listing',
+    async model({kind, expired}, {page}, ctx) {
+      const {years, records} = await expired()
+      return records.length > 0 ? page() : nothingToList(kind, years, translatorFor(ctx))
+    },
+    run: (tx, {kind}, input) => listForDisposal(tx, deps, kind, input),
+    redirect: disposalPath,
+    created: true,
   })
 }
 
-async function kindToList(ctx: Ctx, deps: Deps): Promise<string> {
+/** The kind in the address. `expired` reads what has run out, only when it is shown. */
+async function kindToList(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
   const kind = String(ctx.params.kind)
-  const unitId = await provinceUnit(deps.db)
-  if (!can(ctx.state.caller.ability, 'edit', disposalSubject, {kind, unitId})) throw notFound()
-  return kind
+  if (!can(ability, 'edit', disposalSubject, {kind, unitId: await provinceUnit(deps.db)})) throw notFound()
+  return {kind, expired: once(() => runOut(deps, {db: deps.db, ability, today: deps.clock.today()}, kind))}
 }
 
-async function showRunOut(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const kind = await kindToList(ctx, deps)
-  const {caller, lang} = ctx.state
-  const t = translatorFor(ctx)
-  const {years, records} = await act.runOut(
-    deps,
-    {db: deps.db, ability: caller.ability, today: deps.clock.today()},
-    kind,
+function nothingToList(kind: string, years: number, t: Translate) {
+  const title = titleOf(kind, t)
+  const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
+  return listPage(
+    {title, crumbs: [...crumbsTo('retention', t), {label: title, href: null}], empty},
+    'disposal.one',
+    [],
+    [],
+    t,
   )
-  const title = t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
-  const above = crumbsTo('retention', t)
-  if (records.length === 0) {
-    const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
-    const place = {title, crumbs: [...above, {label: title, href: null}], empty}
-    return show(ctx, deps, 'list', listPage(place, 'disposal.one', [], [], t), formState.status)
-  }
-  const options = records.map(({id, reference, endedOn}) => ({
-    value: id,
-    label: t('disposal.new.record', {reference, day: formatDay(endedOn, lang, 'short')}),
-  }))
-  const fields: FieldDefinition[] = [
-    {name: 'records', kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help', options},
-    {
-      name: 'note',
-      kind: 'textarea',
-      label: 'disposal.new.note',
-      help: 'disposal.new.noteHelp',
-      optional: true,
-      max: 2000,
-      rows: 3,
-    },
-  ]
-  const lead = `${t('disposal.new.lead', {years, count: records.length, most: mostLines})} ${leastInWords(t)}`
-  const place = {
-    title,
-    above,
-    lead,
-    verb: t('disposal.new.submit'),
-    action: newDisposalPath(kind),
-    back: retentionPath,
-  }
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {records: records.map(({id}) => id)}), formState.status)
 }

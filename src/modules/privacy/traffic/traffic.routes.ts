@@ -1,63 +1,40 @@
-import {z} from 'zod'
 import {canSome, type Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {type Sheet, takeSheet} from '#services/exports'
 import {readSetting} from '#services/settings'
 import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
-import {
-  type Ctx,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  sendWorkbook,
-  show,
-  translatorFor,
-} from '#web'
-import {problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
+import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
 import {openLog} from './traffic.actions.ts'
 import {countLines, linesBetween} from './traffic.store.ts'
 import {dayNow, logSubject, startOf, trafficPath} from './traffic.ts'
 
 const mostRows = 200_000
 
-const takingInput = withCrossChecks(
-  z.object({fromDay: thaiDate(), toDay: thaiDate(), reason: requiredText(1000)}),
-  (it) => (it.fromDay && it.toDay && it.toDay < it.fromDay ? [problemAt('toDay', 'traffic.problem.order')] : []),
-)
-
-const fields: FieldDefinition[] = [
-  {name: 'fromDay', kind: 'date', label: 'traffic.field.fromDay'},
-  {name: 'toDay', kind: 'date', label: 'traffic.field.toDay'},
-  {name: 'reason', kind: 'textarea', label: 'traffic.reason', help: 'traffic.reasonHelp', max: 1000, rows: 3},
-]
-
-function mustTake({state: {caller}}: Ctx): void {
-  if (!canSome(caller.ability, 'take', logSubject)) throw notFound()
+const fields = {
+  fromDay: field.date(),
+  toDay: field.date(),
+  reason: field.textarea(1000, {label: 'traffic.reason', help: 'traffic.reasonHelp', rows: 3}),
 }
 
 export function trafficRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'traffic', keyOf: () => 'traffic'})('take', {
     path: trafficPath,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => sendLines(ctx, deps),
+    load({state: {caller}}) {
+      if (!canSome(caller.ability, 'take', logSubject)) throw notFound()
+    },
+    fields,
+    values: () => ({fromDay: dayNow(deps.clock), toDay: dayNow(deps.clock)}),
+    lead: async () => ({days: await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())}),
+    page: (_, t) => ({title: t('traffic.one')}),
+    check: ({fromDay, toDay}) =>
+      fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'traffic.problem.order')] : [],
+    handle: (_, input, {ctx}) => workbookOf(ctx, deps, input),
+    respond: ({name, bytes}, _, ctx) => sendWorkbook(ctx, name, bytes),
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  mustTake(ctx)
-  const t = translatorFor(ctx)
-  const today = deps.clock.today()
-  const lead = t('traffic.lead', {days: await readSetting(deps.db, 'traffic.keptDays', today)})
-  const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.submit'), action: trafficPath, back: '/'}
-  const typed = formatDay(dayNow(deps.clock), 'th', 'numeric')
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {fromDay: typed, toDay: typed}), formState.status)
-}
-
-async function sendLines(ctx: Ctx, deps: Deps): Promise<null> {
-  mustTake(ctx)
-  const {fromDay, toDay, reason} = readForm(takingInput, ctx.state.body)
+async function workbookOf(ctx: Ctx, deps: Deps, {fromDay, toDay, reason}: Input<typeof fields>) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const log = await openLog(deps, caller)
@@ -91,6 +68,5 @@ async function sendLines(ctx: Ctx, deps: Deps): Promise<null> {
   }
   const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx', most: mostRows})
   if (!taken) throw invalidField('toDay', 'traffic.problem.tooMany', {most: mostRows})
-  sendWorkbook(ctx, sheet.name, taken.bytes)
-  return null
+  return {name: sheet.name, bytes: taken.bytes}
 }
