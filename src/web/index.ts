@@ -25,6 +25,7 @@ export {
   formSentTo,
   fresh,
 } from './forms/form-route.ts'
+export {rowSchema} from './forms/row-schema.ts'
 export {
   checkTicks,
   rowsBefore,

@@ -2,7 +2,6 @@
 
 import type {Reader, Translate} from '#core'
 import {type DecisionTable, decisionPath, decisionsOf, proposalFor, type RouteTemplate} from '#services/approvals'
-import {type Crumb, type FormState, formPage} from '#web'
 
 export type ApprovalRef = {
   href: string
@@ -32,39 +31,6 @@ export function returnedNotice([latest]: ApprovalRef[], isDraft: boolean, t: Tra
     text: null,
     items: [{text: t('audit.returned.why'), href: latest.href}],
   }
-}
-
-type Proposed = {name: string; back: string; above: Crumb[]; routes: readonly RouteTemplate[]}
-
-/** The form: which way the paper goes, and a message to those who decide. */
-export function proposalForm({name, back, above, routes}: Proposed, formState: FormState, t: Translate) {
-  const labels = {
-    title: t('audit.propose.title', {name}),
-    lead: t('audit.propose.lead'),
-    verb: t('audit.propose.submit'),
-  }
-  return formPage(
-    {...labels, above, action: `${back}/proposal`, back},
-    [
-      {
-        name: 'route',
-        kind: 'radios',
-        label: 'audit.propose.route',
-        options: routes.map(({id, label}) => ({value: id, label: t(label)})),
-      },
-      {
-        name: 'note',
-        kind: 'textarea',
-        label: 'audit.propose.note',
-        help: 'audit.propose.noteHelp',
-        optional: true,
-        max: 2000,
-      },
-    ],
-    formState,
-    t,
-    {route: routes[0]?.id ?? ''},
-  )
 }
 
 /** The part of a form that proposes one of the audit unit's documents. `nameOf` names it in the title. */

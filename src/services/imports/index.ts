@@ -44,3 +44,5 @@ export const imports: Module = {
   },
   records: {...sentTables.record, ...tableAnswers.record},
 }
+
+export {receiving} from './receiving.ts'

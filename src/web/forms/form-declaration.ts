@@ -61,7 +61,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** Replaces the fields whose validation or presence depends on the record. */
   adapt?(record: R, ctx: Ctx): Awaitable<Adapted<NoInfer<F>>>
   /** Changes only how fields are shown, such as the choices that are read from the database. Null hides a field. */
-  widgets?(record: R, t: Translate, ctx: Ctx): Awaitable<WidgetChanges<NoInfer<F>>>
+  widgets?(record: R, t: Translate, ctx: Ctx, state: FormState): Awaitable<WidgetChanges<NoInfer<F>>>
   /** What the form shows at first, as it is stored: days as `YYYY-MM-DD`, money in satang. */
   values?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
   /** The version that the form shows. The change is given the one that comes back, and compares it under its lock. */
@@ -71,7 +71,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** Replaces what the messages and `above` give. */
   page?(record: R, t: Translate, ctx: Ctx): Awaitable<Partial<FormPlace>>
   /** The template, if it is not `form`. */
-  view?: string
+  view?: string | ((record: R) => Awaitable<string>)
   /** The view model, if it is not that of a plain form. */
   model?(record: R, shown: ShownForm, ctx: Ctx): Awaitable<Page>
   /** Rules over several fields. A field that is wrong in itself is undefined here. */

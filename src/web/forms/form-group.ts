@@ -46,7 +46,7 @@ export const formGroup =
       const record = await load(ctx)
       if (state.values === null) await form.requireOpen?.(record, ctx)
       const t = translatorFor(ctx)
-      const changes = await form.widgets?.(record, t, ctx)
+      const changes = await form.widgets?.(record, t, ctx, state)
       const {visible, hidden} = widgetsOf(await fieldsFor(record, ctx), form.messages ?? group.messages, t, changes)
       const values = typedValues([...visible, ...hidden], (await form.values?.(record, ctx)) ?? {}, ctx.state.lang)
       const shownValues = state.values ?? values
@@ -59,7 +59,8 @@ export const formGroup =
       }
       const bare = () => formModel({fields: visible, submission: newId(), ...versioned}, shownValues, state.problems, t)
       const model = await (form.model ? form.model(record, {form: bare(), state, page}, ctx) : page())
-      show(ctx, deps, form.view ?? 'form', model, state.status)
+      const view = typeof form.view === 'function' ? await form.view(record) : form.view
+      show(ctx, deps, view ?? 'form', model, state.status)
     }
 
     function flashOf(result: Result, record: R) {

@@ -20,7 +20,16 @@ export type ListPlace = {
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}
 }
 
-const nothing = {lead: null, add: null, addLabel: null, tabs: null, tabsLabel: null, next: null, pager: null}
+const nothing = {
+  lead: null,
+  export: null,
+  add: null,
+  addLabel: null,
+  tabs: null,
+  tabsLabel: null,
+  next: null,
+  pager: null,
+}
 
 /** `head` is the message key of the first column's heading. Items keep their own fields, for the JSON answer. */
 export const listPage = <P extends ListPlace, Item extends Named>(

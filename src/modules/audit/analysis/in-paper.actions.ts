@@ -2,14 +2,15 @@
 
 import {type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {readForm} from '#web/fields'
+import {parseFields} from '#web'
 import {addFinding} from '../finding/draft/draft.actions.ts'
-import {findingInput} from '../finding/finding.ts'
+import {findingFields} from '../finding/finding.fields.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {openPaper, paperToWrite, writeInPaper} from '../paper/working-paper.actions.ts'
+import {paperFields} from '../paper/working-paper.fields.ts'
 import {lastReference, papers} from '../paper/working-paper.store.ts'
-import {type HeldResult, nextReference, resultsIn, workingPaper} from '../paper/working-paper.ts'
+import {type HeldResult, nextReference, resultsIn} from '../paper/working-paper.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {firstHits, hitTable, numberedHits, type ResultRead, tieText} from './hits.page.ts'
@@ -74,7 +75,7 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
         ? each((result) => [outcomeText(ledger, result, t), ...remarksOf(result, t)].join(' '))
         : '',
   }
-  return openPaper(tx, ledger.engagementId, readForm(workingPaper, texts))
+  return openPaper(tx, ledger.engagementId, {...parseFields(paperFields, texts), version: 0})
 }
 
 /** Earlier signatures still name it. @throws Refusal as `paperToWrite`; conflict: it is not in the paper */
@@ -109,7 +110,7 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
     agencyId: engagement.agencyId,
     papers: cited,
   }
-  const findingId = await addFinding(tx, engagement.id, readForm(findingInput, draft))
+  const findingId = await addFinding(tx, engagement.id, {...parseFields(findingFields, draft), version: 0})
   await keepLedgerFinding(tx.db, {findingId, resultId: result.id, hit})
   return findingId
 }

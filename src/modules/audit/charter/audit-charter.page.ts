@@ -2,7 +2,7 @@ import {type Action, can, canSome, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {type FieldDefinition, listPage, type Panel} from '#web'
+import {listPage, type Panel} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
@@ -103,9 +103,3 @@ export function charterPage(
     allHistory: history.all,
   }
 }
-
-/** The day and letter by which something was sent to the agencies. */
-export const publicationFields: FieldDefinition[] = [
-  {name: 'publishedOn', kind: 'date', label: 'audit.publishedOn'},
-  {name: 'publishedLetter', kind: 'text', label: 'audit.publishedLetter', help: 'audit.publishedLetterHelp', max: 120},
-]

@@ -1,7 +1,6 @@
 // A finding: its five parts, owner and due date, the amounts concerned, and what can be done with a draft.
 import {z} from 'zod'
 import type {Translate} from '#core'
-import {optionalBaht, optionalText, optionalThaiDate, requiredText} from '#web/fields'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable, FindingState, FindingTable} from '../tables.ts'
 
@@ -55,17 +54,3 @@ export const many = z
   .union([z.string(), z.array(z.string())])
   .nullish()
   .transform((sent) => [...new Set([sent ?? []].flat().filter(Boolean))])
-
-/** A draft that is made from a test of a ledger. */
-export const findingInput = z.object({
-  title: requiredText(240),
-  severity: requiredText(60),
-  seriousNotedOn: optionalThaiDate(),
-  agencyId: requiredText(26),
-  ...each(longParts, () => optionalText(8000)),
-  owner: optionalText(240),
-  dueOn: optionalThaiDate(),
-  ...each(moneyParts, () => optionalBaht({zero: true})),
-  papers: many,
-  version: z.number().default(0),
-})

@@ -1,7 +1,7 @@
 // Reads everything that the page and the print of one working paper need.
 import {type Ability, type Actor, can, type Deps, type Reader} from '#core'
 import {forbidden, idPattern, type Message, notFound, Refusal} from '#lib'
-import type {Ctx, FormState} from '#web'
+import type {Ctx} from '#web'
 import {
   type EngagementHead,
   type EngagementRow,
@@ -42,17 +42,6 @@ async function fileOf<E extends EngagementHead>(
     can(ability, 'lead', 'Engagement', engagement) ||
     (works && (await isMember(deps.db, id, actor.officialId, deps.clock.today())))
   return {engagement, writes: works && ofTeam && whyNotWritten(engagement) === null}
-}
-
-/**
- * The engagement, for a form that writes papers. Whoever may not write is told why, but a refused form is shown again
- * with everything that was typed.
- * @throws Refusal
- */
-export async function writtenFileOf(ctx: Ctx, deps: Deps, {values}: Pick<FormState, 'values'>): Promise<EngagementRow> {
-  const file = await paperFileOf(ctx, deps)
-  if (values === null) requireWrites(file, ctx)
-  return file.engagement
 }
 
 export type PaperFile = {engagement: EngagementRow; writes: boolean}

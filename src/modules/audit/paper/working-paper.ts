@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import type {Message} from '#lib'
 import {arabicDigits} from '#thai'
-import {optionalText, requiredText} from '#web/fields'
+import {requiredText} from '#web/fields'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable, EvidenceTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {sampleOf} from './sample.ts'
@@ -51,19 +51,6 @@ export const reference = requiredText(12).transform((text, context) => {
 })
 
 export const longTexts = ['purpose', 'source', 'workDone', 'result', 'conclusion'] as const
-
-/** A paper that is made from a test of a ledger. */
-export const workingPaper = z.object({
-  reference,
-  title: requiredText(240),
-  procedureId: optionalText(26),
-  purpose: optionalText(8000),
-  source: optionalText(8000),
-  workDone: optionalText(40_000),
-  result: optionalText(40_000),
-  conclusion: optionalText(8000),
-  version: z.number().default(0),
-})
 
 /** The parts a preparer must have written before signing. */
 export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[number]>) =>

@@ -1,10 +1,10 @@
 // Reads what the pages of an annual plan need, with the same few queries however large the plan is.
 import {type Caller, can, type Deps, translator} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {holidayCalendar} from '#services/settings'
 import type {Lang} from '#thai'
-import {type Ctx, type FormState, panelsOf} from '#web'
+import {type Ctx, panelsOf} from '#web'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {longTermPlanById, longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
@@ -24,18 +24,6 @@ export async function planOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditPlanTable
   const {id = ''} = ctx.params
   const plan = idPattern.test(id) ? await plans.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!plan) throw notFound()
-  return plan
-}
-
-/**
- * The plan, for a form that edits its draft. Opens only for a draft, but a refused form is always shown again with what
- * was typed.
- */
-export async function draftedPlan(ctx: Ctx, deps: Deps, {values}: FormState): Promise<AnnualAuditPlanTable> {
-  const plan = await planOf(ctx, deps)
-  if (!can(ctx.state.caller.ability, 'draft', 'AnnualAuditPlan', plan)) throw forbidden()
-  const [latest] = await editionsOfPlans(deps.db, [plan.id])
-  if (values === null && latest?.state !== 'draft') throw conflict('audit.problem.notADraft')
   return plan
 }
 

@@ -1,8 +1,8 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound, Refusal} from '#lib'
+import {forbidden, idPattern, notFound, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, type Input, type Routes, show, translatorFor} from '#web'
+import {type Ctx, type FormState, field, formGroup, type Input, type Routes, show, translatorFor} from '#web'
 import {choices, optionalText, problemAt, requiredText} from '#web/fields'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
@@ -39,17 +39,9 @@ function checkDays({fromDay, toDay, personDays = 0}: Partial<Input<typeof slotFi
   return personDays > count ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : []
 }
 
-/** The warnings with which a request was refused, for the form that comes back. */
-const warnings = new WeakMap<Ctx, Warning[]>()
-
-const keepWarnings = (ctx: Ctx) => (error: unknown) => {
-  if (error instanceof Refusal && Array.isArray(error.detail.warnings)) warnings.set(ctx, error.detail.warnings)
-  throw error
-}
-
 /** Each warning has to be ticked, and a reason given. */
-function warningWidgets(ctx: Ctx, t: Translate) {
-  const options = (warnings.get(ctx) ?? []).map(({kind, message}) => ({
+function warningWidgets({detail}: FormState, t: Translate) {
+  const options = ((detail.warnings ?? []) as Warning[]).map(({kind, message}) => ({
     value: kind,
     label: t(message.key, message.values),
   }))
@@ -63,14 +55,13 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
       // Read once when the form is shown, and not at all when it is sent.
-      let offer: ReturnType<typeof readChoices> | undefined
-      return () => (offer ??= readChoices(ctx, deps))
+      return once(() => readChoices(ctx, deps))
     },
     // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
     fields: {what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)), ...slotFields},
-    async widgets(offer, t, ctx) {
+    async widgets(offer, t, _, state) {
       const {placeables, auditors} = await offer()
-      return {what: {options: placeables}, ...auditorChoice(auditors), ...warningWidgets(ctx, t)}
+      return {what: {options: placeables}, ...auditorChoice(auditors), ...warningWidgets(state, t)}
     },
     async values(offer, {query}) {
       const {placeables, auditors} = await offer()
@@ -80,7 +71,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       return {...chosen, what: chosen?.value, ...onlyAuditor(auditors)}
     },
     check: checkDays,
-    run: (tx, _, input, {ctx}) => placeSlot(tx, input).catch(keepWarnings(ctx)),
+    run: (tx, _, input) => placeSlot(tx, input),
     redirect: (location) => location,
     flash: 'schedule.said.placed',
     created: true,
@@ -111,13 +102,13 @@ function changeRoutes(router: Routes, deps: Deps): void {
     postTo: one,
     ...ofSlot,
     fields: slotFields,
-    widgets: async ({unitId}, t, ctx) => ({
+    widgets: async ({unitId}, t, ctx, state) => ({
       ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
-      ...warningWidgets(ctx, t),
+      ...warningWidgets(state, t),
     }),
     values: (slot) => slot,
     check: checkDays,
-    run: (tx, {id}, input, {version, ctx}) => moveSlot(tx, id, {...input, version}).catch(keepWarnings(ctx)),
+    run: (tx, {id}, input, {version}) => moveSlot(tx, id, {...input, version}),
     flash: 'schedule.said.moved',
   })
   form('split', {

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {problemText, readingPanel, receiveTable, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
 import {type Ctx, confirmButton, formGroup, type Routes, show, translatorFor} from '#web'
 import type {UniverseImportTable} from '../tables.ts'
 import {hiddenYear, yearField} from './auditable.fields.ts'
@@ -36,10 +36,7 @@ export function universeImportRoutes(router: Routes, deps: Deps): void {
     page: ({fiscalYear}) => ({hidden: hiddenYear(fiscalYear)}),
     view: 'audit/universe/upload',
     model: async (_, {page}) => ({...(await page()), example: `${path}/example.xlsx`}),
-    handle: (_, {year}, {ctx}) => receiveTable(ctx, deps, 'universe', {year: String(year)}),
-    redirect: ({location}) => location,
-    flash: ({flash}) => flash ?? null,
-    created: true,
+    ...receiving(deps, 'universe', (_, {year}: {year: number}) => ({year: String(year)})),
   })
   router.get(`${path}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
   router.get(one, (ctx) => showPreview(ctx as Ctx, deps))

@@ -1,10 +1,10 @@
 // The words of a table of the audit universe, and what becomes of each of its rows.
 
-import {z} from 'zod'
 import {translator} from '#core'
 import {cleanCell, listedWords, rowAt, type Table, type TableForm, type TableRow, type Vocabulary} from '#lib/tables'
 import {type AtColumn, atColumns} from '#services/imports'
-import {withCrossChecks, zodProblems} from '#web/fields'
+import {rowSchema} from '#web'
+import {zodProblems} from '#web/fields'
 import type {Agency} from '../agencies.ts'
 import {budgetSources} from '../plan/planning-basis.ts'
 import {type AuditableInput, auditableFields, checkMoney} from './auditable.fields.ts'
@@ -55,13 +55,7 @@ const amountIn = ({values, written}: TableRow, field: UniverseField) =>
 const earlierOf = (open: number, followed = ''): number =>
   /^\d+$/.test(followed) ? Math.max(0, open - Number(followed)) : open
 
-/** The form's fields as one schema, because `parseFields` would not tell a row's money problems beside its others. */
-const rowSchema = withCrossChecks(
-  z.object(
-    Object.fromEntries(Object.entries(auditableFields).map(([name, {schema}]) => [name, schema])),
-  ) as z.ZodType as z.ZodType<AuditableInput>,
-  checkMoney,
-)
+const auditableRow = rowSchema(auditableFields, checkMoney)
 
 const twice = {field: 'name', message: {key: 'audit.import.twice'}}
 
@@ -77,7 +71,7 @@ export function readUniverse(
     const agency = agencies.get(values.agencyId ?? '')?.name ?? cleanCell(written.agencyId)
     const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), agency}
     const amounts = {budget: amountIn(row, 'budget'), disbursed: amountIn(row, 'disbursed')}
-    const {data, error} = rowSchema.safeParse({...values, ...amounts})
+    const {data, error} = auditableRow.safeParse({...values, ...amounts})
     const problems = atColumns(row, columnsRead, error ? zodProblems(error) : seen.has(sameness(data)) ? [twice] : [])
     if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
     const input = {...data, openFindings: data.openFindings && earlierOf(data.openFindings, values.followed)}

@@ -1,6 +1,6 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {readingPanel, sentOf, tableUpload} from '#services/imports'
+import {readingPanel, receiving, sentOf, tableUpload} from '#services/imports'
 import {bangkokDay} from '#thai'
 import {
   type Ctx,
@@ -26,7 +26,6 @@ import {choice, problemAt} from '#web/fields'
 import {plainOptions} from '../fields.ts'
 import {confirmationFields, confirmingIfAsked} from '../official/unusual.fields.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {receiving} from '../workbook/table-form.ts'
 import {removeComparison} from './comparison.actions.ts'
 import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
 import {comparedFields, mostCompared} from './comparison.ts'

@@ -37,7 +37,7 @@ export function listingRoutes(router: Routes, deps: Deps): void {
       const lead = t('disposal.new.lead', {years, count: records.length, most: mostLines})
       return {title: titleOf(kind, t), lead: `${lead} ${leastInWords(t)}`}
     },
-    view: 'privacy/retention/listing',
+    view: async ({expired}) => ((await expired()).records.length > 0 ? 'form' : 'list'),
     async model({kind, expired}, {page}, ctx) {
       const {years, records} = await expired()
       return records.length > 0 ? page() : nothingToList(kind, years, translatorFor(ctx))

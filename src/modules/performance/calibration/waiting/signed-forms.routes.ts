@@ -1,58 +1,73 @@
 // Most officials have no account, and most superiors sign on paper. Here HR records many printed signatures at once.
-import {z} from 'zod'
-import {canSome, type Deps, transact} from '#core'
-import {forbidden, notFound} from '#lib'
+import {canSome, type Deps} from '#core'
+import {forbidden, notFound, once} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, callerOf, type FormState, formRoute, type Routes, show} from '#web'
-import {readForm, thaiDate, ticked} from '#web/fields'
+import {fullName} from '#thai'
+import {type Ctx, field, formGroup, type Routes} from '#web'
+import {ticked} from '#web/fields'
 import {recordReviewOnPaper, recordToldOnPaper} from '../../appraisal/appraisal.actions.ts'
 import {appraisalSubject, seenForms} from '../../appraisal/appraisal.ts'
+import {appraisalsCrumb} from '../../round/round.ts'
 import {pathWith, signedPath, unitsOfOffice, waitingPath} from '../calibration.ts'
-import {followsForms, noRoundPage, type Reading, readingOf} from '../round-read.ts'
+import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
 import {recordedBy, type SignedStep} from '../step.ts'
-import {signedFormsPage} from './signed-forms.page.ts'
 import {pageSize} from './waiting.page.ts'
-import {formsToSign} from './waiting.store.ts'
+import {type FormToSign, formsToSign} from './waiting.store.ts'
 
-const signedForms = z.object({on: thaiDate(), forms: ticked()})
+/** The value of a tick box: the form with the version that was shown. */
+const seenAs = ({id, version}: FormToSign) => `${id}.${version}`
+
+const optionOf = (row: FormToSign) => ({
+  value: seenAs(row),
+  label: fullName(row),
+  ...(row.positionTitle !== null && {help: row.positionTitle}),
+})
 
 export function signedFormsRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'appraisal', keyOf: () => 'calibration.signed'})('signed', {
     path: signedPath,
-    show: (ctx, formState) => showSigned(ctx, deps, formState),
-    submit: async (ctx) => {
-      const {round, step} = await readingToSign(ctx, deps)
-      if (!round) throw notFound()
-      const {on, forms} = readForm(signedForms, ctx.state.body)
-      const seen = seenForms(forms.join())
-      await transact(deps, callerOf(ctx), async (tx) => {
-        for (const {id, version} of seen)
-          if (step === 'review') await recordReviewOnPaper(tx, id, {agrees: true, on, reason: null, version})
-          else await recordToldOnPaper(tx, id, {signed: true, on, witness: null, reason: null, version})
-      })
+    load: (ctx) => signing(ctx, deps),
+    fields: {on: field.date(), forms: field.custom({kind: 'checkboxes'}, ticked())},
+    widgets: async ({step, rows}) => ({
+      on: step === 'review' ? {label: 'appraisal.field.signedOn'} : {},
+      forms: {label: `calibration.signed.${step}.forms`, options: (await rows()).map(optionOf)},
+    }),
+    values: async ({rows}) => ({on: deps.clock.today(), forms: (await rows()).map(seenAs)}),
+    page({roundId, step, unit, after}, t) {
+      const back = pathWith(waitingPath, {round: roundId, step, unit})
       return {
-        location: pathWith(waitingPath, {round: round.id, step}),
-        flash: {key: 'calibration.signed.said', values: {count: seen.length}},
+        title: t(`calibration.signed.${step}.title`),
+        lead: t(`calibration.signed.${step}.lead`),
+        above: [appraisalsCrumb(t), {label: t(`calibration.progress.step.${step}`), href: back}],
+        action: pathWith(signedPath, {round: roundId, step, unit, after}),
+        back,
       }
     },
+    view: ({roundId}) => (roundId ? 'form' : 'performance/calibration/none'),
+    model: ({roundId, reader}, {page}) => (roundId ? page() : noRoundPage('waiting', reader)),
+    async run(tx, {step}, {on, forms}) {
+      const seen = seenForms(forms.join())
+      for (const {id, version} of seen)
+        if (step === 'review') await recordReviewOnPaper(tx, id, {agrees: true, on, reason: null, version})
+        else await recordToldOnPaper(tx, id, {signed: true, on, witness: null, reason: null, version})
+      return seen.length
+    },
+    redirect: (_, {roundId, step}) => pathWith(waitingPath, {round: roundId, step}),
+    flash: (count) => ({key: 'calibration.signed.said', values: {count}}),
   })
 }
 
-async function readingToSign(ctx: Ctx, deps: Deps): Promise<Reading & {step: SignedStep}> {
+/** The round and step that the query names. `rows` reads the forms that wait there, only when they are shown. */
+async function signing(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const reading = await readingOf(ctx, deps, 'progress')
-  const step = reading.asked.step === 'review' ? 'review' : 'acknowledge'
+  const {round, asked: query, reader} = await readingOf(ctx, deps, 'progress')
+  const step: SignedStep = query.step === 'review' ? 'review' : 'acknowledge'
   if (!followsForms(ability) || !canSome(ability, recordedBy[step], appraisalSubject)) throw forbidden()
-  return {...reading, step}
-}
-
-async function showSigned(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const reading = await readingToSign(ctx, deps)
-  const {round, step} = reading
-  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
-  const {ability} = ctx.state.caller
-  const {unit, after} = reading.asked
-  const units = unit === null ? null : unitsOfOffice(await directoryFor(deps.db, ability), unit)
-  const rows = await formsToSign(deps.db, ability, {roundId: round.id, step, units, after, limit: pageSize})
-  show(ctx, deps, 'form', signedFormsPage(round, step, rows, formState, reading), formState.status)
+  if (!round && ctx.method === 'POST') throw notFound()
+  const {unit, after} = query
+  const rows = once(async () => {
+    const units = unit === null ? null : unitsOfOffice(await directoryFor(deps.db, ability), unit)
+    return round ? formsToSign(deps.db, ability, {roundId: round.id, step, units, after, limit: pageSize}) : []
+  })
+  return {roundId: round?.id ?? null, step, unit, after, rows, reader}
 }

@@ -2,10 +2,10 @@
 
 import type {Message, Problem} from '#lib'
 import {cleanCell, type TableRow} from '#lib/tables'
+import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
 import {type Columns, type RowProblem, rowProblems} from '../../workbook/listed.ts'
-import {rowSchema} from '../../workbook/row-schema.ts'
 import {checkLevel, lineFields, renewalFields} from '../line/line.fields.ts'
 import type {LineInput} from '../line/line.ts'
 import {type OrderAction, orderPath} from '../order.ts'

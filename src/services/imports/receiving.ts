@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
-import {receiveTable} from '#services/imports'
 import {type Ctx, done, type Submission} from '#web'
+import {receiveTable} from './sent/sent.actions.ts'
 
 type Received = Awaited<ReturnType<typeof receiveTable>>
 

@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import type {Problem} from '#lib'
-import type {Fields, Input} from '#web'
 import {withCrossChecks} from '#web/fields'
+import type {Fields, Input} from './field-set.ts'
 
 /** Reads a row of a workbook as the form with these fields and this `check` would, with all problems at once. */
 export function rowSchema<F extends Fields>(fields: F, check: (input: Partial<Input<F>>) => Problem[] = () => []) {
