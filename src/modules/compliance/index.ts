@@ -11,6 +11,7 @@ import {records} from './records.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
+export type {Deadlines} from './number-in-force.ts'
 export {provinceUnit} from './office-parameter.store.ts'
 
 /** @throws CatalogueError when a file of rules that came with the program is wrong */
@@ -18,6 +19,8 @@ export const loadRules = async (deps: {modules: readonly Module[]}) =>
   (await import('./catalogue.ts')).catalogueOf(deps)
 export const checkAll = lazy(async () => (await import('./check.ts')).checkAll)
 export const checkSecrets = lazy(async () => (await import('./check.ts')).checkSecrets)
+export const deadlines: typeof import('./number-in-force.ts').deadlines = async (...args) =>
+  (await import('./number-in-force.ts')).deadlines(...args)
 export const forgetResults = lazy(async () => (await import('./forget.store.ts')).forgetResults)
 export const numberInForce = lazy(async () => (await import('./number-in-force.ts')).numberInForce)
 export const namedNumbers: typeof import('./number-in-force.ts').namedNumbers = async (...args) =>

@@ -1,7 +1,8 @@
 import type {Deps, Module, Reader} from '#core'
-import type {LawNumbers} from '#core/rules'
-import {type Period, periodsOf, ruleOf} from '#core/rules/engine'
-import type {Day} from '#thai'
+import type {Facts, LawNumbers, Rule} from '#core/rules'
+import {closuresOf, dayOf, inForce, type OfficeParameter, type Period, periodsOf, ruleOf} from '#core/rules/engine'
+import {holidayCalendar} from '#services/settings'
+import {addDays, calendarOf, type Day} from '#thai'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {officeParameters} from './office-parameter.store.ts'
@@ -27,9 +28,12 @@ export async function numbersInForce(
   deps: {modules: readonly Module[]},
   db: Reader,
 ): Promise<(of: NumberOf, day: Day) => number | null> {
-  const own = await officeParameters(db)
+  return numbersWith(deps, await officeParameters(db))
+}
+
+function numbersWith(deps: {modules: readonly Module[]}, own: readonly OfficeParameter[]) {
   const known = new Map<string, Period[]>()
-  return ({rule: id, name}, day) => {
+  return ({rule: id, name}: NumberOf, day: Day): number | null => {
     const rule = catalogueOf(deps).rules.get(id)
     if (!rule) return null
     const periods = known.get(id) ?? periodsOf(rule, own)
@@ -59,13 +63,60 @@ export async function namedNumbers<Name extends string>(
   db: Reader,
   numbers: Record<Name, NumberOf>,
 ): Promise<(name: Name, day: Day) => number> {
-  const inForce = await numbersInForce(deps, db)
-  return (name, day) => {
-    const number = inForce(numbers[name], day)
+  return named(numbers, await numbersInForce(deps, db))
+}
+
+const named =
+  <Name extends string>(numbers: Record<Name, NumberOf>, numberOf: (of: NumberOf, day: Day) => number | null) =>
+  (name: Name, day: Day): number => {
+    const number = numberOf(numbers[name], day)
     if (number === null) throw new Error(`no rule has the number ${name}`)
     return number
   }
+
+export type Deadlines<Deadline extends string, Name extends string = never> = {
+  /** Null when there is nothing to count from, or when a fact or a year's holidays are not recorded. */
+  dueOn(deadline: Deadline, facts: Facts): Day | null
+  number(name: Name, day: Day): number
 }
+
+/**
+ * Last days as the rules' own `dueOn` gives them, under names of the module's own. Whether a rule applies is not asked.
+ * `numbers` are those of `namedNumbers`, for a caller that needs both from one query.
+ */
+export async function deadlines<Deadline extends string, Name extends string = never>(
+  deps: Pick<Deps, 'modules' | 'clock'>,
+  db: Reader,
+  ids: Record<Deadline, string>,
+  numbers = {} as Record<Name, NumberOf>,
+): Promise<Deadlines<Deadline, Name>> {
+  const rules = Object.values<string>(ids).map((id) => ruleOf(catalogueOf(deps), id))
+  const own = await officeParameters(db)
+  const calendar = rules.some(needsHolidays) ? await holidayCalendar(db) : calendarOf([], [])
+  const periods = new Map(rules.map((rule) => [rule.id, withoutGaps(periodsOf(rule, own))]))
+  const asOf = deps.clock.today()
+  return {
+    dueOn(deadline, facts) {
+      const days = inForce(periods.get(ids[deadline]) ?? [], {asOf, calendar, facts}).map(
+        ({period: {version}, around}) => dayOf(version.dueOn, version, closuresOf(version), around),
+      )
+      // several periods may apply while the day that decides between them is not recorded
+      return new Set(days).size === 1 ? (days[0] ?? null) : null
+    },
+    number: named(numbers, numbersWith(deps, own)),
+  }
+}
+
+/** The holidays cost a query, and few deadlines depend on them. */
+const needsHolidays = ({versions}: Rule): boolean =>
+  versions.some(({dueOn}) => /"(workingDays|firstWorkingDay)"/.test(JSON.stringify(dueOn)))
+
+/** As for numbers, a day outside all periods takes the one before it, or the first: old records need a last day too. */
+const withoutGaps = (periods: readonly Period[]): Period[] =>
+  periods.map((period, place) => {
+    const next = periods[place + 1]
+    return {...period, from: place === 0 ? '0001-01-01' : period.from, to: next ? addDays(next.from, -1) : null}
+  })
 
 /** All numbers of a rule over time, for a module that knows no rules. @throws Error when there is no such rule */
 export async function lawNumbers(deps: Pick<Deps, 'modules'> & {db: Reader}, id: string): Promise<LawNumbers> {

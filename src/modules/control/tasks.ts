@@ -1,9 +1,9 @@
 // What waits for an agency, the secretary and the auditors.
 
 import {type Caller, can, canSome, type Deps} from '#core'
-import {namedNumbers} from '#modules/compliance'
+import {deadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
-import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {owedAssessments} from './assessment/assessment.store.ts'
 import {
   assessmentPath,
@@ -17,12 +17,11 @@ import {
 import {plans} from './plan/plan.store.ts'
 import {hasBegun} from './plan/plan.ts'
 import {reports} from './report/report.store.ts'
-import {daysToSend} from './report/report.ts'
 
-/** The last day on which the report of a year is sent in time. */
-export async function lastDays(deps: Deps): Promise<(fiscalYear: number) => Day> {
-  const law = await namedNumbers(deps, deps.db, {daysToSend})
-  return (year) => addDays(fiscalYearEnd(year), law('daysToSend', fiscalYearEnd(year)))
+/** The last day on which the report of a year is sent in time, while it is not sent. */
+export async function lastDays(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
+  const {dueOn} = await deadlines(deps, deps.db, {report: 'comptroller-general/internal-control-report-in-90-days'})
+  return (year) => dueOn('report', {fiscalYearEndsOn: fiscalYearEnd(year), filedOn: null})
 }
 
 const task = (
@@ -63,14 +62,12 @@ async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', planSubject)) return []
   const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
   if (found.length === 0) return []
-  const law = await namedNumbers(deps, db, {
-    planDays: {rule: 'comptroller-general/risk-plan-yearly', name: 'planDays'},
-  })
+  const law = await deadlines(deps, db, {plan: 'comptroller-general/risk-plan-yearly'})
   return found.flatMap((plan) => {
     const {id, state, fiscalYear, approvedOn, reportedOn} = plan
     const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planPath(id), dueOn)]
-    const start = fiscalYearStart(fiscalYear)
-    if (state === 'draft') return about('plan', approvedOn ? null : addDays(start, law('planDays', start)))
+    const facts = {fiscalYearStartsOn: fiscalYearStart(fiscalYear), plannedOn: approvedOn}
+    if (state === 'draft') return about('plan', approvedOn ? null : law.dueOn('plan', facts))
     return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', fiscalYearEnd(fiscalYear))
   })
 }

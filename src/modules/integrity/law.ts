@@ -1,7 +1,7 @@
 // The numbers of the law on discipline, by plain names. Each stands in a rule, where the office may have set its own.
 
 import type {Deps, Reader} from '#core'
-import {namedNumbers} from '#modules/compliance'
+import {type Deadlines, deadlines} from '#modules/compliance'
 import type {Day} from '#thai'
 
 const civil = (rule: string, name: string) => ({rule: `civil-service/${rule}`, name})
@@ -61,9 +61,37 @@ export const lawNumbers = {
 
 export type LawNumber = keyof typeof lawNumbers
 
-/** A number as it is in force on a day. */
-export type Law = (name: LawNumber, day: Day) => number
+/** The clocks whose last day is the `dueOn` of a rule. For the others a rule holds only the number. */
+export const clockRules = {
+  tellComplainant: lawNumbers.tellComplainantDays.rule,
+  findFacts: lawNumbers.factFindingDays.rule,
+  decideMinor: lawNumbers.minorDays.rule,
+  minorInquiry: lawNumbers.minorInquiryDays.rule,
+  decideOnReport: lawNumbers.minorDecisionDays.rule,
+  tellNacc: lawNumbers.tellNaccDays.rule,
+  decideObjection: lawNumbers.decideObjectionDays.rule,
+  firstMeeting: lawNumbers.firstMeetingDays.rule,
+  inquiry: lawNumbers.inquiryDays.rule,
+  sendToCommittee: lawNumbers.sendToCommitteeDays.rule,
+  actOnFinding: lawNumbers.naccDays.rule,
+  endSuspension: lawNumbers.suspensionYears.rule,
+  inquireAfterLeaving: lawNumbers.inquiryAfterLeavingYears.rule,
+  punishAfterLeaving: lawNumbers.penaltyAfterLeavingYears.rule,
+  finishAnew: lawNumbers.anewYears.rule,
+  reportUp: lawNumbers.reportUpDays.rule,
+  ruleOnAppeal: lawNumbers.appealDecisionDays.rule,
+  carryOut: lawNumbers.carryOutDays.rule,
+}
 
-/** One query, however many numbers are asked for afterwards. */
-export const lawOf = ({deps, db}: {deps: Pick<Deps, 'modules'>; db: Reader}): Promise<Law> =>
-  namedNumbers(deps, db, lawNumbers)
+type RuleClock = keyof typeof clockRules
+
+export const hasRule = (clock: string): clock is RuleClock => clock in clockRules
+
+/** A number as it is in force on a day; `dueOn` gives the last day of a clock. */
+export type Law = ((name: LawNumber, day: Day) => number) & Pick<Deadlines<RuleClock>, 'dueOn'>
+
+/** One query, however many numbers and days are asked for afterwards. */
+export async function lawOf({deps, db}: {deps: Pick<Deps, 'modules' | 'clock'>; db: Reader}): Promise<Law> {
+  const {number, dueOn} = await deadlines(deps, db, clockRules, lawNumbers)
+  return Object.assign(number, {dueOn})
+}

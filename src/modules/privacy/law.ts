@@ -1,16 +1,26 @@
-// The numbers of the law on personal data, and the province whose office answers for them.
+// The deadlines and numbers of the law on personal data, and the province whose office answers for them.
 
 import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
-import {namedNumbers, provinceUnit} from '#modules/compliance'
+import {deadlines, namedNumbers, provinceUnit} from '#modules/compliance'
+import type {Day} from '#thai'
 
 const numbers = {
-  answerDays: {rule: 'data-protection/access-in-30-days', name: 'days'},
   noticeHours: {rule: 'data-protection/breach-in-72-hours', name: 'noticeHours'},
   lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
 } as const
 
 export const lawOf = (deps: Pick<Deps, 'modules'>, db: Reader) => namedNumbers(deps, db, numbers)
+
+/** The last day for answering a request. The answer throws when the rule gives none, since every request stores one. */
+export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day) => Day> {
+  const {dueOn} = await deadlines(deps, db, {answer: 'data-protection/access-in-30-days'})
+  return (receivedOn) => {
+    const day = dueOn('answer', {receivedOn})
+    if (day === null) throw new Error(`no last day for a request received on ${receivedOn}`)
+    return day
+  }
+}
 
 /** @throws Refusal not-found: the installation has no units yet */
 export async function ownProvince(db: Reader): Promise<string> {

@@ -1,9 +1,9 @@
 // The record of processing, and a year of requests and breaches in numbers.
 import type {LivePage} from '#services/live-pages'
-import {addDays, bangkokDay, type Day, fiscalYearStart} from '#thai'
+import {bangkokDay, type Day, fiscalYearStart} from '#thai'
 import {activityRows} from './activity/activity.store.ts'
 import {activitiesOf, recordBlocks} from './activity/activity.ts'
-import {lawOf} from './law.ts'
+import {answerDeadline} from './law.ts'
 import {correctionsBetween} from './request/request.store.ts'
 import {requestKinds} from './request/request.ts'
 
@@ -20,8 +20,8 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
   const from = fiscalYearStart(fiscalYear)
   const until = fiscalYearStart(fiscalYear + 1)
   if (on < from) return null
-  const [law, requests, corrections, breaches] = await Promise.all([
-    lawOf(deps, db),
+  const [dueOf, requests, corrections, breaches] = await Promise.all([
+    answerDeadline(deps, db),
     db
       .selectFrom('dataRequest')
       .select(['kind', 'state', 'dueOn', 'answeredOn'])
@@ -43,7 +43,7 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
     ...corrections.map(({state, askedAt, answeredAt}) => ({
       kind: 'correct',
       state,
-      dueOn: addDays(bangkokDay(askedAt), law('answerDays', bangkokDay(askedAt))),
+      dueOn: dueOf(bangkokDay(askedAt)),
       answeredOn: answeredAt && bangkokDay(answeredAt),
     })),
   ]

@@ -1,6 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
+import type {Rule} from '#core/rules'
 import {permissionDemo} from '#example/damrongtham/permission.ts'
 import {checkAll} from '#modules/compliance'
+import {catalogueOf} from '#modules/compliance/catalogue.ts'
 import {manualsPath, requestsPath} from '#modules/damrongtham/permission/permission.ts'
 import type {Answer} from '../../support/app.ts'
 import {centreOffice} from '../../support/centre.ts'
@@ -64,6 +66,26 @@ test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and
   await take(`${at}/telling`, {toldOn: '23/3/2570'})
   t.regex((await officer.get(`${at}/papers/result`)).text, /ผลการพิจารณาคือ อนุญาต/)
   t.deepEqual(await dues(), {})
+})
+
+test('when a rule counts working days instead, the task and the result name the same later day', async (t) => {
+  const office = await counter(t)
+  await (await office.on('2027-03-24')).take(`${office.first}/request`, {...applicant, receivedOn: '24/3/2570'})
+  const shipped = await office.on('2027-04-09')
+  t.is((await shipped.dues()).delay, '2027-04-15')
+
+  // another list of modules has a catalogue of its own
+  const deps = {...shipped.deps, modules: [...shipped.deps.modules]}
+  const id = 'public-sector-development/permission-delay-explained'
+  const rules = catalogueOf(deps).rules as Map<string, Rule>
+  const rule = rules.get(id) as Rule
+  const dueOn = [{day: {fact: 'later', params: {than: 'dueByManualOn', workingDays: 'days'}}}]
+  rules.set(id, {...rule, versions: rule.versions.map((version) => ({...version, dueOn}))})
+
+  await checkAll(deps, {full: true})
+  const results = await deps.db.selectFrom('ruleResult').select('dueOn').where('ruleId', '=', id).execute()
+  t.deepEqual(results, [{dueOn: '2027-04-22'}], 'two weekends and Songkran lie between')
+  t.is((await tasksOf(deps, office, 'permission.due.')).delay, '2027-04-22')
 })
 
 test('one letter does not wipe out twelve weeks of silence', async (t) => {

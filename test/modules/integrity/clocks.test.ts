@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import test from 'ava'
+import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
@@ -10,17 +10,21 @@ import {type ClockName, clockKinds, isOpen, timingOf} from '#modules/integrity/c
 import {clocksOf} from '#modules/integrity/clock/clocks.ts'
 import type {Dossier} from '#modules/integrity/docket/dossier.ts'
 import {quorumOf} from '#modules/integrity/inquiry/quorum.ts'
-import {type Law, lawNumbers} from '#modules/integrity/law.ts'
+import {type Law, lawNumbers, lawOf} from '#modules/integrity/law.ts'
 import {cutOf} from '#modules/integrity/penalty/cut.ts'
 import {caseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
 import {appealFacts, complaintFacts, penaltyFacts} from '#modules/integrity/rule-subject/facts.ts'
 import {shippedCalendar} from '#thai'
+import {testDeps} from '../../support/app.ts'
 import {type Story, storyOf} from './clock-stories.ts'
 
 const catalogue = catalogueOf({modules})
 const calendar = shippedCalendar()
-const law: Law = (name) =>
-  ruleOf(catalogue, lawNumbers[name].rule).versions[0]?.parameters[lawNumbers[name].name] as number
+
+async function shippedLaw(t: ExecutionContext): Promise<Law> {
+  const deps = await testDeps(t)
+  return lawOf({deps, db: deps.db})
+}
 
 const stories = fc.array(fc.noBias(fc.nat(9999)), {minLength: 3, maxLength: 60, size: 'max'}).map(storyOf)
 const runs = {seed: 2570, numRuns: 600}
@@ -33,16 +37,17 @@ const dossierOf = ({receivedOn, steps}: Story) =>
     proposed: [],
   }) as unknown as Dossier
 
-const timed = (story: Story) =>
+const timed = (story: Story, law: Law) =>
   clocksOf(dossierOf(story), law, story.today).map((clock) => ({...clock, ...timingOf(clock, calendar, story.today)}))
 
 const byName = <T extends {name: string}>(all: T[]) => all.toSorted((one, other) => one.name.localeCompare(other.name))
 
-test('the clocks of any story are those that somebody with the law and a calendar writes down', (t) => {
+test('the clocks of any story are those that somebody with the law and a calendar writes down', async (t) => {
+  const law = await shippedLaw(t)
   const seen = new Set<string>()
   fc.assert(
     fc.property(stories, (story) => {
-      const found = timed(story).map(({name, lastDay, metOn}) => ({name, lastDay, metOn}))
+      const found = timed(story, law).map(({name, lastDay, metOn}) => ({name, lastDay, metOn}))
       for (const {name} of found) seen.add(name)
       assert.deepEqual(byName(found), byName(story.written))
     }),
@@ -87,11 +92,12 @@ function judged(story: Story, id: string) {
   return evaluateByClosures(rule, periodsOf(rule, []), {asOf, calendar, facts: read.facts})
 }
 
-test('a rule is breached when one of its clocks was missed, and due on the day of one that runs', (t) => {
+test('a rule is breached when one of its clocks was missed, and due on the day of one that runs', async (t) => {
+  const law = await shippedLaw(t)
   const seen = new Set<string>()
   fc.assert(
     fc.property(stories, (story) => {
-      const all = timed(story)
+      const all = timed(story, law)
       for (const [id, names] of Object.entries(clocksOfRule)) {
         // a right that is not used yet concerns no rule
         const clocks = all.filter(({name, whose, metOn}) => names.includes(name) && (whose !== 'person' || metOn))
@@ -114,7 +120,8 @@ test('a rule is breached when one of its clocks was missed, and due on the day o
   t.deepEqual([...seen].sort(), ['breached', 'due', 'met', 'not-applicable'])
 })
 
-test('every number has its rule, and every clock its words', (t) => {
+test('every number has its rule, and every clock its words', async (t) => {
+  const law = await shippedLaw(t)
   for (const name of Object.keys(lawNumbers)) t.true(law(name as never, '2027-01-01') > 0, name)
   const say = translator('th')
   for (const name of Object.keys(clockKinds))
@@ -122,7 +129,8 @@ test('every number has its rule, and every clock its words', (t) => {
       t.notRegex(say(`deadline.${name}.${part}`, {day: '2027-01-01'}), /[a-z]/i)
 })
 
-test('forms and rules count alike: the cut of a salary, and the quorums', (t) => {
+test('forms and rules count alike: the cut of a salary, and the quorums', async (t) => {
+  const law = await shippedLaw(t)
   fc.assert(
     fc.property(fc.integer({min: 1, max: 200_000_00}), fc.constantFrom(2, 4), (salary, percent) => {
       assert.equal(percentRoundedDown(salary / 100, percent, 10) * 100, cutOf(salary, percent, 10_00))

@@ -2,11 +2,14 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {translator} from '#core'
 import {type ConductRows, conductOn} from '#modules/audit'
+import {deadlines} from '#modules/compliance'
 import type {Grounds} from '#modules/quality/readiness/collector.ts'
 import {collectedEdition, collectors, speakFor} from '#modules/quality/readiness/collectors.ts'
+import {deadlineRules} from '#modules/quality/readiness/law-number.ts'
 import {percentOf} from '#modules/quality/readiness/readiness.ts'
 import {readEditions} from '#modules/quality/standard/read-editions.ts'
 import {edition, type Standard} from '#modules/quality/standard/standard.ts'
+import {testDeps} from '../../support/app.ts'
 
 test('at least forty of the fifty-two standards are spoken for by records, the others say what a person must add', (t) => {
   const codes = edition(collectedEdition).standards.map(({code}) => code)
@@ -39,12 +42,14 @@ test('a standard whose code the next edition gave to another is as ready as what
   t.is(percentOf(readiness, charterOf('global-2030')), 40)
 })
 
-test('a report that never went up counts against the unit from the day after its last', (t) => {
+test('a report that never went up counts against the unit from the day after its last', async (t) => {
+  const deps = await testDeps(t)
+  const {dueOn} = await deadlines(deps, deps.db, deadlineRules)
   const engagement = {id: 'E', kind: 'compliance', cancelledOn: null, startedOn: '2026-09-01', report: null}
   const ended = {...engagement, planItemId: null, fieldworkEndedOn: '2026-10-10', reportSubmittedOn: null}
   const rows = {engagements: [ended], findings: [], looks: new Map()} as unknown as ConductRows
   const lateOn = (day: string) => {
-    const grounds = {conduct: conductOn(rows, '2026-10-01', day), numbers: {reportMonths: 2}} as Grounds
+    const grounds = {conduct: conductOn(rows, '2026-10-01', day), dueOn} as Grounds
     const {shows, against} = collectors.reportInTime(grounds)
     return [shows.length, against.length]
   }

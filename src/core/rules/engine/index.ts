@@ -8,7 +8,7 @@ export {evaluateMany, type SubjectEvaluation} from './evaluate-many.ts'
 export {fingerprintOf} from './fingerprint.ts'
 export {nothingMissing} from './judge.ts'
 export {isMissed, outcomeName} from './missed.ts'
-export {type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
+export {dayOf, inForce, type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
 export {readFacts} from './read-facts.ts'
 export {
   evalRule,

@@ -72,7 +72,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     badge: badgeOf(state, t),
     lead: sentOn
       ? t('control.sentOn', {day: sentOn, letter: letter ?? ''})
-      : t('control.lastDay', {day: lastDay(fiscalYear)}),
+      : t('control.lastDay', {day: lastDay(fiscalYear) ?? ''}),
     way: days.map((day, at) => ({
       ...{place: at + 1, label: t(`control.way.${at + 1}`), on: short(day)},
       ...{done: at < done, current: at === done},

@@ -54,6 +54,3 @@ export function checkReview({opinion, risksSeen, observations}: Partial<ReviewIn
     return risksSeen || observations ? [problemAt('opinion', 'control.problem.hasObservations')] : []
   return opinion && observations === null ? [problemAt('observations', 'control.problem.observations')] : []
 }
-
-/** The number of the law that says by when the report is sent. */
-export const daysToSend = {rule: 'comptroller-general/internal-control-report-in-90-days', name: 'days'}

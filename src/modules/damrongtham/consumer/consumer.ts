@@ -42,22 +42,20 @@ export function awaited({dispute, meetings}: Pick<Case, 'dispute' | 'meetings'>)
   return dispute.evidenceAskedOn ? 'evidence-came' : 'evidence'
 }
 
-export function mediationEndsOn({meetings, law}: Pick<Case, 'meetings' | 'law'>): Day | null {
-  const first = meetings[0]?.heldOn
-  return first ? addDays(first, law('mediationDays', first)) : null
-}
+export const mediationEndsOn = ({meetings, law}: Pick<Case, 'meetings' | 'law'>): Day | null =>
+  law.dueOn('mediation', {firstMediationOn: meetings[0]?.heldOn ?? null})
 
-export const mostMeetings = ({meetings, law, today}: Case): number => law('mostMeetings', meetings[0]?.heldOn ?? today)
+export const mostMeetings = ({meetings, law, today}: Case): number =>
+  law.number('mostMeetings', meetings[0]?.heldOn ?? today)
 
 export function duesOfDispute(it: Standing): Due[] {
   const {matter, dispute, meetings, law} = it
   const step = awaited(it)
   const due = (what: string, dueOn: Day | null = null) => ({what: `consumer.due.${what}`, dueOn})
-  const after = (day: Day, days: Parameters<Law>[0]) => addDays(day, law(days, day))
   if (step === null) return []
-  if (step === 'sheet' || step === 'evidence') return [due(step, after(matter.receivedOn, 'evidenceDays'))]
-  if (step === 'referral' && dispute?.unsettledKnownOn)
-    return [due(step, after(dispute.unsettledKnownOn, 'referralDays'))]
+  if (step === 'sheet' || step === 'evidence')
+    return [due(step, addDays(matter.receivedOn, law.number('evidenceDays', matter.receivedOn)))]
+  if (step === 'referral') return [due(step, law.dueOn('referral', {unsettledKnownOn: dispute?.unsettledKnownOn}))]
   const endsOn = step === 'outcome' ? null : mediationEndsOn(it)
   const ending = endsOn ? [due('mediation', endsOn)] : []
   if (step === 'record') return [due(step, meetings.at(-1)?.plannedOn), ...ending]

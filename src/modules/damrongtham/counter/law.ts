@@ -1,22 +1,25 @@
-// The numbers of the law on consumers and permissions, by plain names, and what falls due by them.
+// The deadlines and numbers of the law on consumers and permissions, by plain names.
 
 import type {Deps, Reader, Translate} from '#core'
-import {namedNumbers} from '#modules/compliance'
+import {type Deadlines, deadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, endOfTime} from '#thai'
 
+const rules = {
+  mediation: 'consumer-protection/mediation-in-90-days',
+  referral: 'consumer-protection/unsettled-referred-in-30-days',
+  permission: 'public-sector-development/permission-in-time',
+  delay: 'public-sector-development/permission-delay-explained',
+}
+
 const numbers = {
   evidenceDays: {rule: 'consumer-protection/consumer-told-four-things', name: 'evidenceDays'},
-  mediationDays: {rule: 'consumer-protection/mediation-in-90-days', name: 'days'},
-  mostMeetings: {rule: 'consumer-protection/mediation-in-90-days', name: 'mostMeetings'},
-  referralDays: {rule: 'consumer-protection/unsettled-referred-in-30-days', name: 'days'},
-  tellDays: {rule: 'public-sector-development/permission-in-time', name: 'days'},
-  explainDays: {rule: 'public-sector-development/permission-delay-explained', name: 'days'},
-} as const
+  mostMeetings: {rule: rules.mediation, name: 'mostMeetings'},
+}
 
-export type Law = (name: keyof typeof numbers, day: Day) => number
+export type Law = Deadlines<keyof typeof rules, keyof typeof numbers>
 
-export const lawOf = (deps: Pick<Deps, 'modules'>, db: Reader): Promise<Law> => namedNumbers(deps, db, numbers)
+export const lawOf = (deps: Deps, db: Reader): Promise<Law> => deadlines(deps, db, rules, numbers)
 
 /** Something to do; `what` is a message key. */
 export type Due = {what: string; dueOn: Day | null}

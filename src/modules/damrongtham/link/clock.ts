@@ -1,29 +1,30 @@
 // The days of a link, by the numbers of its rules.
 
 import type {Deps, Reader} from '#core'
-import {numbersInForce} from '#modules/compliance'
+import {deadlines} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
-import {reminderDay} from './link-facts.ts'
 
-export async function linkClock(deps: Pick<Deps, 'modules'>, db: Reader) {
-  const inForce = await numbersInForce(deps, db)
-  const of = (rule: string) => (name: string, day: Day) => {
-    const number = inForce({rule: `interior/${rule}`, name}, day)
-    if (number === null) throw new Error(`no number ${name} in ${rule}`)
-    return number
-  }
-  const report = of('agency-reports-in-15-days')
-  const silence = of('silent-agency-reminded')
+const report = 'interior/agency-reports-in-15-days'
+const reminder = 'interior/silent-agency-reminded'
+
+const numbers = {
+  days: {rule: report, name: 'days'},
+  receiptDays: {rule: report, name: 'receiptDays'},
+  reminders: {rule: reminder, name: 'reminders'},
+}
+
+export async function linkClock(deps: Deps, db: Reader) {
+  const {dueOn, number} = await deadlines(deps, db, {reminder}, numbers)
   return {
-    days: (day: Day) => report('days', day),
-    dueAfter: (receivedOn: Day) => addDays(receivedOn, report('days', receivedOn)),
+    days: (day: Day) => number('days', day),
+    /** The letter names a number of days, so the day that is stored with it is counted from that number. */
+    dueAfter: (receivedOn: Day) => addDays(receivedOn, number('days', receivedOn)),
     /** The day of receipt while nobody confirms one. */
-    deemedOn: (sentOn: Day) => addDays(sentOn, report('receiptDays', sentOn)),
+    deemedOn: (sentOn: Day) => addDays(sentOn, number('receiptDays', sentOn)),
     /** Null once all were given. */
-    nextReminder(lastNewsOn: Day | null, input: number): Day | null {
-      if (lastNewsOn === null || input >= silence('reminders', lastNewsOn)) return null
-      const pauses = ['firstDays', 'secondDays', 'thirdDays'].map((name) => silence(name, lastNewsOn))
-      return reminderDay(lastNewsOn, input, pauses)
+    nextReminder(lastNewsOn: Day | null, remindersSince: number): Day | null {
+      if (lastNewsOn === null || remindersSince >= number('reminders', lastNewsOn)) return null
+      return dueOn('reminder', {lastNewsOn, remindersSince})
     },
   }
 }

@@ -1,6 +1,6 @@
 // A request for a permission, made at the one-stop counter under one edition of a public manual.
 import type {Translate} from '#core'
-import {addDays, type Day} from '#thai'
+import type {Day} from '#thai'
 import type {Due, Law} from '../counter/law.ts'
 import {deskPath} from '../matter/matter.ts'
 import type {DelayTable, ManualTable, RequestTable} from './tables.ts'
@@ -25,14 +25,16 @@ export const isLate = ({request: {state, dueOn}, today}: Pick<Case, 'request' | 
 
 export function duesOfRequest(it: Omit<Case, 'manual'>): Due[] {
   const {request, delays, law} = it
-  const {state, dueOn, decidedOn, supplyBy, completeOn, receivedOn} = request
+  const {state, dueOn, decidedOn, supplyBy, completeOn} = request
   const due = (what: string, dueOn: Day | null) => ({what: `permission.due.${what}`, dueOn})
-  const after = (day: Day, days: Parameters<Law>[0]) => addDays(day, law(days, completeOn ?? receivedOn))
+  const facts = {completeOn, dueByManualOn: dueOn, decidedOn, lastExplainedOn: delays.at(-1)?.explainedOn ?? null}
   if (state === 'incomplete') return [due('papers', supplyBy)]
-  if (state === 'decided' && decidedOn) return [due('telling', after(decidedOn, 'tellDays'))]
+  if (state === 'decided' && decidedOn) return [due('telling', law.dueOn('permission', facts))]
   if (state !== 'complete' || !dueOn) return []
-  const explain = due('delay', after(delays.at(-1)?.explainedOn ?? dueOn, 'explainDays'))
-  return [due('decision', dueOn), ...(isLate(it) ? [explain] : [])]
+  return [
+    due('decision', law.dueOn('permission', facts)),
+    ...(isLate(it) ? [due('delay', law.dueOn('delay', facts))] : []),
+  ]
 }
 
 export function requestBadge(request: RequestTable, today: Day, t: Translate) {

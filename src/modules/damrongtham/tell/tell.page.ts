@@ -1,7 +1,6 @@
 // What strangers are shown. Nothing here comes from a matter but its number, days and agency, and what was written for them.
 
 import type {Deps, Translate} from '#core'
-import {numberInForce} from '#modules/compliance'
 import {refusedNotice} from '#services/accounts'
 import {officeNames} from '#services/approvals'
 import {
@@ -14,7 +13,6 @@ import {
   strangersForm,
 } from '#services/portal'
 import {readSettings} from '#services/settings'
-import {addDays} from '#thai'
 import type {FieldDefinition, FormState} from '#web'
 import {listsOn} from '../lists.ts'
 import {answerClock, isOpen} from '../matter/matter.ts'
@@ -22,10 +20,11 @@ import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {wordsForEach} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {answerDeadline} from '../telling/deadline.ts'
 import {worded} from '../telling/telling.form.ts'
 import {closingText} from '../telling/telling.page.ts'
 import {notesOfKind, resultOf} from '../telling/telling.store.ts'
-import {helpedAnswers, longest, tellingRule} from '../telling/telling.ts'
+import {helpedAnswers, longest} from '../telling/telling.ts'
 import {mattersOnWay} from './tell.actions.ts'
 import {tellFields} from './tell.ts'
 
@@ -48,17 +47,17 @@ export async function tellPage(deps: Deps, ticket: string, formState: FormState,
 async function standing(deps: Deps, own: MatterTable, now: MatterTable) {
   const {db} = deps
   const isUntold = isOpen(now) && answerClock(own).toldOn === null && own.replyWay !== 'none'
-  const [told, closedWith, result, days, names] = await Promise.all([
+  const [told, closedWith, result, dueOf, names] = await Promise.all([
     notesOfKind(db, [own.id], ['told']),
     closingText(deps, now),
     resultOf(db, own.id),
-    isUntold ? numberInForce(deps, db, tellingRule, answerClock(own).from) : null,
+    isUntold ? answerDeadline(deps) : null,
     now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(deps, db, now.agencyId) : null,
   ])
   const closing = closedWith && wordsForEach(closedWith, await petitionersWith(db, deps.keys, now))(own.id)
   return {
     agency: names?.unit ?? null,
-    dueOn: days === null ? null : addDays(answerClock(own).from, days),
+    dueOn: dueOf?.(own) ?? null,
     closedOn: now.closedOn,
     told: told.map(({onDay, words: text}) => ({onDay, words: text})),
     closing: told.some(({words: text}) => text === closing) ? null : closing,

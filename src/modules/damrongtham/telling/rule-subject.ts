@@ -10,7 +10,7 @@ import {tellingRule, thai} from './telling.ts'
 
 export const mattersRuleSubject: RuleSubject = {
   subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
-  borrows: [tellingRule.rule, 'interior/complaint-routed'],
+  borrows: [tellingRule, 'interior/complaint-routed'],
   record: matterSubject,
   keeper: 'centre-head',
   mend: matterPath,

@@ -1,12 +1,12 @@
 // What waits for the centre itself: to sort, to tell, to close, to read.
 
 import {type Caller, can, canSome, type Deps} from '#core'
-import {numbersInForce} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
 import {answerClock, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
+import {answerDeadline} from './deadline.ts'
 import {unanswered, untoldJoined, waitingMatters} from './telling.store.ts'
-import {closedBy, tellingRule} from './telling.ts'
+import {closedBy} from './telling.ts'
 
 /** The others are in the list of matters. */
 const most = 40
@@ -14,7 +14,7 @@ const recentDays = 90
 
 type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
 
-const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}): Task => ({
+const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day | null; cameOn?: Day}): Task => ({
   label: {key: `telling.task.${name}`},
   about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
   href: matterPath(matter.id),
@@ -25,18 +25,14 @@ const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}
 export async function tellingTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', matterSubject)) return []
   const {db, clock} = deps
-  const [inForce, waiting, joined, recent] = await Promise.all([
-    numbersInForce(deps, db),
+  const [dueOf, waiting, joined, recent] = await Promise.all([
+    answerDeadline(deps),
     waitingMatters(db, ability, most),
     untoldJoined(db, ability, most),
     unanswered(db, ability, addDays(clock.today(), -recentDays), most),
   ])
-  const daysOf = (matter: Waiting, cameOn: Day) => {
-    const {from, toldOn} = answerClock(matter)
-    return toldOn === null && matter.replyWay !== 'none'
-      ? {dueOn: addDays(from, inForce(tellingRule, from) ?? 0)}
-      : {cameOn}
-  }
+  const daysOf = (matter: Waiting, cameOn: Day) =>
+    answerClock(matter).toldOn === null && matter.replyWay !== 'none' ? {dueOn: dueOf(matter)} : {cameOn}
   const tasks = [...waiting, ...joined].flatMap((matter): Task[] => {
     const {state, receivedOn, replyWay, toldOn} = matter
     if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]

@@ -1,7 +1,5 @@
 import type {Deps, Reader} from '#core'
-import {numberInForce} from '#modules/compliance'
 import {officeNames} from '#services/approvals'
-import {addDays} from '#thai'
 import {disputeAwaits} from '../consumer/under-way.ts'
 import {below} from '../desk/matter-form.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
@@ -9,8 +7,9 @@ import {isLive} from '../link/link.ts'
 import {answerClock, isOpen} from '../matter/matter.ts'
 import type {ActionLink, Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {answerDeadline} from './deadline.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
-import {closedBy, copyPath, endsOf, letterPath, type TellingTable, tellable, tellingRule, thai} from './telling.ts'
+import {closedBy, copyPath, endsOf, letterPath, type TellingTable, tellable, thai} from './telling.ts'
 
 /** Why it was closed, where that has not been told yet. */
 export async function closingText({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
@@ -38,15 +37,15 @@ export async function usualText(deps: Deps, matter: MatterTable): Promise<string
 export const tellingSection: Section = async ({deps, matter, may, t}) => {
   const {db} = deps
   const {id} = matter
-  const {from: receivedOn, toldOn} = answerClock(matter)
+  const {toldOn} = answerClock(matter)
   const isOwed = isOpen(matter) && toldOn === null && matter.replyWay !== 'none'
-  const [told, joined, days] = await Promise.all([
+  const [told, joined, dueOf] = await Promise.all([
     tellingsOf(db, [id]),
     joinedTo(db, id),
-    isOwed ? numberInForce(deps, db, tellingRule, receivedOn) : null,
+    isOwed ? answerDeadline(deps) : null,
   ])
   const model = {
-    dueOn: days === null ? null : addDays(receivedOn, days),
+    dueOn: dueOf?.(matter) ?? null,
     joined: joined.length,
     told: told.map(({id: tellingId, what, way, onDay, helped}) => ({
       what: t(`matter.told.${what}`),

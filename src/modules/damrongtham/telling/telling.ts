@@ -33,7 +33,7 @@ export type Way = (typeof ways)[number]
 export const helpedAnswers = ['yes', 'partly', 'no'] as const
 export type Helped = (typeof helpedAnswers)[number] | 'unreached'
 
-export const tellingRule = {rule: 'prime-minister/complaint-answered-in-15-days', name: 'days'}
+export const tellingRule = 'prime-minister/complaint-answered-in-15-days'
 
 export const longest = 8000
 

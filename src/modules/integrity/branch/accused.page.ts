@@ -1,16 +1,13 @@
 // What the personnel register knows of an accused and the docket does not yet. Nothing goes the other way.
-import {numbersInForce} from '#modules/compliance'
 import {type Leaving, leavingOf, postsHeldOn} from '#modules/personnel'
-import {addMonths, addYears, type Day} from '#thai'
+import {addMonths, type Day} from '#thai'
 import {newStepPath} from '../docket/docket.ts'
 import type {Reading, Section} from '../docket/section.ts'
 import {ever, hasMovedAway} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
+import {lawOf} from '../law.ts'
 import {hasAnotherPost, isPending} from './accused.ts'
 import {findingOf, leftOn} from './basis.ts'
-
-const inquiryYears = {rule: 'civil-service/inquiry-after-leaving', name: 'years'}
-const penaltyYears = {rule: 'civil-service/penalty-after-leaving', name: 'years'}
 
 /** Retirement is told of this many months before. */
 const foresight = 6
@@ -20,14 +17,16 @@ const item = (text: string, href: string | null = null) => ({text, href})
 /** DS-09. */
 async function limitsOf({deps, opened, t}: Reading, who: AccusedTable, left: Day) {
   if (findingOf({...opened, who})) return [item(t('branch.limit.finding'))]
-  const numberOf = await numbersInForce(deps, deps.db)
+  const law = await lawOf({deps, db: deps.db})
   const isAccusedAfter = opened.docket.receivedOn >= left && ever({...opened, who}, 'inquiry-ordered').length === 0
-  const limits = Object.entries({...(isAccusedAfter && {inquiry: inquiryYears}), penalty: penaltyYears})
+  const limit = (name: string, years: number, day: Day | null) =>
+    day ? [item(t(`branch.limit.${name}`, {years, day}))] : []
+  const facts = {officialLeftOn: left}
   return [
-    ...limits.flatMap(([name, number]) => {
-      const years = numberOf(number, left)
-      return years === null ? [] : item(t(`branch.limit.${name}`, {years, day: addYears(left, years)}))
-    }),
+    ...(isAccusedAfter
+      ? limit('inquiry', law('inquiryAfterLeavingYears', left), law.dueOn('inquireAfterLeaving', facts))
+      : []),
+    ...limit('penalty', law('penaltyAfterLeavingYears', left), law.dueOn('punishAfterLeaving', facts)),
     item(t('branch.limit.minor')),
   ]
 }

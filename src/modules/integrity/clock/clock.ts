@@ -1,7 +1,8 @@
 // A clock is one deadline in a docket: what it counts from, whose it is, and which step meets it.
-import {addDays, addYears, type Calendar, type Day, firstWorkingDay, isWorkingDay} from '#thai'
+import type {Facts} from '#core/rules'
+import {addDays, type Calendar, type Day, firstWorkingDay, isWorkingDay} from '#thai'
 import type {StepName} from '../docket/details.ts'
-import type {Law, LawNumber} from '../law.ts'
+import {hasRule, type Law, type LawNumber} from '../law.ts'
 
 export const clocksPath = '/integrity/clocks'
 
@@ -87,21 +88,25 @@ export type Clock = {
 
 export const isInYears = (number: LawNumber | null): boolean => number?.endsWith('Years') ?? false
 
-/** `lawOn`: the day whose law counts, where it is not the day counted from. */
-type Other = Partial<Pick<Clock, 'whose' | 'number' | 'count' | 'addedDays'>> & {lawOn?: Day | null}
+/**
+ * `lawOn`: the day whose law counts, where it is not the day counted from. `facts`: what its rule is told besides, or
+ * instead; a rule with several stages gives the last day of an earlier one when the later have not begun.
+ */
+type Other = Partial<Pick<Clock, 'whose' | 'number' | 'count' | 'addedDays'>> & {lawOn?: Day | null; facts?: Facts}
 
 /** Starts a clock; none while there is nothing to count from. */
 export type Start = (name: ClockName, from: Day | null | undefined, metOn: Day | null, other?: Other) => Clock[]
 
 /** The first day is not counted (s.64 of the Administrative Procedure Act). */
 export const starting =
-  (law: Law, today: Day, accusedId: string | null): Start =>
+  (law: Law, today: Day, accusedId: string | null, facts: Facts): Start =>
   (name, from, metOn, other = {}) => {
     if (!from) return []
     const kind = clockKindOf(name)
     const {whose = kind.whose, number = kind.number, addedDays = 0, lawOn} = other
     const count = number === null ? (other.count ?? 0) : law(number, lawOn ?? from)
-    const dueOn = isInYears(number) ? addYears(from, count) : addDays(from, count + addedDays)
+    const dueOn = hasRule(name) ? law.dueOn(name, {...facts, ...other.facts}) : addDays(from, count)
+    if (dueOn === null) return []
     const met = metOn !== null && metOn <= today ? metOn : null
     return [{name, whose, accusedId: kind.joint ? null : accusedId, from, number, count, addedDays, dueOn, metOn: met}]
   }

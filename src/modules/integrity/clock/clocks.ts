@@ -1,5 +1,5 @@
-// Which clocks a docket has. They count from the facts by which the rules judge it, with the numbers of those rules.
-import {addYears, type Day} from '#thai'
+// Which clocks a docket has. They count from the facts by which the rules judge it, and by those rules.
+import type {Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {all, ever, last, type Whose} from '../docket/standing.ts'
 import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
@@ -21,32 +21,28 @@ import {type Clock, type Start, starting} from './clock.ts'
 /** All that were ever started in the present proceedings, by their day. */
 export function clocksOf(dossier: Dossier, law: Law, today: Day): Clock[] {
   const {docket, accused} = dossier
-  const start = starting(law, today, null)
   if (docket.kind === 'grievance') {
-    const {causeKnownOn, filedOn} = grievanceFacts(dossier)
-    return start('fileGrievance', causeKnownOn, filedOn)
+    const facts = grievanceFacts(dossier)
+    return starting(law, today, null, facts)('fileGrievance', facts.causeKnownOn, facts.filedOn)
   }
   const ofAccused = (docket.caseOn === null ? [] : accused).flatMap((who) => {
     const whose = proceedingsOf(dossier, who)
-    const on = {
-      dossier,
-      whose,
-      law,
-      today,
-      facts: caseFacts(dossier, whose, today),
-      start: starting(law, today, who.id),
-    }
+    const facts = caseFacts(dossier, whose, today)
+    const on = {dossier, whose, law, today, facts, start: starting(law, today, who.id, facts)}
     return [ofMinorCase, ofInquiry, ofObjections, ofCharge, ofFinding, ofHisService, ofDecision, ofAppeal].flatMap(
       (of) => of(on),
     )
   })
   const once = new Map(ofAccused.map((clock) => [JSON.stringify(clock), clock]))
-  return [...ofComplaint(dossier, start), ...once.values()].sort((one, other) => one.dueOn.localeCompare(other.dueOn))
+  return [...ofComplaint(dossier, law, today), ...once.values()].sort((one, other) =>
+    one.dueOn.localeCompare(other.dueOn),
+  )
 }
 
-function ofComplaint(dossier: Dossier, start: Start): Clock[] {
-  const {receivedOn, reachable, acknowledgedOn, progressToldOn, reachedCommanderOn, investigatedOn} =
-    complaintFacts(dossier)
+function ofComplaint(dossier: Dossier, law: Law, today: Day): Clock[] {
+  const facts = complaintFacts(dossier)
+  const start = starting(law, today, null, facts)
+  const {receivedOn, reachable, acknowledgedOn, progressToldOn, reachedCommanderOn, investigatedOn} = facts
   const [toldOn = null] = [acknowledgedOn, progressToldOn].filter((day) => day !== null).sort()
   const [screened] = within(dossier, 'screened', 'joined', 'finding-received')
   const whose = within(dossier, 'fact-finding-ordered').length > 0 ? 'committee' : 'office'
@@ -66,8 +62,9 @@ function ofMinorCase({facts, start}: On): Clock[] {
   if (facts.serious || !isOwn(facts)) return []
   const deciding = {lawOn, addedDays: facts.decisionExtendedDays}
   if (inquiryAppointedOn === null) return start('decideMinor', lawOn, decidedOn, deciding)
+  const inquiring = {lawOn, addedDays: facts.inquiryExtendedDays, facts: {inquiryFinishedOn: null}}
   return [
-    ...start('minorInquiry', inquiryAppointedOn, inquiryFinishedOn, {lawOn, addedDays: facts.inquiryExtendedDays}),
+    ...start('minorInquiry', inquiryAppointedOn, inquiryFinishedOn, inquiring),
     ...start('decideOnReport', inquiryFinishedOn, decidedOn, deciding),
   ]
 }
@@ -81,7 +78,7 @@ function ofInquiry({facts, start, today}: On): Clock[] {
   const delay = start('reportDelay', isLong ? begunOn : null, reportedUpOn, {lawOn})
   return [
     ...nacc,
-    ...start('firstMeeting', lawOn, begunOn),
+    ...start('firstMeeting', lawOn, begunOn, {facts: {inquiryFirstMeetingOn: null}}),
     ...inquiry,
     ...delay.filter(({dueOn}) => finishedOn === null || finishedOn > dueOn),
     ...start('sendToCommittee', facts.inquiryOpinion === 'serious' ? finishedOn : null, facts.sentToSubcommitteeOn),
@@ -99,7 +96,9 @@ function ofObjections({whose, start, today}: On): Clock[] {
       const answeredOn = dayOf(answers.find(({details}) => details.objectionStepId === step.id))
       return [
         ...start('answerObjection', state === 'open' || answeredOn ? step.onDay : null, answeredOn),
-        ...start('decideObjection', state === 'moot' ? null : step.onDay, state === 'lapsed' ? null : endedOn),
+        ...start('decideObjection', state === 'moot' ? null : step.onDay, state === 'lapsed' ? null : endedOn, {
+          facts: {objectionReceivedOn: step.onDay},
+        }),
       ]
     }),
   ]
@@ -127,7 +126,7 @@ function ofFinding({whose, facts, start}: On): Clock[] {
 
 function ofHisService({dossier, whose, facts, start, law}: On): Clock[] {
   const {suspendedOn, decidedOn, officialLeftOn: leftOn, accusedOn} = facts
-  const yearEnds = suspendedOn && addYears(suspendedOn, law('suspensionYears', suspendedOn))
+  const yearEnds = law.dueOn('endSuspension', facts)
   const lasts = !facts.suspensionStillNeeded && (decidedOn === null || (yearEnds !== null && decidedOn > yearEnds))
   const suspension = start('endSuspension', lasts ? suspendedOn : null, facts.backAtWorkOn)
   if (leftOn === null) return suspension
@@ -139,6 +138,7 @@ function ofHisService({dossier, whose, facts, start, law}: On): Clock[] {
       'punishAfterLeaving',
       isOwn(facts) && !order.followsEarlierOrder ? order.officialLeftOn : null,
       order.orderedOn,
+      {facts: order},
     ),
     ...start('finishAnew', facts.quashedForProcedureOn, facts.finishedAnewOn),
   ]
@@ -153,7 +153,8 @@ function ofDecision({facts, start}: On): Clock[] {
 
 /** Against an order that carries out a ruling there is no second appeal, but the court. */
 function ofAppeal({whose, facts, start, law}: On): Clock[] {
-  const {orderKnownOn: knownThen, appealedOn: lawOn, extensions, decidedOn, carriedOutOn} = appealFacts(whose)
+  const appeal = appealFacts(whose)
+  const {orderKnownOn: knownThen, appealedOn: lawOn, decidedOn, carriedOutOn} = appeal
   const knownOn = orderKnownOn(whose, penaltyOf(whose))
   const rulings = after(whose, ever(whose, 'appealed').at(-1), 'appeal-decided')
   const outcome = rulings[0]?.details.outcome
@@ -163,15 +164,14 @@ function ofAppeal({whose, facts, start, law}: On): Clock[] {
     (step) => step.kind !== 'superior-answered' || step.details.changes,
   )
   const isNew = !latest || (latest.kind === 'superior-answered' && knownOn !== knownThen)
-  const addedDays = lawOn
-    ? Math.min(extensions, law('mostAppealExtensions', lawOn)) * law('appealExtensionDays', lawOn)
-    : 0
+  const extensions = lawOn ? Math.min(appeal.extensions, law('mostAppealExtensions', lawOn)) : 0
+  const addedDays = lawOn ? extensions * law('appealExtensionDays', lawOn) : 0
   return [
     ...start('appeal', knownThen, lawOn, {lawOn}),
     ...start('appeal', isNew ? knownOn : null, null),
     ...start('sueOnFinding', facts.basis === 'nacc' && lawOn === null ? knownOn : null, null),
-    ...start('ruleOnAppeal', lawOn, decidedOn, {addedDays}),
-    ...start('carryOut', outcome === 'upheld' ? null : decidedOn, carriedOutOn, {lawOn}),
+    ...start('ruleOnAppeal', lawOn, decidedOn, {addedDays, facts: {...appeal, extensions, decidedOn: null}}),
+    ...start('carryOut', outcome === 'upheld' ? null : decidedOn, carriedOutOn, {lawOn, facts: appeal}),
     ...start('sue', maySue ? decidedOn : null, null, {lawOn}),
   ]
 }

@@ -1,12 +1,12 @@
 // What waits for somebody about gifts and about posts that ask for a declaration.
 import {type Action, can, canSome, type Module} from '#core'
 import type {Task} from '#services/tasks'
-import {addDays} from '#thai'
+import type {Day} from '#thai'
 import {openPostChanges, ownInterests} from '../interest/interest.store.ts'
 import {awaitsDeclaration, givingUpOf, postChangePath, postChangeSubject} from '../interest/interest.ts'
 import {openGifts} from './gift.store.ts'
 import {giftName, giftPath, giftSubject} from './gift.ts'
-import {giftLaw} from './law.ts'
+import {postChangeDeadlines} from './law.ts'
 
 export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, actor}) => {
   const {db} = deps
@@ -33,23 +33,24 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
     if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record')) add(gift.sentUpOn ? 'answer' : 'sendUp')
   }
   if (changes.length === 0) return tasks
-  const law = await giftLaw(deps, db)
+  const law = await postChangeDeadlines(deps, db)
   for (const change of changes) {
     const {id, name, effectiveOn, orderedOn} = change
-    const add = (key: string, from: string, days?: 'noticeDays' | 'giveUpDays') =>
+    const facts = {orderedOn, tookPostOn: effectiveOn}
+    const add = (key: string, dueOn: Day | null = null) =>
       tasks.push({
         label: {key: `postChange.task.${key}`},
         about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
         href: postChangePath(id),
-        dueOn: days ? addDays(from, law(days, from)) : null,
+        dueOn,
         cameOn: effectiveOn,
       })
     const keeps = can(ability, 'notify', postChangeSubject, change)
     const isOwn = change.officialId === actor.officialId
-    if (keeps && change.naccToldOn === null) add('notify', orderedOn, 'noticeDays')
-    if ((keeps || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect', effectiveOn)
+    if (keeps && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
+    if ((keeps || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
     if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))
-      add('giveUp', effectiveOn, 'giveUpDays')
+      add('giveUp', law.dueOn('giveUp', facts))
   }
   return tasks
 }

@@ -2,6 +2,7 @@
 
 import {heading, text} from '#services/approvals'
 import {act} from '../acts.ts'
+import {lawOf} from '../law.ts'
 import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {longDay} from '../step/paper.ts'
@@ -10,7 +11,6 @@ import {evidenceBlocks} from './evidence.ts'
 import {followMembers} from './follow.ts'
 import {within} from './members.ts'
 import {describeMembers, field, membersTyped, namingProblems, workProblems} from './naming.ts'
-import {dayAfter} from './numbers.ts'
 import {factFindersOf, factFindingOf, hasBarred, isInvestigating} from './stage.ts'
 import {accusedListed, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
 
@@ -45,7 +45,7 @@ export const factFindingOrdered = stepKind({
     const earlier = factFindingOf(at)
     const {province} = await provinceOf(at)
     const reached = within(at, 'screened').at(-1)?.details.proposedOn
-    const due = reached && (await dayAfter(at, reached, 'factFindingDays'))
+    const due = reached && (await lawOf(at)).dueOn('findFacts', {reachedCommanderOn: reached})
     const named = members.length > 1 ? 'คณะกรรมการสืบสวนข้อเท็จจริง' : 'ผู้สืบสวนข้อเท็จจริง'
     return {
       form: 'order',

@@ -1,5 +1,7 @@
 // A meeting of the inquiry committee, with its minutes.
+
 import {heading} from '#services/approvals'
+import {lawOf} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {facts, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
@@ -58,8 +60,8 @@ export const meeting = stepKind({
     const day = before.reduce((latest, step) => (step.onDay > latest ? step.onDay : latest), informed)
     if (onDay < day) refuse('onDay', 'docket.problem.tooEarly', {day})
     if (purpose !== 'first' || !committee.order.details.serious) return {purpose, present}
-    const due = await dayAfter(at, informed, 'firstMeetingDays')
-    if (onDay > due && !whyLate) refuse('whyLate', 'inquiry.problem.firstMeetingLate', {day: due})
+    const due = (await lawOf(at)).dueOn('firstMeeting', {inquiryAppointedOn: informed, inquiryFirstMeetingOn: null})
+    if (due && onDay > due && !whyLate) refuse('whyLate', 'inquiry.problem.firstMeetingLate', {day: due})
     return {purpose, present, reportBy: await dayAfter(at, onDay, 'reportDelayDays')}
   },
   problems: (at, {details, onDay}) => attendanceProblems(at, details.purpose, details.present, onDay),

@@ -20,8 +20,6 @@ export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
     extensions: law('mostAppealExtensions', day),
     supremeCourt: law('courtDays', day),
     court: law('findingCourtDays', day),
-    afterLeaving: law('penaltyAfterLeavingYears', day),
-    anew: law('anewYears', day),
     grievance: law('grievanceDays', day),
   }
 }

@@ -2,12 +2,13 @@
 
 import type {Problem} from '#lib'
 import type {Penalty} from '#modules/committee'
-import {addYears, type Day, formatBaht} from '#thai'
+import {type Day, formatBaht} from '#thai'
 import * as read from '#web/fields'
 import {act} from '../acts.ts'
 import {basisOf, findingOf, isSerious, isUncharged, leftOn, opinionOf} from '../branch/basis.ts'
 import type {Details, Effect} from '../docket/details.ts'
 import {ever, last} from '../docket/standing.ts'
+import {lawOf} from '../law.ts'
 import {resolutionProblems, resolvedPenalty, resolvedRateProblems} from '../resolution/resolved-penalty.ts'
 import * as ask from '../step/ask.ts'
 import {type At, type Draft, type Now, stepKind} from '../step/step.ts'
@@ -42,9 +43,11 @@ function permitted(now: Now): Penalty[] {
 export async function lastDayAfterLeaving(at: At): Promise<Day | null> {
   const left = leftOn(at)
   if (left === null || findingOf(at)) return null
-  const years = await numbersOn(at, at.today)
+  const {dueOn} = await lawOf(at)
   const quashed = ever(at, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
-  return quashed && left <= quashed.onDay ? addYears(quashed.onDay, years.anew) : addYears(left, years.afterLeaving)
+  return quashed && left <= quashed.onDay
+    ? dueOn('finishAnew', {quashedForProcedureOn: quashed.onDay})
+    : dueOn('punishAfterLeaving', {officialLeftOn: left})
 }
 
 function sectionSoFar(now: Now, serious: boolean): string {

@@ -5,18 +5,17 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {officialsCalled} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
-import {addDays, type Day, fullName, numberKey} from '#thai'
+import {type Day, fullName, numberKey} from '#thai'
 import {field, type Input, type State, type Upload} from '#web'
 import {choice, optionalNumberText, problemAt, readForm, requiredText, thaiDate, withCrossChecks} from '#web/fields'
-import {lawOf, ownProvince} from '../law.ts'
+import {answerDeadline, ownProvince} from '../law.ts'
 import {answerPaper} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
 import {hasCopy, type RequestTable, requestKinds, requestSubject} from './request.ts'
 
 type Body = State['body']
 
-const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) =>
-  addDays(receivedOn, (await lawOf(deps, db))('answerDays', receivedOn))
+const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) => (await answerDeadline(deps, db))(receivedOn)
 
 const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
   requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn), state: 'waiting'})

@@ -1,8 +1,8 @@
 import {type Action, type Caller, can, canSome, type Deps, translator} from '#core'
 import {codeOf} from '#lib'
 import {officialPath} from '#modules/personnel'
-import {addDays, bangkokDay, type Day, formatDay, type Lang} from '#thai'
-import {lawOf, ownProvince} from '../law.ts'
+import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
+import {answerDeadline, ownProvince} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts'
 import {
@@ -32,10 +32,10 @@ async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   if (!canSome(ability, 'record', requestSubject)) return []
   const {db} = deps
   const t = translator(lang)
-  const law = await lawOf(deps, db)
+  const dueOf = await answerDeadline(deps, db)
   return (await correctionsWaiting(db, await ownProvince(db))).map(({askedByName: name, askedAt, state}) => {
     const receivedOn = bangkokDay(askedAt)
-    const dueOn = addDays(receivedOn, law('answerDays', receivedOn))
+    const dueOn = dueOf(receivedOn)
     const badge = requestBadge({state, dueOn}, deps.clock.today(), t)
     return {href: null, name, kind: t('dataRequest.atHr'), receivedOn, dueOn, badge}
   })

@@ -1,9 +1,9 @@
 // A collector looks at live records, and says which of them show that the unit conforms to a standard, and which do
 // not.
 import type {Conduct, ConductRecords} from '#modules/audit'
-import type {Calendar} from '#thai'
+import type {Deadlines} from '#modules/compliance'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import type {LawNumber} from './law-number.ts'
+import type {deadlineRules, LawNumber} from './law-number.ts'
 
 /** The kinds of records that can show this. */
 export type Records = ConductRecords & {assessment: Pick<QualityAssessmentTable, 'id' | 'kind' | 'fiscalYear'>}
@@ -13,7 +13,7 @@ export type Grounds = {
   conduct: Conduct
   assessments: readonly QualityAssessmentTable[]
   numbers: Readonly<Record<LawNumber, number | null>>
-  calendar: Calendar
+  dueOn: Deadlines<keyof typeof deadlineRules>['dueOn']
 }
 
 /**

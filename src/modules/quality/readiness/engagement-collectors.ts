@@ -1,6 +1,6 @@
 // What engagements show: those whose fieldwork has begun, and those whose report has been submitted.
 import type {Conduct} from '#modules/audit'
-import {addMonths, type Day} from '#thai'
+import type {Day} from '#thai'
 import {type Collector, type Grounds, type Sight, sort} from './collector.ts'
 
 type Begun = Conduct['begun'][number]
@@ -39,10 +39,10 @@ export const engagementCollectors = {
   concluded: reported(({report, objectivesOpen}) => report.hasConclusion && Number(objectivesOpen) === 0),
   reportComplete: reported(({report}) => report.hasObjectives && report.hasScope && report.hasConclusion),
   // a report that has not been submitted counts as late from the day after its deadline
-  reportInTime: ({conduct: {reported, unreported, day}, numbers}) =>
+  reportInTime: ({conduct: {reported, unreported, day}, dueOn}) =>
     sort('engagement', [...unreported, ...reported], ({fieldworkEndedOn, reportSubmittedOn}) => {
-      if (fieldworkEndedOn === null || numbers.reportMonths === null) return null
-      const last = addMonths(fieldworkEndedOn, numbers.reportMonths)
+      const last = dueOn('report', {fieldworkEndedOn, reportSubmittedOn})
+      if (last === null) return null
       if (reportSubmittedOn !== null && reportSubmittedOn <= day) return reportSubmittedOn <= last
       return day <= last ? null : false
     }),

@@ -1,6 +1,5 @@
 // What findings and their follow-up show.
 import type {Conduct} from '#modules/audit'
-import {addDays, addWorkingDays} from '#thai'
 import {type Collector, type Grounds, type Sight, sort} from './collector.ts'
 
 type Finding = Conduct['issued'][number]
@@ -18,10 +17,12 @@ export const findingCollectors = {
     ({criteria, conditionFound, cause, effect, recommendation}) =>
       criteria + conditionFound + cause + effect + recommendation === 5,
   ),
-  seriousAtOnce: ({conduct, numbers, calendar}) =>
+  seriousAtOnce: ({conduct, dueOn}) =>
     sort('finding', conduct.serious, ({seriousNotedOn, seriousReportedOn}) => {
-      if (numbers.seriousDays === null || seriousNotedOn === null) return null
-      const last = addWorkingDays(seriousNotedOn, numbers.seriousDays, calendar)
+      const last = dueOn('serious', {
+        seriousFindingNotedOn: seriousNotedOn,
+        seriousFindingReportedOn: seriousReportedOn,
+      })
       if (last === null) return null
       if (seriousReportedOn !== null && seriousReportedOn <= conduct.day) return seriousReportedOn <= last
       return conduct.day <= last ? null : false
@@ -37,11 +38,11 @@ export const findingCollectors = {
     })
   },
   // counted from the last follow-up of each open finding, or from its issue when there was none
-  followedUp: ({conduct, numbers}) =>
+  followedUp: ({conduct, dueOn}) =>
     sort('finding', conduct.open, ({lookedOn, issuedOn}) => {
-      if (numbers.followUpDays === null || issuedOn === null) return null
-      const inTime = conduct.day <= addDays(lookedOn ?? issuedOn, numbers.followUpDays)
-      return inTime ? (lookedOn === null ? null : true) : false
+      const last = issuedOn && dueOn('followUp', {issuedOn, lastFollowedUpOn: lookedOn})
+      if (!last) return null
+      return conduct.day <= last ? (lookedOn === null ? null : true) : false
     }),
   closureVerified: ({conduct}) => sort('finding', conduct.ended, ({verified}) => verified),
   othersRegistered: ({conduct}) => sort('finding', conduct.others, () => true),

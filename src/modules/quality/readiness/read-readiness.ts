@@ -2,13 +2,12 @@
 
 import type {Deps} from '#core'
 import {conductOn, conductRows} from '#modules/audit'
-import {numbersInForce} from '#modules/compliance'
-import {holidayCalendar} from '#services/settings'
+import {deadlines} from '#modules/compliance'
 import {addYears, type Day} from '#thai'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {evidenceOf} from '../evidence/evidence.store.ts'
 import type {Grounds} from './collector.ts'
-import {type LawNumber, lawNumbers} from './law-number.ts'
+import {deadlineRules, type LawNumber, lawNumbers} from './law-number.ts'
 import {type Readiness, readinessOn} from './readiness.ts'
 
 /** A period: records are taken as they were on `to`, and events since `from`. */
@@ -19,18 +18,17 @@ export async function readGrounds(deps: Deps, unitId: string, spans: readonly Sp
   const {db} = deps
   const first = spans.reduce((least, {from}) => (from < least ? from : least), '9')
   const last = spans.reduce((most, {to}) => (to > most ? to : most), '')
-  const [rows, assessments, calendar, numberOf] = await Promise.all([
+  const [rows, assessments, {dueOn, number}] = await Promise.all([
     conductRows(db, unitId, first, last),
     assessmentsOf(db, unitId),
-    holidayCalendar(db),
-    numbersInForce(deps, db),
+    deadlines(deps, db, deadlineRules, lawNumbers),
   ])
   const names = Object.keys(lawNumbers) as LawNumber[]
   return spans.map(({from, to}) => ({
     conduct: conductOn(rows, from, to),
     assessments,
-    calendar,
-    numbers: Object.fromEntries(names.map((name) => [name, numberOf(lawNumbers[name], to)])) as Grounds['numbers'],
+    dueOn,
+    numbers: Object.fromEntries(names.map((name) => [name, number(name, to)])) as Grounds['numbers'],
   }))
 }
 

@@ -1,10 +1,9 @@
 // The time limit for a serious finding: the governor must be informed within the number of working days set by the
 // rule.
 import {z} from 'zod'
-import type {Module, Reader} from '#core'
-import {numberInForce} from '#modules/compliance'
-import {holidayCalendar} from '#services/settings'
-import {addWorkingDays, type Calendar, type Day, daysBetween} from '#thai'
+import type {Deps, Reader} from '#core'
+import {type Deadlines, deadlines} from '#modules/compliance'
+import {type Day, daysBetween} from '#thai'
 import {requiredText, thaiDate} from '#web/fields'
 import type {FindingTable} from '../../tables.ts'
 import {findingsPath} from '../finding.ts'
@@ -15,19 +14,14 @@ export const urgentPath = `${findingsPath}/urgent`
  * The law says 'at once' (IA-08). One working day is our reading of it, and the office can change the number in this
  * rule.
  */
-const rule = {rule: 'comptroller-general/serious-finding-reported-at-once', name: 'workingDays'}
-const usualWorkingDays = 1
+const rule = 'comptroller-general/serious-finding-reported-at-once'
 
-export type UrgentClock = {workingDays: number; calendar: Calendar}
+export type UrgentClock = Pick<Deadlines<'report'>, 'dueOn'> & {workingDays: number}
 
-export const urgentClock = async (
-  deps: {modules: readonly Module[]},
-  db: Reader,
-  today: Day,
-): Promise<UrgentClock> => ({
-  workingDays: (await numberInForce(deps, db, rule, today)) ?? usualWorkingDays,
-  calendar: await holidayCalendar(db),
-})
+export async function urgentClock(deps: Deps, db: Reader, today: Day): Promise<UrgentClock> {
+  const {dueOn, number} = await deadlines(deps, db, {report: rule}, {workingDays: {rule, name: 'workingDays'}})
+  return {dueOn, workingDays: number('workingDays', today)}
+}
 
 export type UrgentStanding = {
   dueOn: Day | null
@@ -40,14 +34,10 @@ export type UrgentStanding = {
 type Noted = Pick<FindingTable, 'seriousNotedOn' | 'seriousReportedOn'>
 
 /** Null if the finding is not serious. */
-export function urgentStanding(
-  finding: Noted,
-  {workingDays, calendar}: UrgentClock,
-  today: Day,
-): UrgentStanding | null {
+export function urgentStanding(finding: Noted, clock: UrgentClock, today: Day): UrgentStanding | null {
   const {seriousNotedOn: noted, seriousReportedOn: reportedOn} = finding
   if (noted === null) return null
-  const dueOn = addWorkingDays(noted, workingDays, calendar)
+  const dueOn = clock.dueOn('report', {seriousFindingNotedOn: noted, seriousFindingReportedOn: reportedOn})
   return {
     dueOn,
     left: dueOn === null ? null : daysBetween(today, dueOn),
