@@ -3,16 +3,15 @@ import {conflict, forbidden, invalid} from '#lib'
 import {officialsCalled} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
-import {addDays, type Day, fullName, numberKey} from '#thai'
+import {type Day, fullName, numberKey} from '#thai'
 import {problemAt} from '#web/fields'
-import {lawOf, ownProvince} from '../law.ts'
+import {answerDeadline, ownProvince} from '../law.ts'
 import type {Answer, Letter} from './request.fields.ts'
 import {answerPaper} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
 import {hasCopy, requestSubject} from './request.ts'
 
-const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) =>
-  addDays(receivedOn, (await lawOf(deps, db))('answerDays', receivedOn))
+const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) => (await answerDeadline(deps, db))(receivedOn)
 
 const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
   requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn), state: 'waiting'})
