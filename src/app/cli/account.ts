@@ -1,8 +1,15 @@
-import {z} from 'zod'
 import {type Role, roles, transact} from '#core'
 import {unitNamed} from '#modules/personnel'
-import {accountIdOf, grantRole, linkFor, makeAccount, newAccount, resetFactor, scopeKindOf} from '#services/accounts'
-import {readForm, requiredText} from '#web/fields'
+import {
+  accountIdOf,
+  grantRole,
+  linkFor,
+  makeAccount,
+  newAccountFields,
+  resetFactor,
+  scopeKindOf,
+} from '#services/accounts'
+import {field, parseFields} from '#web'
 import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
 
 export const account: Command = {
@@ -22,7 +29,7 @@ export const account: Command = {
 /** Creates an account and prints its one-time link, which is stored nowhere. */
 function add(args: string[]): Promise<Exit> {
   const {positionals, values} = readArgs(args, {called: {type: 'string'}, lang: {type: 'string'}})
-  const input = readForm(newAccount, {
+  const input = parseFields(newAccountFields, {
     accountName: positionals[0] ?? '',
     name: values.called ?? '',
     lang: values.lang ?? 'th',
@@ -71,7 +78,7 @@ function reset(args: string[]): Promise<Exit> {
   const {positionals, values} = readArgs(args, {why: {type: 'string'}})
   const [name] = positionals
   if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
-  const {why} = readForm(z.object({why: requiredText(2000)}), {why: values.why ?? ''})
+  const {why} = parseFields({why: field.text(2000)}, {why: values.why ?? ''})
   return withDeps<Exit>(async (deps, caller) => {
     const accountId = await accountIdOf(deps.db, name)
     if (!accountId) throw new WrongUse('noAccount', {name})

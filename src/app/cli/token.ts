@@ -1,7 +1,7 @@
 import {transact} from '#core'
 import {accountIdOf} from '#services/accounts'
-import {areasOf, makeToken, tokenInput, usualLastDay} from '#services/api'
-import {readForm} from '#web/fields'
+import {areasOf, makeToken, tokenFields, usualLastDay} from '#services/api'
+import {parseFields} from '#web'
 import {modules} from '../modules.ts'
 import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse, withDeps} from './command.ts'
 
@@ -23,7 +23,7 @@ export const token: Command = {
       const accountId = await accountIdOf(deps.db, account)
       const today = deps.clock.today()
       if (!accountId) throw new WrongUse('noAccount', {name: account})
-      const input = readForm(tokenInput(known, today), {...params, lastDay: until ?? usualLastDay(today)})
+      const input = parseFields(tokenFields(known, today), {...params, lastDay: until ?? usualLastDay(today)})
       const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, input))
       tell(t('token.ownerIsTold', {account}))
       answer(values.json, {token: secret, id, account, ...input}, () => [secret])

@@ -1,9 +1,8 @@
 import type {Deps} from '#core'
-import {type Ctx, type Done, type FormState, formModel, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, translatorFor, wantsJson} from '#web'
+import {passwordFields} from './account.fields.ts'
 import {tokenPattern} from './account-link.ts'
-import {inLanguage, passwordFields, refusedNotice, sent} from './form-page.ts'
-import {newPasswordForm, passwordProblems} from './new-password.ts'
+import {inLanguage, newPasswordProblems, publicFormView} from './form-page.ts'
 import {linkGone, setPasswordByLink, usableLink} from './password.actions.ts'
 import {browserOf, giveSession} from './session-cookie.ts'
 
@@ -12,47 +11,29 @@ import {browserOf, giveSession} from './session-cookie.ts'
  * before its owner does.
  */
 export function accountLinkRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'identity.link', load: (ctx) => linkOf(ctx, deps)})('password', {
     path: '/links/:token',
-    show: async (ctx, formState) => {
-      const link = await usableLink(deps, tokenOf(ctx))
-      if (ctx.query.lang === undefined) ctx.state.lang = link.lang
-      show(ctx, deps, 'accounts/account-link/form', linkPage(ctx, link, formState), formState.status)
+    fields: passwordFields('first'),
+    view: 'accounts/account-link/form',
+    model({accountName, name, expiresAt}, shown, ctx) {
+      const t = translatorFor(ctx)
+      const action = inLanguage(ctx, ctx.path)
+      return {...publicFormView(t('identity.link.title'), shown, t), accountName, name, expiresAt, action}
     },
-    submit: (ctx) => submitPassword(ctx, deps),
+    check: (_, {accountName}, ctx) => newPasswordProblems(ctx, accountName),
+    async handle(_, {password}, {ctx, param}) {
+      const signed = await setPasswordByLink(deps, ctx.state.caller, param('token'), password, browserOf(ctx))
+      giveSession(ctx, deps.config, signed)
+    },
+    flash: 'identity.password.set',
   })
 }
 
-function tokenOf(ctx: Ctx): string {
+/** The form is in its owner's language; a program that sends it is answered in its own. */
+async function linkOf(ctx: Ctx, deps: Deps) {
   const {token = ''} = ctx.params
   if (!tokenPattern.test(token)) throw linkGone()
-  return token
-}
-
-async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
-  const token = tokenOf(ctx)
-  const {accountName} = await usableLink(deps, token)
-  const typed = {password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}
-  const {password} = readForm(newPasswordForm, ctx.state.body, passwordProblems(typed, accountName))
-  const signed = await setPasswordByLink(deps, ctx.state.caller, token, password, browserOf(ctx))
-  giveSession(ctx, deps.config, signed)
-  return {location: '/', flash: {key: 'identity.password.set'}}
-}
-
-function linkPage(
-  ctx: Ctx,
-  {accountName, name, expiresAt}: Awaited<ReturnType<typeof usableLink>>,
-  formState: FormState,
-) {
-  const t = translatorFor(ctx)
-  return {
-    title: t('identity.link.title'),
-    crumbs: [],
-    accountName,
-    name,
-    expiresAt,
-    form: formModel({fields: passwordFields('first'), submission: null}, {}, formState.problems, t),
-    action: inLanguage(ctx, ctx.path),
-    refused: refusedNotice(formState, t),
-  }
+  const link = await usableLink(deps, token)
+  if (ctx.query.lang === undefined && !(ctx.method === 'POST' && wantsJson(ctx))) ctx.state.lang = link.lang
+  return link
 }

@@ -13,6 +13,11 @@ import {sessionsOf} from './session.store.ts'
 
 export const accountsCrumb = (t: Translate) => ({label: t('identity.account.many'), href: '/accounts'})
 
+export const accountCrumbs = ({id, name}: {id: string; name: string}, t: Translate) => [
+  accountsCrumb(t),
+  {label: name, href: `/accounts/${id}`},
+]
+
 export const stateOf = ({closedAt, lastSignInAt}: Pick<Account, 'closedAt' | 'lastSignInAt'>, t: Translate) => {
   if (closedAt !== null) return {label: t('identity.account.state.closed'), tone: 'neutral'}
   if (lastSignInAt === null) return {label: t('identity.account.state.unused'), tone: 'info'}

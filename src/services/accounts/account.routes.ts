@@ -1,16 +1,17 @@
-import type {z} from 'zod'
-import {type Action, can, type Deps, type Tx, transact} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
-import {accountPage} from './account.page.ts'
+import {nameField, newAccountFields, reasonField, requiredVersion} from './account.fields.ts'
+import {accountCrumbs, accountPage, accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
-import {accountChange, accountClosure, accountReopening, accountSearch, accountTie, newAccount} from './account.ts'
-import {closurePage, newAccountPage, personPage, renamePage} from './account-form.page.ts'
+import {accountSearch} from './account.ts'
 import {linkFor, type MadeLink} from './account-link.actions.ts'
 import {madeLinkPage} from './account-link.page.ts'
 import {accountsPage} from './account-list.page.ts'
+import {formView, refusedNotice} from './form-page.ts'
+import {personPage} from './person.page.ts'
+import {personById} from './person.store.ts'
 
 /** The administrator's pages of accounts. */
 export function accountRoutes(router: Routes, deps: Deps): void {
@@ -19,14 +20,27 @@ export function accountRoutes(router: Routes, deps: Deps): void {
     const search = accountSearch.parse({...ctx.query})
     show(ctx as Ctx, deps, 'accounts/account/index', await accountsPage(ctx as Ctx, deps, search))
   })
-  formRoute(router, {
+  const official = async (id: unknown) => (typeof id === 'string' && id !== '' ? personById(deps.db, id) : null)
+  formGroup(router, deps, {messages: 'identity.account', load: administers})('new', {
     path: '/accounts/new',
-    action: '/accounts',
-    show: async (ctx, formState) => {
-      administers(ctx)
-      show(ctx, deps, 'accounts/account/form', await newAccountPage(ctx, deps, formState), formState.status)
+    postTo: '/accounts',
+    fields: newAccountFields,
+    values: async (_, ctx) => ({lang: 'th', name: (await official(ctx.query.official))?.name}),
+    view: 'accounts/account/form',
+    async model(_, shown, ctx) {
+      const t = translatorFor(ctx)
+      return {
+        ...formView(t('identity.account.new'), [accountsCrumb(t)], shown, t),
+        person: await official(shown.state.values ? shown.state.values.officialId : ctx.query.official),
+        submit: t('identity.account.newSubmit'),
+      }
     },
-    submit: (ctx) => submitNew(ctx, deps),
+    async run(tx, _, input) {
+      const id = await makeAccount(tx, input)
+      return {id, made: await linkFor(tx, id)}
+    },
+    redirect: ({id}) => `/accounts/${id}`,
+    respond: (link, _, ctx) => showLink(ctx, deps, link, 201),
   })
   router.get('/accounts/:id', async (ctx) => {
     if (isOwn(ctx as Ctx)) return ctx.redirect('/account')
@@ -35,44 +49,66 @@ export function accountRoutes(router: Routes, deps: Deps): void {
     show(ctx as Ctx, deps, 'accounts/account/show', await accountPage(ctx as Ctx, deps, account))
   })
   changeRoutes(router, deps)
-  stateRoutes(router, deps)
 }
 
 function changeRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'identity.account',
+    flashOf: (name) => `identity.account.said.${name}`,
+    load: (ctx) => accountOf(ctx, deps),
+    back: ({id}) => `/accounts/${id}`,
+  })
+  form('renamed', {
     path: '/accounts/:id/edit',
-    action: '/accounts/:id',
-    show: async (ctx, formState) => {
-      const account = await accountOf(ctx, deps, 'change')
-      show(ctx, deps, 'accounts/account/edit', renamePage(ctx, account, formState), formState.status)
+    postTo: '/accounts/:id',
+    load: (ctx) => accountOf(ctx, deps, 'change'),
+    fields: {name: nameField(), version: requiredVersion},
+    values: (account) => account,
+    version: ({version}) => version,
+    view: 'accounts/account/edit',
+    model(account, shown, ctx) {
+      const t = translatorFor(ctx)
+      const theirs = {text: t('identity.account.theirs', {name: account.name}), href: null}
+      return {
+        ...formView(t('identity.account.rename'), accountCrumbs(account, t), shown, t),
+        action: `/accounts/${account.id}`,
+        back: `/accounts/${account.id}`,
+        submit: t('form.save'),
+        refused: refusedNotice(shown.state, t, [theirs]),
+      }
     },
-    submit: (ctx) => act(ctx, deps, accountChange, renameAccount, 'identity.account.said.renamed'),
+    run: (tx, {id}, input) => renameAccount(tx, id, input),
   })
-  formRoute(router, {
+  form('tied', {
     path: '/accounts/:id/person',
-    show: async (ctx, formState) => {
-      const account = await accountOf(ctx, deps, 'tie')
-      show(ctx, deps, 'accounts/account/person', await personPage(ctx, deps, account, formState), formState.status)
-    },
-    submit: (ctx) => act(ctx, deps, accountTie, tieAccount, 'identity.account.said.tied'),
+    load: (ctx) => accountOf(ctx, deps, 'tie'),
+    fields: {officialId: newAccountFields.officialId},
+    view: 'accounts/account/person',
+    model: (account, {state}, ctx) => personPage(ctx, deps, account, state),
+    run: (tx, {id}, input) => tieAccount(tx, id, input),
   })
-}
-
-function stateRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  form('closed', {
     path: '/accounts/:id/closure',
-    show: async (ctx, formState) => {
-      const account = await accountOf(ctx, deps, 'close')
-      show(ctx, deps, 'accounts/account/closure', closurePage(ctx, account, formState), formState.status)
+    load: (ctx) => accountOf(ctx, deps, 'close'),
+    fields: {reason: reasonField},
+    view: 'accounts/account/closure',
+    model(account, shown, ctx) {
+      const t = translatorFor(ctx)
+      return {
+        ...formView(t('identity.account.close'), accountCrumbs(account, t), shown, t),
+        what: t('identity.account.closeWhat', {name: account.name}),
+        action: `/accounts/${account.id}/closure`,
+        back: `/accounts/${account.id}`,
+        submit: t('identity.account.closeSubmit'),
+      }
     },
-    submit: (ctx) => act(ctx, deps, accountClosure, closeAccount, 'identity.account.said.closed'),
+    run: (tx, {id}, input) => closeAccount(tx, id, input),
   })
-  actionRoute(router, '/accounts/:id/reopening', (ctx) =>
-    act(ctx, deps, accountReopening, reopenAccount, 'identity.account.said.reopened'),
-  )
-  actionRoute(router, '/accounts/:id/links', async (ctx) => {
-    const id = idOf(ctx)
-    return linkMade(ctx, deps, 200, async (tx) => ({id, made: await linkFor(tx, id)}))
+  form('reopened', {postTo: '/accounts/:id/reopening', run: (tx, {id}) => reopenAccount(tx, id)})
+  form('link', {
+    postTo: '/accounts/:id/links',
+    run: (tx, {id}) => linkFor(tx, id),
+    respond: (made, {id}, ctx) => showLink(ctx, deps, {id, made}, 200),
   })
 }
 
@@ -86,13 +122,12 @@ function administers(ctx: Ctx): void {
 /** Links in the trail lead people to their own accounts, which they may open although they administer none. */
 const isOwn = (ctx: Ctx): boolean => !mayAdminister(ctx) && ctx.params.id === ctx.state.account?.id
 
-function idOf(ctx: Ctx): string {
-  const {id = ''} = ctx.params
+export function idOf({params: {id = ''}}: Ctx): string {
   if (!idPattern.test(id)) throw notFound()
   return id
 }
 
-async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
+export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
   const {ability} = ctx.state.caller
   const account = await visibleAccount(deps.db, ability, idOf(ctx))
   if (!account) throw notFound()
@@ -100,43 +135,7 @@ async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read
   return account
 }
 
-/** Reads the form, applies `action` to the account named in the path, and returns to its page. */
-async function act<S extends z.ZodType>(
-  ctx: Ctx,
-  deps: Deps,
-  schema: S,
-  action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
-  flashKey: string,
-): Promise<Done> {
-  const id = idOf(ctx)
-  const input = readForm(schema, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await action(tx, id, input)
-    return `/accounts/${id}`
-  })
-  return {location, flash: {key: flashKey}}
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<null> {
-  const input = readForm(newAccount, ctx.state.body)
-  return linkMade(ctx, deps, 201, async (tx) => {
-    const id = await makeAccount(tx, input)
-    return {id, made: await linkFor(tx, id)}
-  })
-}
-
-/** Makes a link and answers with the only page that ever shows it. Submitted again, the form leads to the account. */
-async function linkMade(
-  ctx: Ctx,
-  deps: Deps,
-  status: number,
-  make: (tx: Tx) => Promise<{id: string; made: MadeLink}>,
-): Promise<null> {
-  let shown: {id: string; made: MadeLink} | null = null
-  await transact(deps, callerOf(ctx), async (tx) => {
-    shown = await make(tx)
-    return `/accounts/${shown.id}`
-  })
-  if (shown) show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, shown), status)
-  return null
+/** The only page that ever shows a link. Submitted again, the form leads to the account. */
+async function showLink(ctx: Ctx, deps: Deps, link: {id: string; made: MadeLink}, status: number): Promise<void> {
+  show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, link), status)
 }

@@ -1,10 +1,9 @@
 import {canSome, type Deps} from '#core'
 import {newId, notFound} from '#lib'
-import {type Ctx, type FieldDefinition, type FormState, formModel, translatorFor} from '#web'
+import {type Ctx, formModel, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {linksToConfirm} from './account-link.store.ts'
 import {linkState} from './account-link.ts'
-import {refusedNotice} from './form-page.ts'
 import {resetPath} from './mfa/mfa.ts'
 import {resetsToConfirm} from './mfa/reset.store.ts'
 import {personById} from './person.store.ts'
@@ -99,31 +98,5 @@ export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
     },
     refuse: `/accounts/links/${link.id}/refusal`,
     can: {confirm: waits},
-  }
-}
-
-/** The form for refusing a new password, with its reason. */
-export function linkReasonPage(ctx: Ctx, link: AccountLinkTable, formState: FormState) {
-  const t = translatorFor(ctx)
-  const title = t('identity.link.refusal.title')
-  const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
-  return {
-    title,
-    crumbs: [
-      {label: t('identity.link.reset'), href: `/accounts/links/${link.id}`},
-      {label: title, href: null},
-    ],
-    lead: null,
-    follows: t('identity.link.refusal.follows'),
-    action: `/accounts/links/${link.id}/refusal`,
-    back: `/accounts/links/${link.id}`,
-    submit: t('identity.link.refusal.submit'),
-    form: formModel(
-      {fields: [reason], submission: newId(), version: link.version},
-      formState.values ?? {},
-      formState.problems,
-      t,
-    ),
-    refused: refusedNotice(formState, t),
   }
 }

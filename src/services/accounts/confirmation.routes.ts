@@ -1,12 +1,13 @@
-import type {z} from 'zod'
-import {can, canSome, type Deps, type Tx, transact} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
+import {can, canSome, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {reasonField, requiredVersion} from './account.fields.ts'
+import {idOf} from './account.routes.ts'
 import {confirmLink, refuseLink} from './account-link.actions.ts'
 import {visibleLink} from './account-link.store.ts'
-import {confirmationsPage, linkPage, linkReasonPage} from './confirmation.page.ts'
-import {grantDecision, grantRefusal} from './role-grant.ts'
+import {confirmationsPage, linkPage} from './confirmation.page.ts'
+import {formView} from './form-page.ts'
+import type {AccountLinkTable} from './tables.ts'
 
 const waiting = '/accounts/confirmations'
 
@@ -19,50 +20,53 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
     show(ctx as Ctx, deps, 'accounts/confirmation/index', await confirmationsPage(ctx as Ctx, deps))
   })
-  router.get('/accounts/links/:id', async (ctx) => {
-    const page = await linkPage(ctx as Ctx, deps, await linkOf(ctx as Ctx, deps))
-    show(ctx as Ctx, deps, 'accounts/account-link/show', page)
+  router.get('/accounts/links/:id', async (context) => {
+    const ctx = context as Ctx
+    const link = await linkOf(ctx, deps)
+    requireConfirm(ctx, link)
+    show(ctx, deps, 'accounts/account-link/show', await linkPage(ctx, deps, link))
   })
-  actionRoute(router, '/accounts/links/:id/confirmation', (ctx) =>
-    decide(ctx, deps, grantDecision, confirmLink, 'confirmed'),
-  )
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'identity.link',
+    flashOf: (name) => `identity.link.said.${name}`,
+    load: (ctx) => linkOf(ctx, deps),
+    back: () => waiting,
+  })
+  form('confirmed', {
+    postTo: '/accounts/links/:id/confirmation',
+    fields: {version: requiredVersion},
+    run: (tx, {id}, input) => confirmLink(tx, id, input),
+  })
+  form('refused', {
     path: '/accounts/links/:id/refusal',
-    show: async (ctx, formState) =>
-      show(
-        ctx,
-        deps,
-        'accounts/role-grant/reason',
-        linkReasonPage(ctx, await linkOf(ctx, deps), formState),
-        formState.status,
-      ),
-    submit: (ctx) => decide(ctx, deps, grantRefusal, refuseLink, 'refused'),
+    fields: {reason: reasonField, version: requiredVersion},
+    version: ({version}) => version,
+    view: 'accounts/role-grant/reason',
+    model(link, shown, ctx) {
+      // not in `load`: the permission ends with the decision, and a late POST must learn that it is late
+      requireConfirm(ctx, link)
+      const t = translatorFor(ctx)
+      const back = `/accounts/links/${link.id}`
+      return {
+        ...formView(t('identity.link.refusal.title'), [{label: t('identity.link.reset'), href: back}], shown, t),
+        lead: null,
+        follows: t('identity.link.refusal.follows'),
+        action: `${back}/refusal`,
+        back,
+        submit: t('identity.link.refusal.submit'),
+      }
+    },
+    run: (tx, {id}, input) => refuseLink(tx, id, input),
   })
 }
 
-/** The link named in the path, for those who may confirm it. Whoever made it has seen it already. */
 async function linkOf(ctx: Ctx, deps: Deps) {
-  const {id = ''} = ctx.params
-  const {ability} = ctx.state.caller
-  const link = idPattern.test(id) ? await visibleLink(deps.db, ability, id) : undefined
+  const link = await visibleLink(deps.db, ctx.state.caller.ability, idOf(ctx))
   if (!link) throw notFound()
-  if (!can(ability, 'confirm', 'AccountLink', link)) throw forbidden()
   return link
 }
 
-async function decide<S extends z.ZodType>(
-  ctx: Ctx,
-  deps: Deps,
-  schema: S,
-  action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
-  flashKey: 'confirmed' | 'refused',
-): Promise<Done> {
-  const id = ctx.params.id ?? ''
-  if (!idPattern.test(id)) throw notFound()
-  const input = readForm(schema, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await action(tx, id, input)
-    return waiting
-  })
-  return {location, flash: {key: `identity.link.said.${flashKey}`}}
+/** A link is shown only to those who may confirm it. Whoever made it has seen it already. */
+function requireConfirm(ctx: Ctx, link: AccountLinkTable): void {
+  if (!can(ctx.state.caller.ability, 'confirm', 'AccountLink', link)) throw forbidden()
 }

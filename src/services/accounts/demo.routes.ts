@@ -1,6 +1,6 @@
 import {type Deps, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {actionRoute, type Ctx, type Routes} from '#web'
+import {type Ctx, formGroup, type Routes} from '#web'
 import {accountToSignIn} from './account.store.ts'
 import {demoAccounts} from './demo.store.ts'
 import {browserOf, giveSession} from './session-cookie.ts'
@@ -15,9 +15,11 @@ export function demoRoutes(router: Routes, deps: Deps): void {
   router.get('/demo/people', async (ctx) => {
     ctx.body = await people(deps)
   })
-  actionRoute(router, '/demo/sign-in', async (ctx) => {
-    await signInAs(ctx, deps, String(ctx.state.body.account ?? ''))
-    return {location: localPath(ctx.state.body.to)}
+  formGroup(router, deps, {messages: 'identity.signIn'})('demo', {
+    postTo: '/demo/sign-in',
+    handle: (_record, _input, {ctx}) => signInAs(ctx, deps, String(ctx.state.body.account ?? '')),
+    redirect: (_result, _record, ctx) => localPath(ctx.state.body.to),
+    flash: null,
   })
 }
 

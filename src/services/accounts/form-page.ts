@@ -1,27 +1,12 @@
 // Helpers shared by the account forms.
 
 import type {Translate} from '#core'
-import type {Ctx, FieldDefinition, FormState} from '#web'
+import type {Problem} from '#lib'
+import type {Crumb, Ctx, FormModel, FormState, ShownForm} from '#web'
+import {passwordProblems} from './new-password.ts'
 
 /** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
 export const inLanguage = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
-
-const newPassword = {kind: 'password', autocomplete: 'new-password'} as const
-
-/** The two fields that set a password: the first one of an account, or another. */
-export const passwordFields = (which: 'first' | 'another'): FieldDefinition[] => [
-  {
-    name: 'password',
-    label: which === 'first' ? 'identity.password.one' : 'identity.password.new',
-    help: 'identity.password.help',
-    ...newPassword,
-  },
-  {
-    name: 'passwordAgain',
-    label: which === 'first' ? 'identity.password.oneAgain' : 'identity.password.again',
-    ...newPassword,
-  },
-]
 
 /** The text sent in a field. */
 export const sent = (ctx: Ctx, name: string): string => {
@@ -29,9 +14,33 @@ export const sent = (ctx: Ctx, name: string): string => {
   return typeof value === 'string' ? value : ''
 }
 
+/** Compares the passwords as they were sent, so that a difference is reported even if one of them is too short. */
+export const newPasswordProblems = (ctx: Ctx, accountName: string): Problem[] =>
+  passwordProblems({password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}, accountName)
+
 /** Why the form was refused, as a notice above it. */
 export const refusedNotice = (
   {refused}: Pick<FormState, 'refused'>,
   t: Translate,
   more: {text: string; href: null}[] = [],
 ) => (refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: more} : null)
+
+/** A refused form comes back with what was typed, but never with a password. */
+function withoutPasswords(form: FormModel): FormModel {
+  const list = form.list.map((each) => (each.kind === 'password' ? {...each, value: '', checked: false} : each))
+  return {...form, list, fields: Object.fromEntries(list.map((each) => [each.name, each]))}
+}
+
+/** What the templates of these forms share. */
+export const formView = (title: string, above: Crumb[], {form, state}: ShownForm, t: Translate) => ({
+  title,
+  crumbs: [...above, {label: title, href: null}],
+  form: withoutPasswords(form),
+  refused: refusedNotice(state, t),
+})
+
+/** The same for a signed-out visitor, whose form has no submission id. */
+export function publicFormView(title: string, shown: ShownForm, t: Translate) {
+  const view = formView(title, [], shown, t)
+  return {...view, crumbs: [], form: {...view.form, submission: null}}
+}

@@ -15,6 +15,7 @@ import {signInRoutes} from './sign-in.routes.ts'
 import {undonePanels, undoneTiles} from './undone.ts'
 
 export {makeAccount} from './account.actions.ts'
+export {newAccountFields} from './account.fields.ts'
 export {
   accountById,
   accountIdOf,
@@ -23,13 +24,12 @@ export {
   invalidateAbility,
   officialsWithAccount,
 } from './account.store.ts'
-export {newAccount} from './account.ts'
 export {actorNamed, actorOfAccount, actorOn} from './account-actor.ts'
 export {linkFor} from './account-link.actions.ts'
 export {publicUrl} from './account-link.page.ts'
 export {firstRunCode} from './first-run-code.ts'
 export {forgetOld} from './forget.ts'
-export {inLanguage, refusedNotice} from './form-page.ts'
+export {inLanguage, publicFormView, refusedNotice} from './form-page.ts'
 export {accountsWithResetAccess} from './hands.ts'
 export {agencyList, mandatesBegun, matterList, standIns} from './mandate.store.ts'
 export type {MandateTable} from './mandate.tables.ts'

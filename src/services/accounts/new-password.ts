@@ -15,14 +15,10 @@ const leftOver = {characters: 8, different: 5}
 /** A password exactly as typed: never trimmed or cleaned. */
 export const typedPassword = z.string('form.required').min(1, 'form.required').max(longest, 'form.tooLong')
 
-/** The two fields of every form that sets a password. */
-export const newPasswordFields = {
-  password: typedPassword.refine((text) => [...text].length >= shortest, {
-    error: 'identity.password.tooShort',
-    params: {min: shortest},
-  }),
-  passwordAgain: typedPassword,
-}
+export const newPassword = typedPassword.refine((text) => [...text].length >= shortest, {
+  error: 'identity.password.tooShort',
+  params: {min: shortest},
+})
 
 /** What is wrong with a new password of this account, at its field. */
 export function passwordProblems(
@@ -42,7 +38,3 @@ function guessable(password: string, accountName: string): boolean {
   const rest = [...(name ? lower.replaceAll(name, '') : lower).replace(obvious, '')]
   return rest.length < leftOver.characters || new Set(rest).size < leftOver.different
 }
-
-export const newPasswordForm = z.object(newPasswordFields)
-
-export const passwordChange = newPasswordForm.extend({oldPassword: typedPassword})

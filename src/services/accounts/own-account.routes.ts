@@ -1,26 +1,24 @@
 import {type Deps, langs, transact} from '#core'
 import {newId, notFound} from '#lib'
 import {
-  actionRoute,
   type Ctx,
   callerOf,
-  type Done,
-  type FormState,
+  field,
+  formGroup,
   formModel,
-  formRoute,
   keepLang,
+  optionsOf,
   panelsOf,
   type Routes,
   type SignedIn,
   show,
   translatorFor,
 } from '#web'
-import {readForm} from '#web/fields'
 import {chooseLanguage} from './account.actions.ts'
+import {newAccountFields, passwordFields} from './account.fields.ts'
 import {accountById} from './account.store.ts'
-import {ownSettings} from './account.ts'
-import {passwordFields, refusedNotice, sent} from './form-page.ts'
-import {passwordChange, passwordProblems} from './new-password.ts'
+import {formView, newPasswordProblems} from './form-page.ts'
+import {typedPassword} from './new-password.ts'
 import {changePassword} from './password.actions.ts'
 import {personById} from './person.store.ts'
 import {grantRows} from './role-grant.page.ts'
@@ -33,12 +31,44 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
   router.get('/account', async (ctx) => {
     show(ctx as Ctx, deps, 'accounts/own-account/show', await ownPage(ctx as Ctx, deps))
   })
-  actionRoute(router, '/account', (ctx) => submitSettings(ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {messages: 'identity.account', load: ownerOf, back: () => '/account'})
+  form('language', {
+    postTo: '/account',
+    fields: {lang: newAccountFields.lang},
+    async handle({id}, {lang}, {ctx}) {
+      await transact(deps, callerOf(ctx), (tx) => chooseLanguage(tx, id, lang).then(() => '/account'))
+      ctx.state.lang = lang
+      keepLang(ctx, null)
+    },
+    flash: 'identity.account.languageKept',
+  })
+  form('password', {
     path: '/account/password',
-    show: async (ctx, formState) =>
-      show(ctx, deps, 'accounts/own-account/password', await passwordPage(ctx, deps, formState), formState.status),
-    submit: (ctx) => withRetryAfter(ctx, () => submitPassword(ctx, deps)),
+    load: async (ctx) => ({...ownerOf(ctx), accountName: (await ownAccount(ctx, deps)).accountName}),
+    fields: {
+      oldPassword: field.custom(
+        {kind: 'password', label: 'identity.password.old', autocomplete: 'current-password'},
+        typedPassword,
+      ),
+      ...passwordFields('another'),
+    },
+    view: 'accounts/own-account/password',
+    model({accountName}, shown, ctx) {
+      const t = translatorFor(ctx)
+      const title = t('identity.password.change')
+      return {
+        ...formView(title, [{label: t('layout.account'), href: '/account'}], shown, t),
+        accountName,
+        submit: title,
+      }
+    },
+    check: (_, {accountName}, ctx) => newPasswordProblems(ctx, accountName),
+    async handle({id: accountId, sessionId}, {oldPassword, password}, {ctx}) {
+      const change = {accountId, sessionId, oldPassword, password}
+      const marks = await withRetryAfter(ctx, () => changePassword(deps, callerOf(ctx), change, browserOf(ctx).marks))
+      giveMarks(ctx, deps.config, marks)
+    },
+    flash: 'identity.password.changed',
   })
 }
 
@@ -60,22 +90,9 @@ async function ownPage(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
   const grants = await visibleGrantsOf(deps.db, ability, account.id)
-  const language = formModel(
-    {
-      fields: [
-        {
-          name: 'lang',
-          kind: 'radios',
-          label: 'identity.account.lang',
-          options: langs.map((lang) => ({value: lang, label: t(`layout.language.${lang}`)})),
-        },
-      ],
-      submission: newId(),
-    },
-    {lang: account.lang},
-    [],
-    t,
-  )
+  const options = optionsOf(langs, 'layout.language', t)
+  const fields = [{name: 'lang', kind: 'radios', label: 'identity.account.lang', options}] as const
+  const language = formModel({fields, submission: newId()}, {lang: account.lang}, [], t)
   return {
     title: t('layout.account'),
     crumbs: [{label: t('layout.account'), href: null}],
@@ -89,49 +106,5 @@ async function ownPage(ctx: Ctx, deps: Deps) {
     language,
     submit: t('form.save'),
     cancel: null,
-  }
-}
-
-async function submitSettings(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {lang} = readForm(ownSettings, ctx.state.body)
-  const {id} = ownerOf(ctx)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await chooseLanguage(tx, id, lang)
-    return '/account'
-  })
-  ctx.state.lang = lang
-  keepLang(ctx, null)
-  return {location, flash: {key: 'identity.account.languageKept'}}
-}
-
-async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {accountName} = await ownAccount(ctx, deps)
-  const typed = {password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}
-  const {oldPassword, password} = readForm(passwordChange, ctx.state.body, passwordProblems(typed, accountName))
-  const {id: accountId, sessionId} = ownerOf(ctx)
-  const change = {accountId, sessionId, oldPassword, password}
-  giveMarks(ctx, deps.config, await changePassword(deps, callerOf(ctx), change, browserOf(ctx).marks))
-  return {location: '/account', flash: {key: 'identity.password.changed'}}
-}
-
-async function passwordPage(ctx: Ctx, deps: Deps, formState: FormState) {
-  const t = translatorFor(ctx)
-  const {accountName} = await ownAccount(ctx, deps)
-  const old = {
-    name: 'oldPassword',
-    kind: 'password',
-    label: 'identity.password.old',
-    autocomplete: 'current-password',
-  } as const
-  return {
-    title: t('identity.password.change'),
-    crumbs: [
-      {label: t('layout.account'), href: '/account'},
-      {label: t('identity.password.change'), href: null},
-    ],
-    accountName,
-    submit: t('identity.password.change'),
-    form: formModel({fields: [old, ...passwordFields('another')], submission: newId()}, {}, formState.problems, t),
-    refused: refusedNotice(formState, t),
   }
 }

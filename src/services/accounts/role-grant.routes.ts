@@ -1,106 +1,140 @@
-import type {z} from 'zod'
-import {type Action, can, type Deps, type Tx, transact} from '#core'
-import {forbidden, idPattern, invalid, notFound} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
-import {readForm} from '#web/fields'
-import {visibleAccount} from './account.store.ts'
-import {openUnits} from './person.store.ts'
+import {type Action, can, type Deps, type Translate} from '#core'
+import {forbidden, invalid, notFound} from '#lib'
+import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor} from '#web'
+import {optionalText} from '#web/fields'
+import {reasonField, requiredVersion} from './account.fields.ts'
+import {accountCrumbs} from './account.page.ts'
+import {accountOf, idOf} from './account.routes.ts'
+import type {Account} from './account.store.ts'
+import {formView} from './form-page.ts'
+import {openUnits, personById} from './person.store.ts'
 import {confirmGrant, grantRole, refuseGrant, revokeGrant} from './role-grant.actions.ts'
-import {grantPage} from './role-grant.page.ts'
-import {visibleGrant} from './role-grant.store.ts'
-import {grantDecision, grantProblems, grantRefusal, newGrant, scopeKindOf} from './role-grant.ts'
-import {newGrantPage, reasonPage} from './role-grant-form.page.ts'
+import {grantPage, grantRows} from './role-grant.page.ts'
+import {visibleGrant, visibleGrantsOf} from './role-grant.store.ts'
+import {grantedRoles, grantProblems, isPowerful, scopeKindOf} from './role-grant.ts'
+import type {RoleGrantTable} from './tables.ts'
+
+const roleOptions = (t: Translate) =>
+  grantedRoles.map((role) => ({
+    value: role,
+    label: t(isPowerful(role) ? 'identity.grant.powerfulRole' : 'identity.grant.plainRole', {role: t(`role.${role}`)}),
+  }))
+
+const grantFields = {
+  role: field.select(grantedRoles, 'role', {
+    label: 'identity.grant.role',
+    help: 'identity.grant.roleHelp',
+    options: roleOptions,
+  }),
+  unitId: field.custom({kind: 'select', label: 'identity.grant.unit'}, optionalText(26)),
+  fromDay: field.date({label: 'identity.grant.fromDay'}),
+  toDay: field.date({label: 'identity.grant.toDay', help: 'identity.grant.toDayHelp', optional: true}),
+  reason: field.textarea(2000, {label: 'identity.grant.reason', help: 'identity.grant.reasonHelp', rows: 3}),
+}
 
 /** The pages for granting a role, and for deciding about a grant. */
 export function roleGrantRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'identity.grant'})('new', {
     path: '/accounts/:id/grants/new',
-    action: '/accounts/:id/grants',
-    show: async (ctx, formState) => {
-      const page = await newGrantPage(ctx, deps, await grantee(ctx, deps), formState)
-      show(ctx, deps, 'accounts/role-grant/form', page, formState.status)
+    postTo: '/accounts/:id/grants',
+    load: (ctx) => grantee(ctx, deps),
+    fields: grantFields,
+    async widgets() {
+      const options = (await openUnits(deps.db, deps.clock.today())).map(({id, name}) => ({value: id, label: name}))
+      return {unitId: {options, help: options.length > 0 ? 'identity.grant.unitHelp' : 'identity.grant.noUnits'}}
     },
-    submit: (ctx) => submitGrant(ctx, deps),
+    values: () => ({fromDay: deps.clock.today()}),
+    view: 'accounts/role-grant/form',
+    model: (account, shown, ctx) => newGrantPage(ctx, deps, account, shown),
+    async run(tx, {id}, input) {
+      const unitIds = (await openUnits(tx.db, tx.today)).map((unit) => unit.id)
+      const problems = grantProblems(input, unitIds)
+      if (problems.length > 0) throw invalid(problems)
+      const {unitId, ...grant} = input
+      const scopeKind = scopeKindOf(grant.role)
+      await grantRole(tx, id, {...grant, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null})
+    },
+    redirect: (_, {id}) => `/accounts/${id}`,
+    flash: (_, {name}) => ({key: 'identity.grant.said.made', values: {name}}),
+    created: true,
   })
   router.get('/accounts/grants/:id', async (ctx) => {
     const page = await grantPage(ctx as Ctx, deps, await grantOf(ctx as Ctx, deps))
     show(ctx as Ctx, deps, 'accounts/role-grant/show', page)
   })
-  actionRoute(router, '/accounts/grants/:id/confirmation', (ctx) =>
-    decide(ctx, deps, grantDecision, confirmGrant, 'confirmed'),
-  )
-  formRoute(router, {
-    path: '/accounts/grants/:id/refusal',
-    show: async (ctx, formState) => {
-      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'confirm'), 'refusal', formState)
-      show(ctx, deps, 'accounts/role-grant/reason', page, formState.status)
-    },
-    submit: (ctx) => decide(ctx, deps, grantRefusal, refuseGrant, 'refused'),
-  })
-  formRoute(router, {
-    path: '/accounts/grants/:id/revocation',
-    show: async (ctx, formState) => {
-      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'revoke'), 'revocation', formState)
-      show(ctx, deps, 'accounts/role-grant/reason', page, formState.status)
-    },
-    submit: (ctx) => decide(ctx, deps, grantRefusal, revokeGrant, 'revoked'),
-  })
-}
 
-function idOf(ctx: Ctx): string {
-  const {id = ''} = ctx.params
-  if (!idPattern.test(id)) throw notFound()
-  return id
+  // Afterwards a second person returns to what else waits for him, the administrator to the account.
+  const form = formGroup(router, deps, {
+    messages: 'identity.grant',
+    flashOf: (name) => `identity.grant.said.${name}`,
+    load: (ctx) => grantOf(ctx, deps),
+    back: () => '/accounts/confirmations',
+  })
+  const withReason = (verb: 'refusal' | 'revocation', action: Action<'RoleGrant'>) => ({
+    path: `/accounts/grants/:id/${verb}`,
+    fields: {reason: reasonField, version: requiredVersion},
+    version: ({version}: RoleGrantTable) => version,
+    view: 'accounts/role-grant/reason',
+    model(grant: RoleGrantTable, shown: ShownForm, ctx: Ctx) {
+      // not in `load`: the permission ends with the decision, and a late POST must learn that it is late
+      if (!can(ctx.state.caller.ability, action, 'RoleGrant', grant)) throw forbidden()
+      return reasonPage(ctx, deps, grant, verb, shown)
+    },
+  })
+  form('confirmed', {
+    postTo: '/accounts/grants/:id/confirmation',
+    fields: {version: requiredVersion},
+    run: (tx, {id}, input) => confirmGrant(tx, id, input),
+  })
+  form('refused', {...withReason('refusal', 'confirm'), run: (tx, {id}, input) => refuseGrant(tx, id, input)})
+  form('revoked', {
+    ...withReason('revocation', 'revoke'),
+    run: (tx, {id}, input) => revokeGrant(tx, id, input),
+    redirect: (_, {accountId}) => `/accounts/${accountId}`,
+  })
 }
 
 async function grantee(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  const account = await visibleAccount(deps.db, ability, idOf(ctx))
-  if (!account) throw notFound()
+  const account = await accountOf(ctx, deps)
   if (account.id === ctx.state.account?.id) throw forbidden('identity.grant.notSelf')
-  if (!can(ability, 'grant', 'RoleGrant', {accountId: account.id})) throw forbidden()
+  if (!can(ctx.state.caller.ability, 'grant', 'RoleGrant', {accountId: account.id})) throw forbidden()
   return account
 }
 
-async function grantOf(ctx: Ctx, deps: Deps, action: Action<'RoleGrant'> = 'read') {
+async function grantOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const grant = await visibleGrant(deps.db, ability, idOf(ctx))
   if (!grant) throw notFound()
-  if (!can(ability, action, 'RoleGrant', grant)) throw forbidden()
+  if (!can(ability, 'read', 'RoleGrant', grant)) throw forbidden()
   return grant
 }
 
-async function submitGrant(ctx: Ctx, deps: Deps): Promise<Done> {
-  const account = await grantee(ctx, deps)
-  const {unitId, ...input} = readForm(newGrant, ctx.state.body)
-  const units = await openUnits(deps.db, deps.clock.today())
-  const problems = grantProblems(
-    {unitId, ...input},
-    units.map((unit) => unit.id),
-  )
-  if (problems.length > 0) throw invalid(problems)
-  const scopeKind = scopeKindOf(input.role)
-  const grant = {...input, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null}
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await grantRole(tx, account.id, grant)
-    return `/accounts/${account.id}`
-  })
-  return {location, flash: {key: 'identity.grant.said.made', values: {name: account.name}}, created: true}
+async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, shown: ShownForm) {
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const grants = await visibleGrantsOf(deps.db, caller.ability, account.id)
+  return {
+    ...formView(t('identity.grant.new'), accountCrumbs(account, t), shown, t),
+    action: `/accounts/${account.id}/grants`,
+    back: `/accounts/${account.id}`,
+    submit: t('identity.grant.submit'),
+    lead: t('identity.grant.newLead', {name: account.name}),
+    person: person ? {name: person.name, unit: person.unit} : null,
+    held: (await grantRows(deps, caller.ability, grants, lang)).filter(({over}) => !over),
+  }
 }
 
-/** Afterwards a second person returns to what else waits for him, the administrator to the account. */
-async function decide<S extends z.ZodType>(
-  ctx: Ctx,
-  deps: Deps,
-  schema: S,
-  action: (tx: Tx, id: string, input: z.output<S>) => Promise<void>,
-  flashKey: 'confirmed' | 'refused' | 'revoked',
-): Promise<Done> {
-  const {accountId, id} = await grantOf(ctx, deps)
-  const input = readForm(schema, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await action(tx, id, input)
-    return flashKey === 'revoked' ? `/accounts/${accountId}` : '/accounts/confirmations'
-  })
-  return {location, flash: {key: `identity.grant.said.${flashKey}`}}
+async function reasonPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable, verb: string, shown: ShownForm) {
+  const t = translatorFor(ctx)
+  const [row] = await grantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
+  const back = `/accounts/grants/${grant.id}`
+  return {
+    ...formView(t(`identity.grant.${verb}.title`), [{label: t('identity.grant.one'), href: back}], shown, t),
+    lead: t('identity.grant.sentence', {role: row?.role ?? '', name: row?.account ?? ''}),
+    follows: t(`identity.grant.${verb}.follows`),
+    action: `${back}/${verb}`,
+    back,
+    submit: t(`identity.grant.${verb}.submit`),
+  }
 }

@@ -1,8 +1,5 @@
-// A role given to an account over a scope for a time. The powerful ones take effect when a second person confirms.
-import {z} from 'zod'
 import {type Role, roles} from '#core'
 import type {Problem} from '#lib'
-import {choice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
 import type {RoleGrantTable} from './tables.ts'
 
 /** No single person can give these roles: each opens records that the administrator must not see. */
@@ -47,14 +44,6 @@ export const grantedRoles = roles.filter((role) => !isOfOneRecord(role))
 /** The administrator's role reaches everywhere, but no department's records; every other role is held over a unit. */
 export const scopeKindOf = (role: Role): 'everywhere' | 'unit' => (role === 'administrator' ? 'everywhere' : 'unit')
 
-export const newGrant = z.object({
-  role: choice(grantedRoles),
-  unitId: optionalText(26),
-  fromDay: thaiDate(),
-  toDay: optionalThaiDate(),
-  reason: requiredText(2000),
-})
-
 export type NewGrant = {
   role: Role
   scopeKind: string
@@ -65,7 +54,10 @@ export type NewGrant = {
 }
 
 /** Problems between the fields of a grant; `unitIds` are the known units. */
-export function grantProblems({role, unitId, fromDay, toDay}: z.output<typeof newGrant>, unitIds: string[]): Problem[] {
+export function grantProblems(
+  {role, unitId, fromDay, toDay}: Pick<NewGrant, 'role' | 'fromDay' | 'toDay'> & {unitId: string | null},
+  unitIds: string[],
+): Problem[] {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   if (scopeKindOf(role) === 'unit' && unitId === null) wrong('unitId', 'identity.grant.unitNeeded')
@@ -73,9 +65,6 @@ export function grantProblems({role, unitId, fromDay, toDay}: z.output<typeof ne
   if (toDay !== null && toDay < fromDay) wrong('toDay', 'identity.grant.endsBeforeItBegins')
   return problems
 }
-
-export const grantDecision = z.object({version: z.coerce.number('form.unreadable').int()})
-export const grantRefusal = grantDecision.extend({reason: requiredText(2000)})
 
 export type GrantState = 'waiting' | 'in-force' | 'coming' | 'ended' | 'revoked' | 'refused'
 

@@ -1,17 +1,6 @@
-import {type Deps, transact} from '#core'
+import type {Deps} from '#core'
 import {type Message, newId} from '#lib'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  confirmButton,
-  type Done,
-  formModel,
-  type Routes,
-  show,
-  translatorFor,
-  wantsJson,
-} from '#web'
+import {type Ctx, confirmButton, done, formGroup, formModel, type Routes, show, translatorFor, wantsJson} from '#web'
 import {deviceOf} from './device.ts'
 import {ownerOf} from './own-account.routes.ts'
 import {endOwnSession, signOutEverywhere} from './session.actions.ts'
@@ -23,30 +12,31 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
   router.get('/account/sessions', async (ctx) => {
     show(ctx as Ctx, deps, 'accounts/session/index', await sessionsPage(ctx as Ctx, deps))
   })
-  actionRoute(router, '/account/sessions/removal', async (ctx) => {
-    const {id} = ownerOf(ctx)
-    await transact(deps, callerOf(ctx), (tx) => signOutEverywhere(tx, id))
-    return leave(ctx, deps, {key: 'identity.session.endedAll'})
+  const form = formGroup(router, deps, {messages: 'identity.session', load: ownerOf, back: () => '/sign-in'})
+  form('endAll', {
+    postTo: '/account/sessions/removal',
+    run: (tx, {id}) => signOutEverywhere(tx, id),
+    respond: (_result, _owner, ctx) => leave(ctx, deps, {key: 'identity.session.endedAll'}),
   })
-  actionRoute(router, '/account/sessions/:id/removal', async (ctx) => {
-    const {id, sessionId} = ownerOf(ctx)
-    const ended = ctx.params.id ?? ''
-    const here = ended === sessionId
-    const location = await transact(deps, callerOf(ctx), async (tx) => {
-      await endOwnSession(tx, id, ended)
-      return here ? '/sign-in' : '/account/sessions'
-    })
-    if (here) return leave(ctx, deps, {key: 'identity.signIn.signedOut'})
-    return {location, flash: {key: 'identity.session.ended'}}
+  form('end', {
+    postTo: '/account/sessions/:id/removal',
+    async run(tx, {id, sessionId}, _, {param}) {
+      await endOwnSession(tx, id, param('id'))
+      return {isCurrent: param('id') === sessionId}
+    },
+    redirect: ({isCurrent}) => (isCurrent ? '/sign-in' : '/account/sessions'),
+    respond: ({isCurrent}, _, ctx) =>
+      isCurrent
+        ? leave(ctx, deps, {key: 'identity.signIn.signedOut'})
+        : done(ctx, '/account/sessions', {key: 'identity.session.ended'}),
   })
 }
 
 /** After the present session has ended there is no page of one's own left to show. */
-function leave(ctx: Ctx, deps: Deps, flash: Message): Done | null {
+async function leave(ctx: Ctx, deps: Deps, flash: Message): Promise<void> {
   takeSession(ctx, deps.config)
-  if (!wantsJson(ctx)) return {location: '/sign-in', flash}
-  ctx.body = {location: '/sign-in'}
-  return null
+  if (wantsJson(ctx)) ctx.body = {location: '/sign-in'}
+  else await done(ctx, '/sign-in', flash)
 }
 
 async function sessionsPage(ctx: Ctx, deps: Deps) {

@@ -1,25 +1,12 @@
 import type {Middleware, Next} from 'koa'
 import type {Deps} from '#core'
 import {notFound, Refusal} from '#lib'
-import {
-  type Ctx,
-  type Done,
-  type FormState,
-  formModel,
-  formRoute,
-  type Routes,
-  type State,
-  show,
-  translatorFor,
-  wantsJson,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, type State, translatorFor, wantsJson} from '#web'
+import {accountNameField, nameField, passwordFields} from './account.fields.ts'
 import {anyAccount} from './account.store.ts'
-import {inLanguage, passwordFields, refusedNotice, sent} from './form-page.ts'
-import {passwordProblems} from './new-password.ts'
+import {inLanguage, newPasswordProblems, publicFormView, sent} from './form-page.ts'
 import {browserOf, giveSession} from './session-cookie.ts'
 import {setUp} from './setup.actions.ts'
-import {setupForm} from './setup.ts'
 import {withRetryAfter} from './sign-in.routes.ts'
 
 /** Redirects every request to the setup page until there is an account. */
@@ -41,16 +28,36 @@ export function firstRun(deps: Deps): Middleware<State> {
 /** The page of the first run, which does not exist afterwards. */
 export function setupRoutes(router: Routes, deps: Deps): void {
   const isSetUp = knowsOnceSetUp(deps)
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'identity.setup'})('setup', {
     path: '/setup',
-    show: async (ctx, formState) => {
+    async load() {
       if (await isSetUp()) throw notFound()
-      show(ctx, deps, 'accounts/setup/form', setupPage(ctx, formState), formState.status)
     },
-    submit: async (ctx) => {
-      if (await isSetUp()) throw notFound()
-      return withRetryAfter(ctx, () => submitSetup(ctx, deps))
+    fields: {
+      code: field.text(40, {
+        label: 'identity.setup.code',
+        help: 'identity.setup.codeHelp',
+        autocomplete: 'off',
+        width: 'medium',
+      }),
+      accountName: accountNameField({autocomplete: 'username'}),
+      name: nameField({autocomplete: 'name'}),
+      ...passwordFields('first'),
     },
+    view: 'accounts/setup/form',
+    model(_, shown, ctx) {
+      const t = translatorFor(ctx)
+      const links = {action: inLanguage(ctx, '/setup'), restore: inLanguage(ctx, '/setup/restore')}
+      return {...publicFormView(t('identity.setup.title'), shown, t), ...links}
+    },
+    check: (_input, _record, ctx) => newPasswordProblems(ctx, sent(ctx, 'accountName')),
+    async handle(_, input, {ctx}) {
+      const {caller, lang} = ctx.state
+      const signed = await withRetryAfter(ctx, () => setUp(deps, caller, {...input, lang}, browserOf(ctx)))
+      giveSession(ctx, deps.config, signed)
+    },
+    flash: 'identity.setup.done',
+    created: true,
   })
 }
 
@@ -60,61 +67,5 @@ function knowsOnceSetUp(deps: Deps) {
   return async () => {
     known ||= await anyAccount(deps.db)
     return known
-  }
-}
-
-async function submitSetup(ctx: Ctx, deps: Deps): Promise<Done> {
-  const typed = {password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}
-  const form = readForm(setupForm, ctx.state.body, passwordProblems(typed, sent(ctx, 'accountName')))
-  const signed = await setUp(deps, ctx.state.caller, {...form, lang: ctx.state.lang}, browserOf(ctx))
-  giveSession(ctx, deps.config, signed)
-  return {location: '/', flash: {key: 'identity.setup.done'}, created: true}
-}
-
-function setupPage(ctx: Ctx, formState: FormState) {
-  const t = translatorFor(ctx)
-  const form = formModel(
-    {
-      fields: [
-        {
-          name: 'code',
-          kind: 'text',
-          label: 'identity.setup.code',
-          help: 'identity.setup.codeHelp',
-          autocomplete: 'off',
-          max: 40,
-          width: 'medium',
-        },
-        {
-          name: 'accountName',
-          kind: 'text',
-          label: 'identity.account.accountName',
-          help: 'identity.account.accountNameHelp',
-          autocomplete: 'username',
-          max: 40,
-        },
-        {
-          name: 'name',
-          kind: 'text',
-          label: 'identity.account.name',
-          help: 'identity.account.nameHelp',
-          autocomplete: 'name',
-          max: 255,
-        },
-        ...passwordFields('first'),
-      ],
-      submission: null,
-    },
-    {code: sent(ctx, 'code'), accountName: sent(ctx, 'accountName'), name: sent(ctx, 'name')},
-    formState.problems,
-    t,
-  )
-  return {
-    title: t('identity.setup.title'),
-    crumbs: [],
-    form,
-    action: inLanguage(ctx, '/setup'),
-    refused: refusedNotice(formState, t),
-    restore: inLanguage(ctx, '/setup/restore'),
   }
 }

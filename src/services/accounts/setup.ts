@@ -1,10 +1,6 @@
 // The first run: whoever can read the console creates the first account.
 import {timingSafeEqual} from 'node:crypto'
-import {z} from 'zod'
 import {blindIndex, type Keys} from '#lib'
-import {requiredText} from '#web/fields'
-import {accountNameField, nameField} from './account.ts'
-import {newPasswordFields} from './new-password.ts'
 
 /** Without I, L, O and U, which are easily mistaken when copied from a screen. */
 const letters = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
@@ -26,13 +22,6 @@ export function isSetupCode(keys: Pick<Keys, 'index'>, typed: string): boolean {
   const [input, right] = [plain(typed), plain(setupCode(keys))].map((code) => Buffer.from(code.padEnd(10).slice(0, 40)))
   return input !== undefined && right !== undefined && input.length === right.length && timingSafeEqual(input, right)
 }
-
-export const setupForm = z.object({
-  code: requiredText(40),
-  accountName: accountNameField,
-  name: nameField,
-  ...newPasswordFields,
-})
 
 /** Two first runs at the same time use the same id, so that the second one fails. */
 export const firstAccountId = '0'.repeat(26)

@@ -1,11 +1,11 @@
 import {type Deps, transact} from '#core'
 import {Refusal} from '#lib'
 import {
-  actionRoute,
   type Ctx,
   type Done,
   type FieldDefinition,
   type FormState,
+  formGroup,
   formModel,
   formRoute,
   portalsOf,
@@ -35,11 +35,14 @@ export function signInRoutes(router: Routes, deps: Deps): void {
     },
     submit: (ctx) => withRetryAfter(ctx, () => submitSignIn(ctx, deps)),
   })
-  actionRoute(router, '/sign-out', async (ctx) => {
-    const {sessionToken} = browserOf(ctx)
-    if (sessionToken) await transact(deps, ctx.state.caller, (tx) => signOut(tx, sessionToken))
-    takeSession(ctx, deps.config)
-    return {location: '/sign-in', flash: {key: 'identity.signIn.signedOut'}}
+  formGroup(router, deps, {messages: 'identity.signIn', back: () => '/sign-in'})('signOut', {
+    postTo: '/sign-out',
+    async handle(_record, _input, {ctx}) {
+      const {sessionToken} = browserOf(ctx)
+      if (sessionToken) await transact(deps, ctx.state.caller, (tx) => signOut(tx, sessionToken))
+      takeSession(ctx, deps.config)
+    },
+    flash: 'identity.signIn.signedOut',
   })
 }
 

@@ -11,7 +11,8 @@ export type {DescribedList} from './programs.ts'
 export {areasOf} from './reach.ts'
 export {badge, day, href, id, maybeText, text, year} from './shapes.ts'
 export {makeToken} from './token.actions.ts'
-export {tokenInput, usualLastDay} from './token.ts'
+export {tokenFields} from './token.fields.ts'
+export {usualLastDay} from './token.ts'
 
 export const api: Module = {
   name: 'api',

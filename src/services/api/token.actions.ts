@@ -2,8 +2,9 @@ import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, notFound} from '#lib'
 import {accountById, accountsWithResetAccess, lacksDemandedFactor} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
+import type {TokenInput} from './token.fields.ts'
 import {liveTokensOf} from './token.store.ts'
-import {mostTokens, type TokenInput, tokenPrefix, tokens, tokensPath} from './token.ts'
+import {mostTokens, tokenPrefix, tokens, tokensPath} from './token.ts'
 
 /** `secret` is shown once and never stored. */
 export type MadeToken = {id: string; secret: string}

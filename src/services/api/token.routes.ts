@@ -1,57 +1,56 @@
 import {actorText, can, type Deps, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {accountNames, ownerOf, proofFor, requireRecentProof, visitOf} from '#services/accounts'
-import {type Day, formatDay} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  confirmButton,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import type {Day} from '#thai'
+import {type Ctx, confirmButton, formGroup, type Routes, show, translatorFor} from '#web'
 import {curlExample, powerQueryExample} from './examples.ts'
 import {areasOf, descriptionPath} from './reach.ts'
-import {knowToken, type MadeToken, makeToken, revokeToken} from './token.actions.ts'
+import {knowToken, makeToken, revokeToken} from './token.actions.ts'
+import {tokenFields} from './token.fields.ts'
 import {listedTokens} from './token.store.ts'
-import {
-  accesses,
-  allTokensPath,
-  areasIn,
-  longestName,
-  type TokenTable,
-  tokenInput,
-  tokenState,
-  tokensPath,
-  usualLastDay,
-} from './token.ts'
+import {allTokensPath, areasIn, type TokenTable, tokenState, tokensPath, usualLastDay} from './token.ts'
 
 const formPath = `${tokensPath}/new`
 
 export function tokenRoutes(router: Routes, deps: Deps): void {
   router.get(tokensPath, (ctx) => showTokens(ctx as Ctx, deps, ownerOf(ctx as Ctx).id))
   router.get(allTokensPath, (ctx) => showTokens(ctx as Ctx, deps, null))
-  formRoute(router, {
+  // A token outlives the session and skips the second factor, so making one needs a recent proof.
+  router.use(formPath, async (ctx, next) => {
+    const visit = await visitOf(ctx as Ctx, deps)
+    return visit.isFresh ? next() : ctx.redirect(proofFor(visit, formPath))
+  })
+  const form = formGroup(router, deps, {messages: 'token', load: ownerOf, above: (_, t) => above(t)})
+  const fields = () => tokenFields(areasOf(deps.modules), deps.clock.today())
+  form('add', {
     path: formPath,
-    action: tokensPath,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => submit(ctx, deps),
+    postTo: tokensPath,
+    load: (ctx) => requireRecentProof(ctx, deps, formPath).then(() => ownerOf(ctx)),
+    fields: fields(),
+    adapt: fields,
+    values: () => ({access: 'read', lastDay: usualLastDay(deps.clock.today())}),
+    page: (_, t) => ({title: t('token.add'), lead: t('token.limits'), verb: t('token.add')}),
+    run: async (tx, {id}, input) => ({input, made: await makeToken(tx, deps, id, input)}),
+    // Only this response shows the secret: a form that is sent again leads to the list.
+    respond({input, made}, _, ctx) {
+      const t = translatorFor(ctx)
+      const title = t('token.made', {name: input.name})
+      const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensPath}
+      const page = {...place, ...input, id: made.id, token: made.secret, examples: examplesFor(ctx, deps)}
+      show(ctx, deps, 'api/made', page, 201)
+    },
   })
-  actionRoute(router, `${tokensPath}/:id/revocation`, async (ctx) => {
-    const location = await transact(deps, callerOf(ctx), async (tx) =>
-      (await revokeToken(tx, String(ctx.params.id))) === ownerOf(ctx).id ? tokensPath : allTokensPath,
-    )
-    return {location, flash: {key: 'token.revoked'}}
+  form('revoke', {
+    postTo: `${tokensPath}/:id/revocation`,
+    run: (tx, _owner, _input, {param}) => revokeToken(tx, param('id')),
+    redirect: (ownerId, {id}) => (ownerId === id ? tokensPath : allTokensPath),
+    flash: 'token.revoked',
   })
-  actionRoute(router, `${tokensPath}/:id/acknowledgement`, async (ctx) => {
-    await transact(deps, {...callerOf(ctx), submission: null}, (tx) => knowToken(tx, String(ctx.params.id)))
-    return {location: tokensPath}
+  form('acknowledge', {
+    postTo: `${tokensPath}/:id/acknowledgement`,
+    handle: (_owner, _input, {ctx, param}) =>
+      transact(deps, {...ctx.state.caller, submission: null}, (tx) => knowToken(tx, param('id'))),
+    flash: null,
   })
 }
 
@@ -107,45 +106,4 @@ function itemOf(row: TokenTable, today: Day, t: Translate) {
     badge: {tone: state === 'live' ? 'good' : 'neutral', label: t(`token.state.${state}`)},
     revoke: state === 'live' ? confirmButton({...button, what: t('token.revokeWhat', {name})}, t) : null,
   }
-}
-
-/** A token outlives the session and skips the second factor, so making one needs a recent proof. */
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const visit = await visitOf(ctx, deps)
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit, formPath))
-  const t = translatorFor(ctx)
-  const options = (name: string, values: readonly string[]) =>
-    values.map((value) => ({value, label: t(`token.${name}.${value}`)}))
-  const fields: FieldDefinition[] = [
-    {name: 'name', kind: 'text', label: 'token.field.name', help: 'token.help.name', max: longestName},
-    {name: 'areas', kind: 'checkboxes', label: 'token.field.areas', options: options('areas', areasOf(deps.modules))},
-    {name: 'access', kind: 'radios', label: 'token.field.access', options: options('access', accesses)},
-    {name: 'lastDay', kind: 'date', label: 'token.field.lastDay', help: 'token.help.lastDay'},
-  ]
-  const place = {title: t('token.add'), above: above(t), lead: t('token.limits'), verb: t('token.add')}
-  const usual = {access: 'read', lastDay: formatDay(usualLastDay(deps.clock.today()), ctx.state.lang, 'numeric')}
-  const page = formPage({...place, action: tokensPath, back: tokensPath}, fields, formState, t, usual)
-  show(ctx, deps, 'form', page, formState.status)
-}
-
-/** Only this response shows the secret: a form that is sent again leads to the list. */
-async function submit(ctx: Ctx, deps: Deps): Promise<null> {
-  await requireRecentProof(ctx, deps, formPath)
-  const input = readForm(tokenInput(areasOf(deps.modules), deps.clock.today()), ctx.state.body)
-  const made: Partial<MadeToken> = {}
-  await transact(deps, callerOf(ctx), async (tx) => {
-    Object.assign(made, await makeToken(tx, deps, ownerOf(ctx).id, input))
-    return tokensPath
-  })
-  const t = translatorFor(ctx)
-  const title = t('token.made', {name: input.name})
-  const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensPath}
-  show(
-    ctx,
-    deps,
-    'api/made',
-    {...place, ...input, id: made.id, token: made.secret, examples: examplesFor(ctx, deps)},
-    201,
-  )
-  return null
 }

@@ -1,8 +1,5 @@
-// A token lets a program do a part of what its account may do.
-import {z} from 'zod'
 import {entity} from '#core'
-import {addDays, addYears, type Day} from '#thai'
-import {choice, choices, requiredText, thaiDate} from '#web/fields'
+import {addDays, type Day} from '#thai'
 
 declare module '#core' {
   interface Permissions {
@@ -44,16 +41,6 @@ export const tokenPrefix = 'mukda_'
 export const longestName = 60
 export const mostTokens = 20
 export const usualLastDay = (today: Day): Day => addDays(today, 90)
-
-export const tokenInput = (areas: readonly string[], today: Day) =>
-  z.object({
-    name: requiredText(longestName),
-    areas: choices(areas).pipe(z.array(z.string()).min(1, 'form.choiceRequired')),
-    access: choice(accesses),
-    lastDay: thaiDate().pipe(z.string().refine((day) => day >= today && day <= addYears(today, 1), 'token.withinYear')),
-  })
-
-export type TokenInput = z.output<ReturnType<typeof tokenInput>>
 
 export const areasIn = ({areas}: Pick<TokenTable, 'areas'>): string[] => JSON.parse(areas)
 

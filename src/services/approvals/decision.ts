@@ -3,7 +3,7 @@ import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import type {Module} from '#core'
 import type {Problem} from '#lib'
-import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '#web/fields'
+import {choice, optionalText, requiredText, thaiDate} from '#web/fields'
 import type {ApprovalKind, ApprovalRequest, DocumentBody, RequestedAct} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
@@ -39,8 +39,6 @@ const signatureFields = {
 export const newSignature = z.object(signatureFields)
 export const newPaperSignature = z.object({...signatureFields, signer: requiredText(26), signedOn: thaiDate()})
 export const recall = z.object({reason: requiredText(2000), version})
-export const manySignatures = z.object({ids: z.union([z.string(), z.array(z.string())]).optional()})
-export const listPage = z.object({after: optionalText(26), show: optionalChoice(['all'])})
 
 export type Signature = z.output<typeof newSignature>
 

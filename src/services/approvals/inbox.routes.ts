@@ -1,23 +1,32 @@
 // The lists of approval requests, and signing several of them at once.
+
+import {z} from 'zod'
 import {canSome, type Deps, transact} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
-import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, callerOf, field, formGroup, parseFields, type Routes, show, translatorFor} from '#web'
+import {optionalChoice, optionalText} from '#web/fields'
 import {sign} from './decision.actions.ts'
 import {hasRead, knownDecision, stepsOf} from './decision.store.ts'
-import {approvalKinds, currentStep, decisionsPath, listPage, manySignatures, outcomesOf} from './decision.ts'
+import {approvalKinds, currentStep, decisionsPath, outcomesOf} from './decision.ts'
 import {inboxPage, type ListedRow, type ListName, listPath, lists} from './inbox.page.ts'
 import {countWaiting, proposedBy, signedBy, waiting} from './inbox.store.ts'
 
+const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
+
 export function inboxRoutes(router: Routes, deps: Deps): void {
   for (const name of lists) router.get(listPath(name), (ctx) => showList(ctx as Ctx, deps, name))
-  actionRoute(router, `${decisionsPath}/signatures`, (ctx) => signMany(ctx, deps))
+  formGroup(router, deps, {messages: 'decision', back: () => decisionsPath})('signMany', {
+    postTo: `${decisionsPath}/signatures`,
+    fields: {ids: field.hidden(z.union([z.string(), z.array(z.string())]).optional())},
+    handle: (_, {ids = []}, {ctx}) => signMany(ctx, deps, [ids].flat()),
+    flash: (message) => message,
+  })
 }
 
 async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
   const {caller} = ctx.state
   const accountId = caller.actor.accountId ?? ''
-  const {after} = readForm(listPage, {...(ctx.query as Record<string, string>)})
+  const {after} = parseFields(listQuery, ctx.query)
   if (name === 'paper' && !canSome(caller.ability, 'record', 'DecisionStep')) throw notFound()
   const rows: ListedRow[] = await rowsOf(deps, ctx, name, accountId, after)
   const read = await hasRead(
@@ -25,8 +34,8 @@ async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
     accountId,
     rows.map(({id}) => id),
   )
-  const asked = askedIn[name]
-  const counted = asked ? Number((await countWaiting(deps.db, caller.ability, asked)).count) : null
+  const action = askedIn[name]
+  const counted = action ? Number((await countWaiting(deps.db, caller.ability, action)).count) : null
   const kinds = await approvalKinds(deps.modules)
   const model = inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
   show(ctx, deps, 'approvals/paper/index', model)
@@ -46,19 +55,17 @@ function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: 
  * Signs each request in a transaction of its own, so that one that was changed or decided meanwhile does not stop the
  * others. The form counts as submitted once.
  */
-async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {
+async function signMany(ctx: Ctx, deps: Deps, ticked: string[]): Promise<Message> {
   const {caller} = ctx.state
-  const ids = [readForm(manySignatures, ctx.state.body).ids ?? []].flat().filter((id) => idPattern.test(id))
-  if (ids.length === 0) return {location: decisionsPath, flash: {key: 'decision.said.noneChosen'}}
+  const ids = ticked.filter((id) => idPattern.test(id))
+  if (ids.length === 0) return {key: 'decision.said.noneChosen'}
   await transact(deps, callerOf(ctx), async () => decisionsPath)
   const read = await hasRead(deps.db, caller.actor.accountId ?? '', ids)
   let count = 0
   for (const id of ids.filter((each) => read.has(each))) count += (await agree(deps, caller, id)) ? 1 : 0
-  const flash: Message =
-    count === ids.length
-      ? {key: 'decision.said.signedMany', values: {count}}
-      : {key: 'decision.said.signedSome', values: {count, left: ids.length - count}}
-  return {location: decisionsPath, flash}
+  return count === ids.length
+    ? {key: 'decision.said.signedMany', values: {count}}
+    : {key: 'decision.said.signedSome', values: {count, left: ids.length - count}}
 }
 
 async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string): Promise<boolean> {

@@ -1,17 +1,15 @@
-import {z} from 'zod'
-import {can, type Deps, transact, translator} from '#core'
+import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {hasMail} from '#services/mail'
-import {actionRoute, type Ctx, callerOf, type Routes, show, translatorFor} from '#web'
-import {choice, readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
+import {choice} from '#web/fields'
 import {wishPanel} from './briefing.mail.ts'
 import {briefingPage} from './briefing.page.ts'
 import {keepWish} from './briefing.store.ts'
 
 const back = '/monday'
 const print = '/monday/print'
-const wishInput = z.object({monday: choice(['on', 'off'])})
 
 /** Requires the permission to read the briefing, and returns the caller's account id. */
 function reader({state: {caller}}: Ctx): string {
@@ -22,15 +20,19 @@ function reader({state: {caller}}: Ctx): string {
 export function briefingRoutes(router: Routes, deps: Deps): void {
   router.get(back, (ctx) => showBriefing(ctx as Ctx, deps))
   router.get(print, (ctx) => showPrint(ctx as Ctx, deps))
-  actionRoute(router, '/monday/mail', async (ctx) => {
-    const subjectId = reader(ctx)
-    if (!hasMail(deps)) throw notFound()
-    const {monday} = readForm(wishInput, ctx.state.body)
-    await transact(deps, callerOf(ctx), async (tx) => {
+  formGroup(router, deps, {messages: 'monday', back: () => back})('mail', {
+    postTo: '/monday/mail',
+    load(ctx) {
+      if (!hasMail(deps)) throw notFound()
+      return reader(ctx)
+    },
+    fields: {monday: field.hidden(choice(['on', 'off']))},
+    async run(tx, subjectId, {monday}) {
       await keepWish(tx.db, subjectId, monday === 'on')
       tx.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
-    })
-    return {location: back, flash: {key: `monday.mail.said.${monday}`}}
+      return monday
+    },
+    flash: (monday) => `monday.mail.said.${monday}`,
   })
 }
 

@@ -2,12 +2,11 @@ import {type Deps, transact} from '#core'
 import {ownerOf, publicUrl, refusedNotice} from '#services/accounts'
 import {formatInstant} from '#thai'
 import {
-  actionRoute,
   type Ctx,
   callerOf,
   confirmButton,
   type FormState,
-  formRoute,
+  formGroup,
   fresh,
   type Routes,
   show,
@@ -26,27 +25,23 @@ export async function sendFeed(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 export function feedRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = formGroup(router, deps, {messages: 'calendar', load: ownerOf, back: () => path})
+  form('make', {
     path,
-    show: (ctx, formState) => showPage(ctx, deps, formState),
-    async submit(ctx) {
-      const version = Number(ctx.state.body.version ?? 0)
-      const {token} = await transact(deps, callerOf(ctx), (tx) => makeFeed(tx, ownerOf(ctx).id, version))
-      await showPage(ctx, deps, fresh, `${publicUrl(ctx, deps)}/calendar/${token}.ics`)
-      return null
+    view: 'calendar/feed',
+    model: (_, {state}, ctx) => feedPage(ctx, deps, state),
+    // not `run`: a form that is sent twice must say so, because the link cannot be shown again
+    handle: ({id}, _, {version, ctx}) => transact(deps, callerOf(ctx), (tx) => makeFeed(tx, id, version)),
+    async respond({token}, _, ctx) {
+      const link = `${publicUrl(ctx, deps)}/calendar/${token}.ics`
+      show(ctx, deps, 'calendar/feed', await feedPage(ctx, deps, fresh, link))
     },
   })
-  actionRoute(router, `${path}/removal`, async (ctx) => {
-    const location = await transact(deps, callerOf(ctx), async (tx) => {
-      await revokeFeed(tx, ownerOf(ctx).id)
-      return path
-    })
-    return {location, flash: {key: 'calendar.revoked'}}
-  })
+  form('revoke', {postTo: `${path}/removal`, run: (tx, {id}) => revokeFeed(tx, id), flash: 'calendar.revoked'})
 }
 
 /** @param link the feed URL that was just made, which no other page shows */
-async function showPage(ctx: Ctx, deps: Deps, formState: FormState, link: string | null = null): Promise<void> {
+async function feedPage(ctx: Ctx, deps: Deps, formState: FormState, link: string | null = null) {
   const t = translatorFor(ctx)
   const feed = await feedOf(deps.db, ownerOf(ctx).id)
   const version = feed?.version ?? 0
@@ -61,7 +56,7 @@ async function showPage(ctx: Ctx, deps: Deps, formState: FormState, link: string
     href: null,
     note: null,
   })
-  const model = {
+  return {
     title: t('calendar.title'),
     crumbs: [
       {label: t('layout.account'), href: '/account'},
@@ -80,5 +75,4 @@ async function showPage(ctx: Ctx, deps: Deps, formState: FormState, link: string
       how: t(`calendar.help.${name}.how`),
     })),
   }
-  show(ctx, deps, 'calendar/feed', model, formState.status)
 }

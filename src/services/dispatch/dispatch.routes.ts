@@ -1,95 +1,87 @@
 import {z} from 'zod'
-import {type Deps, transact} from '#core'
+import type {Deps} from '#core'
+import {once} from '#lib'
 import {addressesOf} from '#services/mail'
-import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {optionalText, readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {optionalText} from '#web/fields'
 import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
 import {isOfEdition, lastWays, wayLine} from './dispatch.page.ts'
 import {deliveriesOf, stateOf} from './dispatch.store.ts'
-import {dispatchPath} from './dispatch.ts'
+import {dispatchPath, type Of} from './dispatch.ts'
 
-const longest = 4000
-
-const dispatchInput = z.object({
-  accounts: z
-    .union([z.string(), z.array(z.string())])
-    .nullish()
-    .transform((given) => [given ?? []].flat().filter(Boolean)),
-  addresses: optionalText(longest),
-  stand: optionalText(400),
-})
-
-const readRequest = ({params}: Ctx) =>
-  [{subject: String(params.subject), id: String(params.id)}, String(params.paper)] as const
+const accountIds = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((ids) => [ids ?? []].flat().filter(Boolean))
 
 export function dispatchRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'dispatch', keyOf: () => 'dispatch'})('send', {
     path: dispatchPath({subject: ':subject', id: ':id'}, ':paper'),
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    async submit(ctx) {
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        const {back} = await sendByMail(tx, deps, ...readRequest(ctx), readForm(dispatchInput, ctx.state.body))
-        return back
-      })
-      return {location, flash: {key: 'dispatch.said'}}
+    // Only the page reads the document here: sending reads it under its lock, with the same checks.
+    load(ctx) {
+      const record = {subject: String(ctx.params.subject), id: String(ctx.params.id)}
+      const name = String(ctx.params.paper)
+      return {record, name, read: once(() => readDispatch(ctx, deps, record, name))}
     },
+    fields: {
+      accounts: field.custom({kind: 'checkboxes', optional: true}, accountIds),
+      addresses: field.textarea(4000, {rows: 3, optional: true}),
+      stand: field.hidden(optionalText(400)),
+    },
+    async widgets({read}) {
+      const {options, withoutAddress} = await read()
+      return {
+        accounts: options.length > 0 ? {options} : null,
+        addresses: {
+          help: `dispatch.field.${withoutAddress.length > 0 ? 'without' : 'addressesHelp'}`,
+          values: {names: withoutAddress.join(', ')},
+          optional: options.length > 0,
+        },
+      }
+    },
+    async values({read}) {
+      const {paper, links, options} = await read()
+      const reached = lastWays(links, paper).filter((link) => stateOf(link) !== 'failed')
+      return {
+        accounts: options
+          .map(({value}) => value)
+          .filter((id) => !reached.some((link) => link.accountId === id && isOfEdition(link, paper))),
+        addresses: reached
+          .flatMap((link) => (link.accountId || isOfEdition(link, paper) ? [] : link.recipient))
+          .join('\n'),
+      }
+    },
+    async page({record: {subject, id}, read}, t, ctx) {
+      const {paper, links} = await read()
+      const {label, edition, back, help} = paper
+      const kind = deps.modules.find(({records}) => records?.[subject])?.records?.[subject]
+      return {
+        above: [{label: (await kind?.names?.(deps.db, [id], ctx.state.lang))?.get(id) ?? label, href: back}],
+        lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
+        verb: t('dispatch.send'),
+        back,
+        hidden: [{name: 'stand', value: standOf(paper, links)}],
+      }
+    },
+    view: 'dispatch/form',
+    async model({name, read}, shown, ctx) {
+      const earlier = (await read()).links.filter((link) => link.paper === name)
+      return {...(await shown.page()), ways: earlier.map((link) => wayLine(link, translatorFor(ctx))).reverse()}
+    },
+    run: (tx, {record, name}, input) => sendByMail(tx, deps, record, name, input),
+    redirect: ({back}) => back,
   })
 }
 
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const [of, name] = readRequest(ctx)
-  const t = translatorFor(ctx)
-  const paper = await paperToSend(deps, ctx.state.caller, of, name)
-  const [recipients, links] = await Promise.all([paper.recipients(), deliveriesOf(deps.db, of)])
-  const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])
-  const known = await addressesOf(deps.db, accountIds)
+/** The document, its deliveries so far, and its recipients with and without a known address. */
+async function readDispatch(ctx: Ctx, deps: Deps, record: Of, name: string) {
+  const paper = await paperToSend(deps, ctx.state.caller, record, name)
+  const [recipients, links] = await Promise.all([paper.recipients(), deliveriesOf(deps.db, record)])
+  const ids = recipients.flatMap(({accountId}) => accountId ?? [])
+  const known = await addressesOf(deps.db, ids)
   const options = recipients.flatMap(({accountId, name: label}) =>
     accountId && known.has(accountId) ? [{value: accountId, label}] : [],
   )
-  const names = recipients.filter(({accountId}) => !known.has(accountId ?? '')).map((each) => each.name)
-  const reached = lastWays(links, paper).filter((link) => stateOf(link) !== 'failed')
-  const values = {
-    accounts: options
-      .map(({value}) => value)
-      .filter((id) => !reached.some((link) => link.accountId === id && isOfEdition(link, paper))),
-    addresses: reached.flatMap((link) => (link.accountId || isOfEdition(link, paper) ? [] : link.recipient)).join('\n'),
-  }
-  const fields: FieldDefinition[] = [
-    {name: 'accounts', kind: 'checkboxes', label: 'dispatch.field.accounts', options, optional: true},
-    {
-      name: 'addresses',
-      kind: 'textarea',
-      label: 'dispatch.field.addresses',
-      help: `dispatch.field.${names.length > 0 ? 'without' : 'addressesHelp'}`,
-      values: {names: names.join(', ')},
-      optional: options.length > 0,
-      max: longest,
-      rows: 3,
-    },
-  ]
-  const {label, edition, back, help} = paper
-  const kind = deps.modules.find(({records}) => records?.[of.subject])?.records?.[of.subject]
-  const record = (await kind?.names?.(deps.db, [of.id], ctx.state.lang))?.get(of.id) ?? label
-  const place = {
-    title: t('dispatch.title'),
-    above: [{label: record, href: back}],
-    lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
-    verb: t('dispatch.send'),
-    action: dispatchPath(of, name),
-    back,
-    hidden: [{name: 'stand', value: standOf(paper, links)}],
-  }
-  const page = formPage(place, options.length > 0 ? fields : fields.slice(1), formState, t, values)
-  const earlier = links.filter((link) => link.paper === name).map((link) => wayLine(link, t))
-  show(ctx, deps, 'dispatch/form', {...page, ways: earlier.reverse()}, formState.status)
+  const withoutAddress = recipients.filter(({accountId}) => !known.has(accountId ?? '')).map((each) => each.name)
+  return {paper, links, options, withoutAddress}
 }

@@ -1,10 +1,7 @@
-// Helpers for import previews that validate each row as the form of a single record would.
-import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Message, Problem} from '#lib'
 import type {Column, TableRow} from '#lib/tables'
-import type {State} from '#web'
-import {optionalWholeNumber, readForm} from '#web/fields'
+import {field, parseFields, type State} from '#web'
 
 export type AtColumn = {column: string; message: Message; hint?: Message | null}
 
@@ -27,7 +24,7 @@ export function atColumns(
 export const problemText = ({column, message, hint}: AtColumn, t: Translate): string =>
   `${column}: ${t(message.key, message.values)}${hint ? ` · ${t(hint.key, hint.values)}` : ''}`
 
-const seen = z.object({version: optionalWholeNumber(0, 1_000_000)})
+const seen = {version: field.integer(0, 1_000_000, {optional: true})}
 
 /** The version of the preview whose button was pressed. A program need not send one. */
-export const versionSeen = (body: State['body']): number | null => readForm(seen, {version: body.version ?? ''}).version
+export const versionSeen = (body: State['body']): number | null => parseFields(seen, body).version

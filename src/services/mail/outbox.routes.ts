@@ -1,20 +1,8 @@
 // The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
-import {can, type Deps, type Translate, type Tx, transact} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {forbidden, hinted, newId} from '#lib'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type FormState,
-  formModel,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
-import {addressField, addressInput, ownId} from './address.routes.ts'
+import {type Ctx, formGroup, formModel, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {addressField, ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
 import {mailCheck} from './check.ts'
 import {forgetMailAbout, mailAbout, queueMail, unsealAddress} from './mail.store.ts'
@@ -31,54 +19,48 @@ function administrator(ctx: Ctx, deps: Deps): string {
 }
 
 export function outboxRoutes(router: Routes, deps: Deps): void {
-  const doing =
-    (verb: string, act: (tx: Tx, ctx: Ctx, id: string) => Promise<{email: string} | null>) => async (ctx: Ctx) => {
-      const id = administrator(ctx, deps)
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        const told = await act(tx, ctx, id)
-        tx.record({
-          type: `identity.account.mail-${verb}`,
-          subject: 'Account',
-          subjectId: id,
-          ...(told && {after: told}),
-        })
-        return path
-      })
-      return {location, flash: {key: `mail.said.${verb}`}}
-    }
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'mail',
+    flashOf: (name) => `mail.said.${name}`,
+    load: (ctx) => administrator(ctx, deps),
+    back: () => path,
+  })
+  form('tested', {
     path,
-    action: `${path}/test`,
-    show: (ctx, formState) => showOutbox(ctx, deps, formState),
-    submit: doing('tested', async (tx, ctx, accountId) => {
-      const {email} = readForm(addressInput, ctx.state.body)
+    postTo: `${path}/test`,
+    fields: {email: addressField},
+    async values(id) {
+      const [test] = await mailAbout(deps.db, deps.keys, aboutTest(id))
+      return {email: test?.address ?? (await addressesOf(deps.db, [id])).get(id)}
+    },
+    view: 'mail/outbox',
+    model: (id, shown, ctx) => outboxPage(ctx, deps, id, shown),
+    async run(tx, accountId, {email}, {ctx}) {
       const t = translatorFor(ctx)
       const about = aboutTest(accountId)
       await forgetMailAbout(tx.db, about.subject, [accountId])
-      const labels = {
-        subject: t('mail.letter.test.subject'),
-        text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
-      }
       // `secret` keeps the test off the list of unreached people; its result is shown beside the form.
       await queueMail(tx, deps, {
         to: {accountId, address: email},
         about,
         secret: true,
         until: after(tx.now, 10 * minute),
-        ...labels,
+        subject: t('mail.letter.test.subject'),
+        text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
       })
-      return {email}
-    }),
+      tx.record({type: 'identity.account.mail-tested', subject: 'Account', subjectId: accountId, after: {email}})
+    },
   })
-  actionRoute(
-    router,
-    `${path}/retry`,
-    doing('retried', (tx) => tryAgainFor(tx.db, tx.now).then(() => null)),
-  )
+  form('retried', {
+    postTo: `${path}/retry`,
+    async run(tx, accountId) {
+      await tryAgainFor(tx.db, tx.now)
+      tx.record({type: 'identity.account.mail-retried', subject: 'Account', subjectId: accountId})
+    },
+  })
 }
 
-async function showOutbox(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const id = administrator(ctx, deps)
+async function outboxPage(ctx: Ctx, deps: Deps, id: string, {form}: ShownForm) {
   const {db, keys, config} = deps
   const t = translatorFor(ctx)
   const {after: from = ''} = queryOf(ctx)
@@ -87,9 +69,8 @@ async function showOutbox(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
   const without = await withoutAddress(db, from, most + 1)
   const last = without.rows.length > most ? without.rows[most - 1] : undefined
   const [test] = await mailAbout(db, keys, aboutTest(id))
-  const email = test?.address ?? (await addressesOf(db, [id])).get(id) ?? ''
   const fact = (name: string, value: string) => ({label: t(`mail.fact.${name}`), value, href: null, note: null})
-  const model = {
+  return {
     title: t('mail.title'),
     crumbs: [
       {label: t('health.title'), href: '/health'},
@@ -114,9 +95,8 @@ async function showOutbox(ctx: Ctx, deps: Deps, formState: FormState): Promise<v
         ]
       : [],
     test: test ? testNotice(test, !config.mail, t) : null,
-    form: formModel({fields: [addressField], submission: newId()}, formState.values ?? {email}, formState.problems, t),
+    form,
   }
-  show(ctx, deps, 'mail/outbox', model, formState.status)
 }
 
 /** The environment variables to check for each failure. */
@@ -141,8 +121,8 @@ function unreachedRows({keys}: Deps, rows: Awaited<ReturnType<typeof unreached>>
     state: {label: t(`mail.state.${row.state}`), tone: row.state === 'failed' ? 'attention' : 'info'},
     next: row.state === 'waiting' ? row.dueAt : null,
   }))
-  const said = shown.map(({name, href, why, state}) => [name, href, why, state.label].join())
-  return shown.filter((_, at) => said.indexOf(said[at] ?? '') === at)
+  const texts = shown.map(({name, href, why, state}) => [name, href, why, state.label].join())
+  return shown.filter((_, at) => texts.indexOf(texts[at] ?? '') === at)
 }
 
 function testNotice(test: Awaited<ReturnType<typeof mailAbout>>[number], demo: boolean, t: Translate) {

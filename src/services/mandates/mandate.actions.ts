@@ -2,8 +2,8 @@ import {type Action, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {type MandateTable, openUnits} from '#services/accounts'
 import {orderRegister, typedNumberProblem} from '#services/registers'
+import type {NewMandate} from './mandate.fields.ts'
 import {mandates, openAccounts, renewAbility} from './mandate.store.ts'
-import type {NewMandate} from './mandate.ts'
 
 /**
  * Records an order. It takes effect at once when the holder of the office records it himself, otherwise when a second

@@ -1,9 +1,9 @@
-import {type Action, type Caller, can, canSome, mandateKinds, offices, type Translate} from '#core'
+import {type Action, type Caller, can, canSome, type Translate} from '#core'
 import {agencyList, matterList} from '#services/accounts'
 import {type ApprovalKind, type Names, signatureLines} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {confirmButton, type FormState, formPage, type Option} from '#web'
+import {confirmButton} from '#web'
 import type {MandateRow} from './mandate.store.ts'
 import {lastDayOf, mandatePath, mandateState, mandatesPath} from './mandate.ts'
 
@@ -118,68 +118,3 @@ const waitsWords = (mine: boolean, t: Translate) => ({
 
 const button = (action: string, verb: string, {version}: MandateRow, t: Translate) =>
   confirmButton({action, label: t(`mandate.${verb}`), what: t(`mandate.${verb}What`), version}, t)
-
-type Choices = {
-  units: Option[]
-  usualUnit: string | null
-  accounts: Option[]
-  kinds: ReadonlyMap<string, ApprovalKind>
-  accept: string
-}
-
-export function mandateForm({units, usualUnit, accounts, kinds, accept}: Choices, formState: FormState, t: Translate) {
-  const options = (values: readonly string[], key: string) =>
-    values.map((value) => ({value, label: t(`${key}.${value}`)}))
-  const above = [{label: t('mandate.title'), href: mandatesPath}]
-  const labels = {title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}
-  return formPage(
-    {...labels, above, action: mandatesPath, back: mandatesPath},
-    [
-      {
-        name: 'kind',
-        kind: 'radios',
-        label: 'mandate.kind',
-        options: mandateKinds.map((value) => ({
-          value,
-          label: t(`decision.capacity.${value}`),
-          help: t(`mandate.kindHelp.${value}`),
-        })),
-      },
-      {
-        name: 'office',
-        kind: 'radios',
-        label: 'mandate.office',
-        help: 'mandate.officeHelp',
-        options: options(offices.toReversed(), 'decision.office'),
-      },
-      {name: 'unitId', kind: 'select', label: 'mandate.unit', help: 'mandate.unitHelp', options: units},
-      {name: 'accountId', kind: 'select', label: 'mandate.account', help: 'mandate.accountHelp', options: accounts},
-      {name: 'position', kind: 'text', label: 'mandate.position', help: 'mandate.positionHelp', max: 200},
-      {name: 'orderNumber', kind: 'text', label: 'mandate.orderNumber', help: 'mandate.orderNumberHelp', max: 100},
-      {name: 'orderedOn', kind: 'date', label: 'mandate.orderedOn'},
-      {name: 'fromDay', kind: 'date', label: 'mandate.fromDay', help: 'mandate.fromDayHelp'},
-      {name: 'toDay', kind: 'date', label: 'mandate.toDay', help: 'mandate.toDayHelp', optional: true},
-      {
-        name: 'matters',
-        kind: 'checkboxes',
-        label: 'mandate.matters',
-        help: 'mandate.mattersHelp',
-        optional: true,
-        options: [...kinds].map(([value, {label}]) => ({value, label: t(label)})),
-      },
-      {name: 'limit', kind: 'money', label: 'mandate.limit', help: 'mandate.limitHelp', optional: true},
-      {
-        name: 'agencies',
-        kind: 'checkboxes',
-        label: 'mandate.agencies',
-        help: 'mandate.agenciesHelp',
-        optional: true,
-        options: units,
-      },
-      {name: 'scan', kind: 'file', label: 'mandate.scan', help: 'mandate.scanHelp', optional: true, accept},
-    ],
-    formState,
-    t,
-    usualUnit ? {unitId: usualUnit} : {},
-  )
-}

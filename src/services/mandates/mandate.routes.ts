@@ -1,49 +1,71 @@
-import {canSome, type Deps, transact} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
 import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
-import {mandateForm, mandatePage, mandatesPage, type Reading} from './mandate.page.ts'
+import {checkMandate, mandateFields, scanField, scans} from './mandate.fields.ts'
+import {mandatePage, mandatesPage, type Reading} from './mandate.page.ts'
 import {type MandateRow, officeUnits, openAccounts, visibleMandate, visibleMandates} from './mandate.store.ts'
-import {mandateEnd, mandatePath, mandateStep, mandatesPath, newMandate} from './mandate.ts'
-
-/** Runs a change on the mandate named in the path. */
-const change = changing(mandateOf, mandatePath)
-
-const scans = ['pdf', 'png', 'jpg'] as const
+import {mandatePath, mandatesPath} from './mandate.ts'
 
 export function mandateRoutes(router: Routes, deps: Deps): void {
   router.get(mandatesPath, (ctx) => showMandates(ctx as Ctx, deps))
-  formRoute(router, {
+  formGroup(router, deps, {
+    messages: 'mandate',
+    above: (_, t) => [{label: t('mandate.title'), href: mandatesPath}],
+  })('new', {
     path: `${mandatesPath}/new`,
-    action: mandatesPath,
-    show: (ctx, formState) => showNew(ctx, deps, formState),
-    submit: (ctx) => submitNew(ctx, deps),
+    postTo: mandatesPath,
+    async load({state: {caller}}) {
+      if (!canSome(caller.ability, 'record', 'Mandate')) throw forbidden()
+      const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) => mayRecord(caller.ability, id))
+      return {units, kinds: await approvalKinds(deps.modules)}
+    },
+    fields: {...mandateFields([]), scan: scanField},
+    adapt: ({kinds}) => mandateFields([...kinds.keys()]),
+    async widgets({units, kinds}, t, ctx) {
+      const options = units.map(({id, label}) => ({value: id, label}))
+      const accounts = (await openAccounts(deps.db)).filter(({id}) => id !== ctx.state.caller.actor.accountId)
+      return {
+        unitId: {options},
+        accountId: {
+          options: accounts.map(({id, name, accountName}) => ({value: id, label: `${name} (${accountName})`})),
+        },
+        matters: {options: [...kinds].map(([value, {label}]) => ({value, label: t(label)}))},
+        agencies: {options},
+      }
+    },
+    values: ({units}) => ({unitId: units.find(({province}) => province)?.id}),
+    page: (_, t) => ({title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}),
+    check: checkMandate,
+    async run(tx, _, {scan, ...input}) {
+      const id = await recordMandate(tx, deps, input)
+      const owner = {subject: 'Mandate', subjectId: id, unitId: input.unitId} as const
+      if (scan) await storeFile(tx, {name: scan.name, bytes: scan.bytes, ...owner, kinds: scans, field: 'scan'})
+      return id
+    },
+    redirect: mandatePath,
+    flash: 'mandate.said.recorded',
+    created: true,
   })
-  router.get(`${mandatesPath}/:id`, (ctx) => showMandate(ctx as Ctx, deps))
-  actionRoute(router, `${mandatesPath}/:id/confirmation`, (ctx) =>
-    change(ctx, deps, 'mandate.said.confirmed', (tx, id) =>
-      confirmMandate(tx, id, readForm(mandateStep, ctx.state.body)),
-    ),
-  )
-  actionRoute(router, `${mandatesPath}/:id/end`, (ctx) =>
-    change(ctx, deps, 'mandate.said.ended', (tx, id) => endMandate(tx, id, readForm(mandateEnd, ctx.state.body))),
-  )
+  router.get(mandatePath(':id'), (ctx) => showMandate(ctx as Ctx, deps))
+  const form = formGroup(router, deps, {
+    messages: 'mandate',
+    flashOf: (name) => `mandate.said.${name}`,
+    load: (ctx) => mandateOf(ctx, deps),
+    back: ({id}) => mandatePath(id),
+  })
+  form('confirmed', {
+    postTo: `${mandatePath(':id')}/confirmation`,
+    run: (tx, {id}, _, {version}) => confirmMandate(tx, id, {version}),
+  })
+  form('ended', {
+    postTo: `${mandatePath(':id')}/end`,
+    fields: {reason: field.textarea(2000, {optional: true})},
+    run: (tx, {id}, {reason}, {version}) => endMandate(tx, id, {reason, version}),
+  })
 }
 
 async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
@@ -97,40 +119,4 @@ async function orderPathOf({db, modules}: Deps, {ability}: Ctx['state']['caller'
     .where('orderId', 'in', readable as never)
     .executeTakeFirst()
   return found ? (kind?.href?.(orderId) ?? null) : null
-}
-
-async function showNew(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {caller} = ctx.state
-  if (!canSome(caller.ability, 'record', 'Mandate')) throw forbidden()
-  const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) => mayRecord(caller.ability, id))
-  const accounts = (await openAccounts(deps.db)).filter(({id}) => id !== caller.actor.accountId)
-  const choices = {
-    units: units.map(({id, label}) => ({value: id, label})),
-    usualUnit: units.find(({province}) => province)?.id ?? null,
-    accounts: accounts.map(({id, name, accountName}) => ({value: id, label: `${name} (${accountName})`})),
-    kinds: await approvalKinds(deps.modules),
-    accept: acceptedFiles(scans),
-  }
-  show(ctx, deps, 'form', mandateForm(choices, formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
-  if (!canSome(ctx.state.caller.ability, 'record', 'Mandate')) throw forbidden()
-  const upload = ctx.state.uploads.find(({field}) => field === 'scan')
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const input = readForm(newMandate([...(await approvalKinds(deps.modules)).keys()]), ctx.state.body)
-    const id = await recordMandate(tx, deps, input)
-    if (upload)
-      await storeFile(tx, {
-        name: upload.name,
-        bytes: upload.bytes,
-        subject: 'Mandate',
-        subjectId: id,
-        unitId: input.unitId,
-        kinds: scans,
-        field: 'scan',
-      })
-    return mandatePath(id)
-  })
-  return {location, flash: {key: 'mandate.said.recorded'}, created: true}
 }

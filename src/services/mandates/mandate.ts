@@ -1,53 +1,8 @@
-// An order that lets somebody decide in another's place.
-import {z} from 'zod'
-import {mandateKinds, offices} from '#core'
 import type {MandateTable} from '#services/accounts'
 import {addDays, type Day} from '#thai'
-import {
-  choice,
-  choices,
-  optionalBaht,
-  optionalText,
-  optionalThaiDate,
-  problemAt,
-  requiredText,
-  thaiDate,
-  withCrossChecks,
-} from '#web/fields'
 
 export const mandatesPath = '/mandates'
 export const mandatePath = (id: string): string => `${mandatesPath}/${id}`
-
-/** `matters` are the kinds of approval request to choose from; none ticked means all. */
-export const newMandate = (matters: readonly string[]) =>
-  withCrossChecks(
-    z.object({
-      kind: choice(mandateKinds),
-      office: choice(offices),
-      unitId: requiredText(26),
-      accountId: requiredText(26),
-      position: requiredText(200),
-      matters: choices(matters),
-      limit: optionalBaht(),
-      agencies: z
-        .union([z.string(), z.array(z.string())])
-        .nullish()
-        .transform((given) => [given ?? []].flat().filter(Boolean)),
-      orderNumber: requiredText(100),
-      orderedOn: thaiDate(),
-      fromDay: thaiDate(),
-      toDay: optionalThaiDate(),
-    }),
-    ({fromDay, toDay, orderedOn}) => [
-      ...(fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'mandate.problem.endsBeforeItBegins')] : []),
-      ...(fromDay && orderedOn && fromDay < orderedOn ? [problemAt('fromDay', 'mandate.problem.beforeOrder')] : []),
-    ],
-  )
-
-export type NewMandate = z.output<ReturnType<typeof newMandate>>
-
-export const mandateStep = z.object({version: z.coerce.number().int().catch(0)})
-export const mandateEnd = mandateStep.extend({reason: optionalText(2000)})
 
 export type MandateState = 'waiting' | 'coming' | 'in-force' | 'over' | 'ended'
 

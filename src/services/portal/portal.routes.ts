@@ -5,11 +5,11 @@ import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {type CleanedUpload, cleanUploads, fileProblems, uploadsOf} from '#services/files'
 import {readSetting} from '#services/settings'
 import {
-  actionRoute,
   type Ctx,
   callerOf,
   type Done,
   type FormState,
+  formGroup,
   formRoute,
   fresh,
   type Portal,
@@ -118,7 +118,7 @@ function visitsOf<S extends Sender>(deps: Deps, handlers: PortalHandlers<S>) {
 
 const codeInput = z.object({code: requiredText(60)})
 
-function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: Visiting<S>): void {
+function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visiting<S>): void {
   const {address: path, visits, following, showVisit, letIn} = visiting
   const guesses = allowance({most: 10, seconds: 30})
   formRoute(router, {
@@ -126,7 +126,7 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: V
     show: (ctx, formState) => showVisit(ctx, formState.values ? null : visits.of(ctx), {form: null, formState}),
     async submit(ctx) {
       const visit = {code: readForm(codeInput, ctx.state.body).code, isNew: false}
-      const now = Date.parse(clock.now())
+      const now = Date.parse(deps.clock.now())
       refuseFor(ctx, guesses.wait(ctx.state.address, now))
       guesses.take(ctx.state.address, now)
       if (!(await following(visit))) throw invalidField('code', 'door.problem.code')
@@ -134,9 +134,10 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: V
       return letIn(ctx, visit)
     },
   })
-  actionRoute(router, `${path}/end`, async (ctx) => {
-    visits.end(ctx)
-    return {location: path, flash: {key: 'door.left'}}
+  formGroup(router, deps, {messages: 'door', back: () => path})('end', {
+    postTo: `${path}/end`,
+    handle: async (_record, _input, {ctx}) => visits.end(ctx),
+    flash: 'door.left',
   })
 }
 

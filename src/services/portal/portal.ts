@@ -1,12 +1,9 @@
-// Somebody without an account who follows what he sent, and the forms he is shown.
-import {z} from 'zod'
 import {type Caller, nobody, type Translate} from '#core'
 import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {refusedNotice} from '#services/accounts'
 import type {CleanedUpload} from '#services/files'
-import {type FieldDefinition, type FormState, formModel, type State} from '#web'
-import {flag, readForm} from '#web/fields'
+import {type FieldDefinition, type FormState, field, formModel, parseFields, type State} from '#web'
 import {mostAtOnce} from './strangers-files.ts'
 import type {Visit} from './visit.ts'
 
@@ -49,7 +46,7 @@ export const showsWriterField: FieldDefinition = {
 
 /** The files of a sender who must stay unknown, with the flash message. If he says they show him, none is clean. */
 export function secretFiles(body: State['body'], sent: readonly CleanedUpload[]) {
-  const {showsWriter} = readForm(z.object({showsWriter: flag()}), body)
+  const {showsWriter} = parseFields({showsWriter: field.checkbox()}, body)
   const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
   const values = {count: files.length, sealed: files.filter(({isClean}) => !isClean).length}
   return {files, flash: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}

@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import type {Lang} from '#thai'
-import {confirmButton, type FieldDefinition, type FormState, formPage} from '#web'
+import {confirmButton} from '#web'
 import {mayKeep} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
 import {registerPath, registersPath} from './register.ts'
@@ -13,7 +13,7 @@ export const numberStates = Object.keys(tones) as NumberState[]
 const nameOf = ({nameTh, nameEn}: Pick<RegisterRow, 'nameTh' | 'nameEn'>, lang: Lang): string =>
   lang === 'th' ? nameTh : nameEn
 
-const registerTitle = (row: RegisterRow, lang: Lang): string => `${nameOf(row, lang)} ${row.year}`
+export const registerTitle = (row: RegisterRow, lang: Lang): string => `${nameOf(row, lang)} ${row.year}`
 
 type Listed = {
   rows: readonly RegisterRow[]
@@ -129,75 +129,4 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
     history: history.events,
     allHistory: history.all,
   }
-}
-
-const labelField: FieldDefinition = {
-  name: 'label',
-  kind: 'text',
-  label: 'register.label',
-  help: 'register.labelHelp',
-  max: 200,
-}
-const dayField: FieldDefinition = {name: 'takenOn', kind: 'date', label: 'register.takenOn'}
-const numberField: FieldDefinition = {name: 'number', kind: 'number', label: 'register.number'}
-
-/** The forms of one register, by the last segment of their path. */
-export const registerForms = {
-  entries: [labelField, dayField],
-  reservations: [
-    {name: 'count', kind: 'number', label: 'register.reserve.count'},
-    {...labelField, label: 'register.reserve.label', help: 'register.reserve.labelHelp'},
-  ],
-  'late-entries': [
-    {...numberField, help: 'register.late.numberHelp'},
-    labelField,
-    dayField,
-    {name: 'reason', kind: 'textarea', label: 'register.late.reason', max: 1000},
-  ],
-  standing: [
-    {name: 'lastNumber', kind: 'number', label: 'register.settle.lastNumber', help: 'register.settle.lastNumberHelp'},
-  ],
-} as const satisfies Record<string, FieldDefinition[]>
-
-export type RegisterForm = keyof typeof registerForms
-
-const labels: Record<RegisterForm, string> = {
-  entries: 'enter',
-  reservations: 'reserve',
-  'late-entries': 'late',
-  standing: 'settle',
-}
-
-export function registerFormPage(form: RegisterForm, row: RegisterRow, formState: FormState, lang: Lang, t: Translate) {
-  const back = registerPath(row.id)
-  const area = `register.${labels[form]}`
-  const place = {
-    title: t(`${area}.title`),
-    lead: t(`${area}.lead`, {next: row.lastNumber + 1}),
-    verb: t(`${area}.submit`),
-    above: [
-      {label: t('register.title'), href: registersPath},
-      {label: registerTitle(row, lang), href: back},
-    ],
-    action: `${back}/${form}`,
-    back,
-    ...(form === 'standing' ? {version: row.version} : {}),
-  }
-  return formPage(place, registerForms[form], formState, t, form === 'reservations' ? {count: '1'} : {})
-}
-
-export function kindForm(formState: FormState, t: Translate) {
-  const place = {
-    title: t('register.kind.title'),
-    lead: t('register.kind.lead'),
-    verb: t('register.kind.submit'),
-    above: [{label: t('register.title'), href: registersPath}],
-    action: `${registersPath}/kinds`,
-    back: registersPath,
-  }
-  const fields: FieldDefinition[] = [
-    {name: 'nameTh', kind: 'text', label: 'register.kind.nameTh', max: 120},
-    {name: 'nameEn', kind: 'text', label: 'register.kind.nameEn', max: 120},
-  ]
-  return formPage(place, fields, formState, t)
 }

@@ -1,18 +1,7 @@
-import {canSome, type Deps, type Tx, transact} from '#core'
+import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
 import {readableHolders} from './holders.ts'
 import {
   addKind,
@@ -23,15 +12,7 @@ import {
   reserveNumbers,
   settleStanding,
 } from './register.actions.ts'
-import {
-  kindForm,
-  numberStates,
-  type RegisterForm,
-  registerFormPage,
-  registerForms,
-  registerPage,
-  registersPage,
-} from './register.page.ts'
+import {numberStates, registerPage, registersPage, registerTitle} from './register.page.ts'
 import {
   countsOf,
   editableProvince,
@@ -40,41 +21,108 @@ import {
   visibleRegister,
   visibleRegisters,
 } from './register.store.ts'
-import {
-  firstKinds,
-  lateEntry,
-  newEntry,
-  newKind,
-  newReservation,
-  registerPath,
-  registersPath,
-  registerYear,
-  standingOf,
-} from './register.ts'
+import {firstKinds, registerPath, registersPath, registerYear} from './register.ts'
 
 const one = `${registersPath}/:id`
 const pageSize = 50
+const highest = 999_999
+
+const listCrumb = (t: Translate) => ({label: t('register.title'), href: registersPath})
 
 export function registerRoutes(router: Routes, deps: Deps): void {
   router.get(registersPath, (ctx) => showRegisters(ctx as Ctx, deps))
-  actionRoute(router, registersPath, (ctx) => begin(ctx, deps))
-  formRoute(router, {
+  const form = formGroup(router, deps, {
+    messages: 'register',
+    keyOf: (name) => `register.${name}`,
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'edit', 'Register')) throw forbidden()
+    },
+    above: (_, t) => [listCrumb(t)],
+  })
+  form('begin', {
+    postTo: registersPath,
+    run: async (tx) => beginYear(tx, await requireEditableProvince(tx), registerYear(tx.today)),
+    flash: 'register.said.begun',
+    created: true,
+  })
+  form('kind', {
     path: `${registersPath}/new`,
-    action: `${registersPath}/kinds`,
-    show: (ctx, formState) => showNewKind(ctx, deps, formState),
-    submit: (ctx) => submitKind(ctx, deps),
+    postTo: `${registersPath}/kinds`,
+    fields: {
+      nameTh: field.text(120, {label: 'register.kind.nameTh'}),
+      nameEn: field.text(120, {label: 'register.kind.nameEn'}),
+    },
+    run: async (tx, _, input) => addKind(tx, await requireEditableProvince(tx), input, registerYear(tx.today)),
+    redirect: registerPath,
+    flash: 'register.said.kindAdded',
+    created: true,
   })
   router.get(one, (ctx) => showRegister(ctx as Ctx, deps))
-  for (const form of Object.keys(registerForms) as RegisterForm[])
-    formRoute(router, {
-      path: form === 'standing' ? `${one}/standing` : `${one}/${form}/new`,
-      action: `${one}/${form}`,
-      show: (ctx, formState) => showForm(ctx, deps, form, formState),
-      submit: (ctx) => submitForm(ctx, deps, form),
-    })
-  actionRoute(router, `${one}/reservations/:number/removal`, (ctx) =>
-    change(ctx, deps, 'released', (tx, id) => releaseNumber(tx, id, Number(ctx.params.number))),
-  )
+  numberRoutes(router, deps)
+}
+
+function numberRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {
+    messages: 'register',
+    keyOf: (name) => `register.${name}`,
+    async load(ctx) {
+      const row = await registerOf(ctx, deps)
+      if (!mayKeep(ctx.state.caller.ability, row.unitId)) throw forbidden()
+      return {...row, title: registerTitle(row, ctx.state.lang)}
+    },
+    above: ({id, title}, t) => [listCrumb(t), {label: title, href: registerPath(id)}],
+  })
+  const lead = ({lastNumber}: RegisterRow) => ({next: lastNumber + 1})
+  const adding = (segment: string) => ({path: `${one}/${segment}/new`, postTo: `${one}/${segment}`, lead})
+  const entry = {
+    label: field.text(200, {label: 'register.label', help: 'register.labelHelp'}),
+    takenOn: field.date({label: 'register.takenOn'}),
+  }
+  form('enter', {
+    ...adding('entries'),
+    fields: entry,
+    run: (tx, {id}, input) => enterPaper(tx, deps, id, {manner: 'next'}, input),
+    flash: 'register.said.given',
+  })
+  form('reserve', {
+    ...adding('reservations'),
+    fields: {
+      count: field.integer(1, 50, {label: 'register.reserve.count'}),
+      label: field.text(200, {label: 'register.reserve.label', help: 'register.reserve.labelHelp'}),
+    },
+    values: () => ({count: 1}),
+    run: (tx, {id}, input) => reserveNumbers(tx, id, input),
+    flash: 'register.said.reserved',
+  })
+  form('late', {
+    ...adding('late-entries'),
+    fields: {
+      number: field.integer(1, highest, {label: 'register.number', help: 'register.late.numberHelp'}),
+      ...entry,
+      reason: field.textarea(1000, {label: 'register.late.reason'}),
+    },
+    run: (tx, {id}, {number, reason, ...input}) =>
+      enterPaper(tx, deps, id, {manner: 'back-filled', number, reason}, input),
+    flash: 'register.said.given',
+  })
+  form('settle', {
+    path: `${one}/standing`,
+    fields: {
+      lastNumber: field.integer(0, highest, {
+        label: 'register.settle.lastNumber',
+        help: 'register.settle.lastNumberHelp',
+      }),
+    },
+    version: ({version}) => version,
+    lead,
+    run: (tx, {id}, input, {version}) => settleStanding(tx, id, {...input, version}),
+    flash: 'register.said.settled',
+  })
+  form('release', {
+    postTo: `${one}/reservations/:number/removal`,
+    run: (tx, {id}, _, {param}) => releaseNumber(tx, id, Number(param('number'))),
+    flash: 'register.said.released',
+  })
 }
 
 async function registerOf(ctx: Ctx, deps: Deps): Promise<RegisterRow> {
@@ -103,75 +151,22 @@ async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unitId = await requireEditableProvince(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await beginYear(tx, unitId, registerYear(tx.today))
-    return registersPath
-  })
-  return {location, flash: {key: 'register.said.begun'}, created: true}
-}
-
-async function requireEditableProvince(ctx: Ctx, deps: Deps): Promise<string> {
-  const unitId = await editableProvince(deps.db, ctx.state.caller.ability)
+async function requireEditableProvince({db, ability}: Tx): Promise<string> {
+  const unitId = await editableProvince(db, ability)
   if (unitId === null) throw forbidden()
   return unitId
-}
-
-async function showNewKind(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  if (!canSome(ctx.state.caller.ability, 'edit', 'Register')) throw forbidden()
-  show(ctx, deps, 'form', kindForm(formState, translatorFor(ctx)), formState.status)
-}
-
-async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unitId = await requireEditableProvince(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) =>
-    registerPath(await addKind(tx, unitId, readForm(newKind, ctx.state.body), registerYear(tx.today))),
-  )
-  return {location, flash: {key: 'register.said.kindAdded'}, created: true}
 }
 
 async function showRegister(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await registerOf(ctx, deps)
   const {caller, lang} = ctx.state
   const state = numberStates.find((each) => each === ctx.query.state) ?? null
-  const asked = Number(ctx.query.below)
-  const below = Number.isInteger(asked) && asked > 0 ? asked : null
+  const number = Number(ctx.query.below)
+  const below = Number.isInteger(number) && number > 0 ? number : null
   const found = await numbersOf(deps.db, row.id, {state, below, limit: pageSize + 1})
   const numbers = found.slice(0, pageSize)
   const hrefs = await readableHolders(deps, caller.ability, numbers)
   const history = await timelineFor(deps, caller, 'Register', row.id, lang)
   const shown = {row, numbers, state, below, more: found.length > pageSize, hrefs, history}
   show(ctx, deps, 'registers/show', registerPage(shown, caller.ability, lang, translatorFor(ctx)))
-}
-
-async function showForm(ctx: Ctx, deps: Deps, form: RegisterForm, formState: FormState): Promise<void> {
-  const row = await registerOf(ctx, deps)
-  if (!mayKeep(ctx.state.caller.ability, row.unitId)) throw forbidden()
-  show(ctx, deps, 'form', registerFormPage(form, row, formState, ctx.state.lang, translatorFor(ctx)), formState.status)
-}
-
-type Act = (tx: Tx, id: string) => Promise<unknown>
-
-async function change(ctx: Ctx, deps: Deps, flashKey: string, act: Act): Promise<Done> {
-  const {id} = await registerOf(ctx, deps)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, id)
-    return registerPath(id)
-  })
-  return {location, flash: {key: `register.said.${flashKey}`}}
-}
-
-function submitForm(ctx: Ctx, deps: Deps, form: RegisterForm): Promise<Done> {
-  const {body} = ctx.state
-  if (form === 'entries')
-    return change(ctx, deps, 'given', (tx, id) => enterPaper(tx, deps, id, {manner: 'next'}, readForm(newEntry, body)))
-  if (form === 'reservations')
-    return change(ctx, deps, 'reserved', (tx, id) => reserveNumbers(tx, id, readForm(newReservation, body)))
-  if (form === 'standing')
-    return change(ctx, deps, 'settled', (tx, id) => settleStanding(tx, id, readForm(standingOf, body)))
-  return change(ctx, deps, 'given', (tx, id) => {
-    const {number, reason, ...entry} = readForm(lateEntry, body)
-    return enterPaper(tx, deps, id, {manner: 'back-filled', number, reason}, entry)
-  })
 }

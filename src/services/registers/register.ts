@@ -1,7 +1,4 @@
-// Registers of numbers (ทะเบียน): one for each kind of document and calendar year, starting at 1 in January.
-import {z} from 'zod'
 import {buddhistOffset, type Day, plainNumber, searchText, yearOf} from '#thai'
-import {requiredText, thaiDate, wholeNumber} from '#web/fields'
 
 export const registersPath = '/registers'
 export const registerPath = (id: string): string => `${registersPath}/${id}`
@@ -24,8 +21,6 @@ export const certificateRegister = 'certificate'
 
 /** The register of outgoing letters (หนังสือส่งออก). */
 export const letterRegister = 'letter'
-
-const highest = 999_999
 
 /** The year whose register a day belongs to: the calendar year, in the Buddhist Era. */
 export const registerYear = (day: Day): number => yearOf(day) + buddhistOffset
@@ -58,27 +53,3 @@ const bareIssuer = (name: string): string => searchText(name).replace(/^(คำ�
 
 /** Whether two issuers are the same office. The governor counts as his province. */
 export const sameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)
-
-export const newReservation = z.object({
-  count: wholeNumber(1, 50),
-  label: requiredText(200),
-})
-
-export const newEntry = z.object({
-  label: requiredText(200),
-  takenOn: thaiDate(),
-})
-
-export const lateEntry = z.object({
-  number: wholeNumber(1, highest),
-  label: requiredText(200),
-  takenOn: thaiDate(),
-  reason: requiredText(1000),
-})
-
-export const standingOf = z.object({
-  lastNumber: wholeNumber(0, highest),
-  version: z.coerce.number().int().catch(0),
-})
-
-export const newKind = z.object({nameTh: requiredText(120), nameEn: requiredText(120)})

@@ -1,8 +1,9 @@
 import {isDuplicate, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound} from '#lib'
 import {buddhistOffset, type Day, shippedHolidays, yearOf} from '#thai'
+import type {HolidayChange, NewHoliday} from './holiday.fields.ts'
 import {addChanges, addYear, changesOfDay, holidaysOf, officeHolidays} from './holiday.store.ts'
-import {type HolidayChange, type HolidayLine, holidayLines, type NewHoliday, readYear} from './holiday.ts'
+import {type HolidayLine, holidayLines, readYear} from './holiday.ts'
 import {setBy} from './setting.actions.ts'
 import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
 

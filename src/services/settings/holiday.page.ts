@@ -1,7 +1,6 @@
 import type {Translate} from '#core'
-import {newId} from '#lib'
 import {buddhistOffset, formatDay, type Lang, weekdayOf} from '#thai'
-import {type FormState, formModel} from '#web'
+import type {ShownForm} from '#web'
 import type {HolidayLine} from './holiday.ts'
 import {refusedCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
@@ -64,85 +63,34 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
   }
 }
 
-const reason = {
-  name: 'reason',
-  kind: 'textarea',
-  label: 'setting.reason',
-  help: 'setting.holiday.reasonHelp',
-  rows: 3,
-  max: 1000,
-} as const
-
-/** The form that adds one day. */
-export function newHolidayPage(formState: FormState, t: Translate) {
-  const title = t('setting.holiday.add')
-  const form = formModel(
-    {
-      submission: newId(),
-      fields: [
-        {name: 'day', kind: 'date', label: 'setting.holiday.day'},
-        {name: 'name', kind: 'text', label: 'setting.holiday.name', max: 200},
-        reason,
-      ],
-    },
-    formState.values ?? {},
-    formState.problems,
-    t,
-  )
-  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(formState, t)}
+/** The page of the form that adds a day or a whole year. */
+export function addingPage(titleKey: string, action: string, {form, state}: ShownForm, t: Translate) {
+  const title = t(titleKey)
+  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(state, t), action}
 }
 
 /** One holiday a line, as `readYear` reads them. */
-const yearText = (rows: HolidayLine[]): string =>
+export const yearText = (rows: HolidayLine[]): string =>
   rows
     .filter(({removed}) => !removed)
     .map(({day, nameTh}) => `${formatDay(day, 'th', 'short')} ${nameTh}`)
     .join('\n')
 
-/** The form for a whole year's holidays. It starts with the table as it is. */
-export function newYearPage(formState: FormState, year: number, rows: HolidayLine[], t: Translate) {
-  const title = t('setting.holiday.addYear')
-  const form = formModel(
-    {
-      submission: newId(),
-      fields: [
-        {name: 'year', kind: 'number', label: 'setting.holiday.yearLabel'},
-        {name: 'days', kind: 'textarea', label: 'setting.holiday.days', help: 'setting.holiday.daysHelp', rows: 14},
-        reason,
-      ],
-    },
-    formState.values ?? {year: String(year), days: yearText(rows)},
-    formState.problems,
-    t,
-  )
-  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(formState, t)}
-}
-
 type DayPage = {
   line: HolidayLine
   changes: HolidayChangeTable[]
   may: boolean
-  formState: FormState
+  shown: ShownForm
   t: Translate
   lang: Lang
 }
 
 /** A single day: what it is, what the office said about it, and how to remove or restore it. */
-export function holidayPage({line, changes, may, formState, t, lang}: DayPage) {
+export function holidayPage({line, changes, may, shown: {form, state}, t, lang}: DayPage) {
   const row = rowOf(line, t, lang)
   const title = row.name
   const year = Number(line.day.slice(0, 4)) + buddhistOffset
   const verb = line.removed ? 'restoration' : 'removal'
-  const form = formModel(
-    {
-      submission: newId(),
-      version: changes[0]?.version ?? 0,
-      fields: [reason],
-    },
-    formState.values ?? {},
-    formState.problems,
-    t,
-  )
   return {
     title,
     crumbs: [
@@ -158,7 +106,7 @@ export function holidayPage({line, changes, may, formState, t, lang}: DayPage) {
     back: `${list}?year=${year}`,
     can: {change: may},
     form,
-    refused: refusedCallout(formState, t),
+    refused: refusedCallout(state, t),
     history: changes.map((change) => ({
       what: t(`setting.holiday.said.${change.verb}`),
       who: change.setByName,

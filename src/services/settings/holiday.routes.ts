@@ -1,51 +1,61 @@
-import {can, type Deps, type Tx, transact} from '#core'
-import {forbidden, type Message, notFound} from '#lib'
-import {buddhistOffset, type Day, isDay, yearOf} from '#thai'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {can, type Deps} from '#core'
+import {forbidden, notFound} from '#lib'
+import {buddhistOffset, isDay, yearOf} from '#thai'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
-import {holidayPage, holidaysPage, newHolidayPage, newYearPage} from './holiday.page.ts'
+import {holidayChangeFields, newHolidayFields, newYearFields} from './holiday.fields.ts'
+import {addingPage, holidayPage, holidaysPage, yearText} from './holiday.page.ts'
 import {changesOfDay, holidaysOf, holidayYears} from './holiday.store.ts'
-import {buddhistYear, holidayChange, newHoliday, newYear} from './holiday.ts'
+import {buddhistYear} from './holiday.ts'
 
 const list = '/settings/holidays'
 
 /** The office's holidays, which everybody may see; the administrator and the head of HR edit them. */
 export function holidayRoutes(router: Routes, deps: Deps): void {
   router.get(list, (ctx) => listHolidays(ctx as Ctx, deps))
-  formRoute(router, {
+  const form = formGroup<unknown>(router, deps, {messages: 'setting.holiday', load: requireChange})
+  form('add', {
     path: `${list}/new`,
-    action: list,
-    show: async (ctx, formState) => {
-      requireChange(ctx)
-      show(
-        ctx,
-        deps,
-        'settings/holiday/form',
-        {...newHolidayPage(formState, translatorFor(ctx)), action: list},
-        formState.status,
-      )
-    },
-    submit: (ctx) => submitDay(ctx, deps),
+    postTo: list,
+    fields: newHolidayFields,
+    view: 'settings/holiday/form',
+    model: (_, shown, ctx) => addingPage('setting.holiday.add', list, shown, translatorFor(ctx)),
+    run: (tx, _, input) => addHoliday(tx, input).then(() => input.day),
+    redirect: (day) => `${list}/${day}`,
+    flash: (day) => ({key: 'setting.holiday.added', values: {day}}),
+    created: true,
   })
-  formRoute(router, {
+  form('addYear', {
     path: `${list}/years/new`,
-    action: `${list}/years`,
-    show: (ctx, formState) => {
-      requireChange(ctx)
-      return showYearForm(ctx, deps, formState)
+    postTo: `${list}/years`,
+    fields: newYearFields,
+    async values(_, ctx) {
+      const year = requestedYear(ctx, deps)
+      return {year, days: yearText(await holidaysOf(deps.db, year - buddhistOffset))}
     },
-    submit: (ctx) => submitYear(ctx, deps),
+    view: 'settings/holiday/form',
+    model: (_, shown, ctx) => addingPage('setting.holiday.addYear', `${list}/years`, shown, translatorFor(ctx)),
+    run: async (tx, _, input) => ({year: input.year, count: await addHolidayYear(tx, input)}),
+    redirect: ({year}) => `${list}?year=${year}`,
+    flash: (values) => ({key: 'setting.holiday.yearAdded', values}),
+    created: true,
   })
-  for (const [verb, act] of [
+  for (const [verb, change] of [
     ['removal', removeHoliday],
     ['restoration', restoreHoliday],
   ] as const)
-    formRoute(router, {
+    form(verb, {
       path: `${list}/:day`,
-      action: `${list}/:day/${verb}`,
-      show: (ctx, formState) => showHoliday(ctx, deps, formState),
-      submit: (ctx) => submitChange(ctx, deps, act, {key: `setting.holiday.${verb}.done`}),
+      postTo: `${list}/:day/${verb}`,
+      load: (ctx) => holidayOf(ctx, deps),
+      fields: holidayChangeFields,
+      version: ({changes}) => changes[0]?.version ?? 0,
+      view: 'settings/holiday/show',
+      model: ({holiday, changes}, shown, ctx) =>
+        holidayPage({line: holiday, changes, may: mayChange(ctx), shown, t: translatorFor(ctx), lang: ctx.state.lang}),
+      run: (tx, {holiday}, input) => change(tx, holiday.day, input),
+      redirect: (_, {holiday}) => `${list}/${holiday.day}`,
+      flash: `setting.holiday.${verb}.done`,
     })
 }
 
@@ -75,59 +85,10 @@ async function listHolidays(ctx: Ctx, deps: Deps): Promise<void> {
   )
 }
 
-async function submitDay(ctx: Ctx, deps: Deps): Promise<Done> {
-  const input = readForm(newHoliday, ctx.state.body)
-  const location = `${list}/${input.day}`
-  await transact(deps, callerOf(ctx), async (tx) => {
-    await addHoliday(tx, input)
-    return location
-  })
-  return {location, flash: {key: 'setting.holiday.added', values: {day: input.day}}, created: true}
-}
-
-async function showYearForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const year = requestedYear(ctx, deps)
-  const rows = await holidaysOf(deps.db, year - buddhistOffset)
-  const model = {...newYearPage(formState, year, rows, translatorFor(ctx)), action: `${list}/years`}
-  show(ctx, deps, 'settings/holiday/form', model, formState.status)
-}
-
-async function submitYear(ctx: Ctx, deps: Deps): Promise<Done> {
-  const input = readForm(newYear, ctx.state.body)
-  const location = `${list}?year=${input.year}`
-  let count = 0
-  await transact(deps, callerOf(ctx), async (tx) => {
-    count = await addHolidayYear(tx, input)
-    return location
-  })
-  return {location, flash: {key: 'setting.holiday.yearAdded', values: {year: input.year, count}}, created: true}
-}
-
-async function requestedLine(ctx: Ctx, deps: Deps) {
+async function holidayOf(ctx: Ctx, deps: Deps) {
   const day = String(ctx.params.day)
   const rows = isDay(day) ? await holidaysOf(deps.db, yearOf(day)) : []
-  const row = rows.find((each) => each.day === day)
-  if (!row) throw notFound()
-  return row
-}
-
-async function showHoliday(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const line = await requestedLine(ctx, deps)
-  const changes = await changesOfDay(deps.db, line.day)
-  const {lang} = ctx.state
-  const model = holidayPage({line, changes, may: mayChange(ctx), formState, t: translatorFor(ctx), lang})
-  show(ctx, deps, 'settings/holiday/show', model, formState.status)
-}
-
-type Act = (tx: Tx, day: Day, change: {reason: string; version: number}) => Promise<void>
-
-async function submitChange(ctx: Ctx, deps: Deps, act: Act, flash: Message): Promise<Done> {
-  const {day} = await requestedLine(ctx, deps)
-  const change = readForm(holidayChange, ctx.state.body)
-  const location = `${list}/${day}`
-  await transact(deps, callerOf(ctx), async (tx) => {
-    await act(tx, day, change)
-    return location
-  })
-  return {location, flash}
+  const holiday = rows.find((each) => each.day === day)
+  if (!holiday) throw notFound()
+  return {holiday, changes: await changesOfDay(deps.db, day)}
 }

@@ -1,9 +1,6 @@
-// Holidays: the shipped table, with the office's changes of single days and whole years.
-import {z} from 'zod'
 import type {Problem} from '#lib'
 import {buddhistOffset, type Certainty, type Day, type Holiday, readThaiDate, yearOf} from '#thai'
-import {requiredText, thaiDate, wholeNumber} from '#web/fields'
-import {seenVersion} from './setting.ts'
+import {wholeNumber} from '#web/fields'
 import type {HolidayChangeTable} from './tables.ts'
 
 /** The latest change of each day, and the Gregorian years whose whole table is the office's own. */
@@ -44,14 +41,6 @@ function lineOf(
 
 /** The Buddhist year in a URL or form, limited to years that somebody might mean. */
 export const buddhistYear = () => wholeNumber(2500, 2700)
-
-export const newHoliday = z.object({day: thaiDate(), name: requiredText(200), reason: requiredText(1000)})
-export type NewHoliday = z.output<typeof newHoliday>
-
-export const holidayChange = z.object({reason: requiredText(1000), version: seenVersion()})
-export type HolidayChange = z.output<typeof holidayChange>
-
-export const newYear = z.object({year: buddhistYear(), days: requiredText(20_000), reason: requiredText(1000)})
 
 const longestName = 200
 const row = /^(\d{4}-\d\d-\d\d|.*?[\d๐-๙]{4})[\s:–-]+(.+)$/u

@@ -1,7 +1,8 @@
 import {isDuplicate, type Tx} from '#core'
 import {conflict, invalidField, newId} from '#lib'
+import type {SettingChange} from './setting.fields.ts'
 import {addSetting, readSetting, settingRows} from './setting.store.ts'
-import {definitionOf, type SettingChange, type SettingKey, wrongDays} from './setting.ts'
+import {definitionOf, type SettingKey, wrongDays} from './setting.ts'
 
 /**
  * Changes a setting from a day on (today by default), until another day or for good. Earlier values stay on record.

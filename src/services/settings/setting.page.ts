@@ -1,8 +1,7 @@
-import {actorText, roles, type Translate} from '#core'
-import {newId} from '#lib'
+import {actorText, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import {type FormModel, type FormState, formModel} from '#web'
-import {definitionOf, type SettingKey, settingKeys, switched} from './setting.ts'
+import type {FormState, ShownForm} from '#web'
+import {definitionOf, type SettingKey, settingKeys} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
 const textOf = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
@@ -29,7 +28,7 @@ const inForceOn = (rows: SettingTable[], day: Day) =>
   rows.find(({fromDay, toDay}) => fromDay <= day && (toDay === null || toDay >= day))
 
 /** `rows` of one setting, latest first. */
-function standing(key: SettingKey, rows: SettingTable[], today: Day, t: Translate) {
+export function standing(key: SettingKey, rows: SettingTable[], today: Day, t: Translate) {
   const row = inForceOn(rows, today)
   const value = row ? JSON.parse(row.value) : definitionOf(key).default
   return {
@@ -66,7 +65,7 @@ export function settingsPage(rows: SettingTable[], today: Day, t: Translate) {
 }
 
 /** `/settings/<key>`: the present value, the form to change it, and all earlier values. */
-export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, formState: FormState, t: Translate) {
+export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {form, state}: ShownForm, t: Translate) {
   const now = standing(key, rows, today, t)
   const row = inForceOn(rows, today)
   return {
@@ -76,8 +75,8 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, f
       {label: now.label, href: null},
     ],
     setting: now,
-    form: settingForm(key, now.plain, rows[0]?.version ?? 0, formState, t),
-    refused: refusedCallout(formState, t),
+    form,
+    refused: refusedCallout(state, t),
     items: rows.map((each) => ({
       value: settingValue(key, JSON.parse(each.value), t),
       from: each.fromDay,
@@ -95,43 +94,3 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, f
 /** Why the change was refused, above the form that still holds it. */
 export const refusedCallout = ({refused}: FormState, t: Translate) =>
   refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []}
-
-const fieldKinds = {
-  number: 'number',
-  text: 'text',
-  list: 'textarea',
-  switch: 'radios',
-  time: 'text',
-  day: 'date',
-  roles: 'checkboxes',
-} as const
-
-function settingForm(key: SettingKey, value: string, version: number, formState: FormState, t: Translate): FormModel {
-  const definition = definitionOf(key)
-  return formModel(
-    {
-      submission: newId(),
-      version,
-      fields: [
-        {
-          name: 'value',
-          kind: fieldKinds[definition.kind],
-          label: textOf(key, 'label'),
-          help: textOf(key, 'help'),
-          optional: definition.kind === 'day',
-          ...(definition.kind === 'text' ? {max: definition.max} : {}),
-          ...(definition.kind === 'roles' && {options: roles.map((value) => ({value, label: t(`role.${value}`)}))}),
-          ...(definition.kind === 'switch' && {
-            options: switched.map((value) => ({value, label: settingValue(key, value, t)})),
-          }),
-        },
-        {name: 'from', kind: 'date', label: 'setting.from', help: 'setting.fromHelp', optional: true},
-        {name: 'to', kind: 'date', label: 'setting.to', help: 'setting.toHelp', optional: true},
-        {name: 'reason', kind: 'textarea', label: 'setting.reason', help: 'setting.reasonHelp', max: 1000, rows: 3},
-      ],
-    },
-    formState.values ?? {value: definition.kind === 'roles' ? value.split('\n') : value},
-    formState.problems,
-    t,
-  )
-}

@@ -1,19 +1,35 @@
-import {can, type Deps, transact} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, callerOf, type Done, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
-import {settingLabel, settingPage, settingsPage} from './setting.page.ts'
+import {settingFields, valueField} from './setting.fields.ts'
+import {settingLabel, settingPage, settingsPage, standing} from './setting.page.ts'
 import {settingRows} from './setting.store.ts'
-import {changeOf, definitionOf, isSettingKey, type SettingKey} from './setting.ts'
+import {definitionOf, isSettingKey} from './setting.ts'
 
 /** `/settings` and `/settings/<key>`, for the administrator. */
 export function settingRoutes(router: Routes, deps: Deps): void {
   router.get('/settings', (ctx) => listSettings(ctx as Ctx, deps))
-  formRoute(router, {
+  formGroup(router, deps, {messages: 'setting'})('change', {
     path: '/settings/:key',
-    show: (ctx, formState) => showSetting(ctx, deps, formState),
-    submit: (ctx) => submitSetting(ctx, deps),
+    async load(ctx) {
+      mayRead(ctx)
+      const key = String(ctx.params.key)
+      if (!isSettingKey(key)) throw notFound()
+      return {key, label: settingLabel(key, translatorFor(ctx)), rows: await settingRows(deps.db, key)}
+    },
+    fields: settingFields,
+    adapt: ({key}) => ({value: valueField(key)}),
+    values({key, rows}, ctx) {
+      const {plain} = standing(key, rows, deps.clock.today(), translatorFor(ctx))
+      return {value: definitionOf(key).kind === 'roles' ? plain.split('\n') : plain}
+    },
+    version: ({rows}) => rows[0]?.version ?? 0,
+    view: 'settings/setting/show',
+    model: ({key, rows}, shown, ctx) => settingPage(key, rows, deps.clock.today(), shown, translatorFor(ctx)),
+    run: (tx, {key}, change) => changeSetting(tx, key, change),
+    redirect: (_, {key}) => `/settings/${key}`,
+    flash: (_, {label}) => ({key: 'setting.changed', values: {label}}),
   })
 }
 
@@ -25,29 +41,4 @@ async function listSettings(ctx: Ctx, deps: Deps): Promise<void> {
   mayRead(ctx)
   const model = settingsPage(await settingRows(deps.db), deps.clock.today(), translatorFor(ctx))
   show(ctx, deps, 'settings/setting/index', model)
-}
-
-function keyOf(ctx: Ctx): SettingKey {
-  mayRead(ctx)
-  const key = String(ctx.params.key)
-  if (!isSettingKey(key)) throw notFound()
-  return key
-}
-
-async function showSetting(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const key = keyOf(ctx)
-  const rows = await settingRows(deps.db, key)
-  const model = settingPage(key, rows, deps.clock.today(), formState, translatorFor(ctx))
-  show(ctx, deps, 'settings/setting/show', model, formState.status)
-}
-
-async function submitSetting(ctx: Ctx, deps: Deps): Promise<Done> {
-  const key = keyOf(ctx)
-  const change = readForm(changeOf(definitionOf(key)), ctx.state.body)
-  const location = `/settings/${key}`
-  await transact(deps, callerOf(ctx), async (tx) => {
-    await changeSetting(tx, key, change)
-    return location
-  })
-  return {location, flash: {key: 'setting.changed', values: {label: settingLabel(key, translatorFor(ctx))}}}
 }

@@ -1,8 +1,5 @@
-// The settings that an office may change. Only what the program really uses belongs here.
-import {z} from 'zod'
-import {type Role, roles} from '#core'
-import {type Day, readClockTime} from '#thai'
-import {choice, choices, optionalThaiDate, optionalWholeNumber, requiredText, wholeNumber, words} from '#web/fields'
+import type {Role} from '#core'
+import type {Day} from '#thai'
 import {centreSettings} from './centre-settings.ts'
 
 type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
@@ -108,33 +105,7 @@ export const isSettingKey = (key: string): key is SettingKey => Object.hasOwn(kn
 
 export const definitionOf = (key: SettingKey): SettingDefinition => knownSettings[key]
 
-/** The version a person saw; the form of a setting that was never changed sends none. */
-export const seenVersion = () => optionalWholeNumber(0, Number.MAX_SAFE_INTEGER).transform((version) => version ?? 0)
-
 export const switched = ['on', 'off'] as const
-
-const valueSchema = (definition: SettingDefinition) => {
-  if (definition.kind === 'number') return wholeNumber(definition.min, definition.max)
-  if (definition.kind === 'list') return words(definition.max)
-  if (definition.kind === 'roles')
-    return choices(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
-  if (definition.kind === 'text') return requiredText(definition.max)
-  if (definition.kind === 'switch') return choice(switched)
-  if (definition.kind === 'day') return optionalThaiDate().transform((day) => day ?? '')
-  return requiredText(20).transform(readClockTime).pipe(z.string('setting.problem.time'))
-}
-
-/** The schema for the form of a setting. */
-export const changeOf = (definition: SettingDefinition) =>
-  z.object({
-    value: valueSchema(definition),
-    from: optionalThaiDate(),
-    to: optionalThaiDate(),
-    reason: requiredText(1000),
-    version: seenVersion(),
-  })
-
-export type SettingChange = z.output<ReturnType<typeof changeOf>>
 
 /** Checks the days of a change: it cannot begin in the past or end before it begins. Returns the problem, or null. */
 export function wrongDays(from: Day, to: Day | null, today: Day): {field: 'from' | 'to'; key: string} | null {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import type {NewMandate} from '#services/mandates/mandate.ts'
+import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {Staff} from '../../support/audit-office.ts'
 import {lastLines, type PaperOffice, paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
 

@@ -1,7 +1,8 @@
 import test from 'ava'
 import type {MandateTable} from '#services/accounts'
 import {mandateState} from '#services/mandates'
-import {newMandate} from '#services/mandates/mandate.ts'
+import {mandateFields} from '#services/mandates/mandate.fields.ts'
+import {parseFields} from '#web'
 
 const order = {
   awaitsSecond: 0,
@@ -35,8 +36,8 @@ test('no matter ticked means all; agencies come one or many; money is read in ba
     fromDay: '5/1/2570',
     limit: '500,000.50',
   }
-  const read = newMandate(['purchase']).parse({...input, agencies: 'one'})
+  const read = parseFields(mandateFields(['purchase']), {...input, agencies: 'one'})
   t.like(read, {matters: [], agencies: ['one'], limit: 500_000_50, orderedOn: '2027-01-04', toDay: null})
-  t.deepEqual(newMandate(['purchase']).parse({...input, agencies: ['one', 'two']}).agencies, ['one', 'two'])
-  t.false(newMandate(['purchase']).safeParse({...input, matters: 'hiring'}).success)
+  t.deepEqual(parseFields(mandateFields(['purchase']), {...input, agencies: ['one', 'two']}).agencies, ['one', 'two'])
+  t.throws(() => parseFields(mandateFields(['purchase']), {...input, matters: 'hiring'}))
 })

@@ -1,7 +1,7 @@
 // One's own factors. The page and its buttons ask for a fresh proof.
 
 import {type Deps, type Translate, transact} from '#core'
-import {actionRoute, type Ctx, confirmButton, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, type Routes, show, translatorFor} from '#web'
 import {removeFactor, renewCodes} from './mfa.actions.ts'
 import {isDemanded} from './mfa.store.ts'
 import {devicesIn, mostPasskeys, paths} from './mfa.ts'
@@ -13,22 +13,30 @@ const {own} = paths
 
 export function factorRoutes(router: Routes, deps: Deps): void {
   router.get(own, (ctx) => showOwn(ctx as Ctx, deps))
-  actionRoute(router, `${own}/codes`, async (ctx) => {
-    const visit = await requireRecentProof(ctx, deps)
-    let codes: string[] = []
-    await transact(deps, visit.caller, async (tx) => {
-      codes = await renewCodes(tx, visit.session)
-      return own
-    })
-    return showCodes(ctx, deps, visit, codes)
+  const form = formGroup(router, deps, {
+    messages: 'factor',
+    load: (ctx) => requireRecentProof(ctx, deps),
+    back: () => own,
   })
-  actionRoute(router, `${own}/:id/removal`, async (ctx) => {
-    const {caller, session} = await requireRecentProof(ctx, deps)
-    const location = await transact(deps, caller, async (tx) => {
-      await removeFactor(tx, session, String(ctx.params.id))
-      return own
-    })
-    return {location, flash: {key: 'factor.said.removed'}}
+  form('codes', {
+    postTo: `${own}/codes`,
+    async handle({caller, session}) {
+      let codes: string[] = []
+      await transact(deps, caller, async (tx) => {
+        codes = await renewCodes(tx, session)
+        return own
+      })
+      return codes
+    },
+    respond(codes, visit, ctx) {
+      showCodes(ctx, deps, visit, codes)
+    },
+  })
+  form('remove', {
+    postTo: `${own}/:id/removal`,
+    handle: ({caller, session}, _, {param}) =>
+      transact(deps, caller, (tx) => removeFactor(tx, session, param('id')).then(() => own)),
+    flash: 'factor.said.removed',
   })
   resetRoutes(router, deps)
 }

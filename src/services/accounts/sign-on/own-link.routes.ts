@@ -1,9 +1,9 @@
 // A person's own sign-on link: its card on the account page, and the route that removes it.
 
-import {type Deps, type Provider, transact, translator} from '#core'
+import {type Deps, type Provider, translator} from '#core'
 import {conflict} from '#lib'
 import type {Lang} from '#thai'
-import {actionRoute, callerOf, confirmButton, type Panel, type Routes} from '#web'
+import {confirmButton, formGroup, type Panel, type Routes} from '#web'
 import {ownerOf} from '../own-account.routes.ts'
 import {endSessions} from '../session.store.ts'
 import {endLink} from './sign-on.actions.ts'
@@ -12,15 +12,14 @@ import {issuerHashOf, linkOfAccount, openAccount} from './sign-on.store.ts'
 const action = '/account/sign-on/removal'
 
 export function ownLinkRoutes(router: Routes, deps: Deps): void {
-  actionRoute(router, action, async (ctx) => {
-    const {id, sessionId} = ownerOf(ctx)
-    const location = await transact(deps, callerOf(ctx), async (tx) => {
+  formGroup(router, deps, {messages: 'signOn.own', load: ownerOf, back: () => '/account'})('end', {
+    postTo: action,
+    async run(tx, {id, sessionId}) {
       if (!(await endLink(tx, id))) throw conflict('signOn.own.endedAlready')
       // Other sessions may have been opened through the link, so they end too.
       await endSessions(tx.db, id, sessionId)
-      return '/account'
-    })
-    return {location, flash: {key: 'signOn.own.ended'}}
+    },
+    flash: 'signOn.own.ended',
   })
 }
 

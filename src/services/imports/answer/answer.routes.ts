@@ -1,34 +1,39 @@
-// Pages to view, change and delete an office's saved answers about imported words and headings.
-import {z} from 'zod'
-import {canSome, type Deps, transact} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import {type Choice, ways} from '#lib/tables'
 import {inThaiOrder} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formPage,
-  formRoute,
-  listPage,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm, requiredText} from '#web/fields'
+import {type Ctx, field, formGroup, listPage, type Routes, show, translatorFor} from '#web'
+import {requiredText} from '#web/fields'
 import {type AnswerTable, answerPath, answersPath, meaningOf, optionsOf, tableAnswers} from './answer.ts'
 
 const forget = 'forget'
-const input = z.object({answer: requiredText(255), version: z.coerce.number().int().catch(0)})
 const choicesOf = ({choices}: AnswerTable): Choice[] => [...ways(forget), ...JSON.parse(choices)]
 
 export function answerRoutes(router: Routes, deps: Deps): void {
   router.get(answersPath, (ctx) => showList(ctx as Ctx, deps))
-  formRoute(router, {
+  formGroup(router, deps, {
+    messages: 'table',
+    above: (_, t) => [{label: t('table.answer.many'), href: answersPath}],
+  })('answer', {
     path: answerPath(':id'),
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) => submitForm(ctx, deps),
+    async load(ctx) {
+      const row = await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
+      if (!row) throw notFound()
+      return row
+    },
+    fields: {answer: field.custom({kind: 'select', blank: null}, requiredText(255))},
+    widgets: (row, t) => ({answer: {options: optionsOf(choicesOf(row), t)}}),
+    values: (row) => row,
+    version: (row) => row.version,
+    page: (row, t) => ({title: row.written, lead: t('table.answer.changeLead'), verb: t('table.answer.save')}),
+    async run(tx, {id}, {answer}, {version}) {
+      const row = await tableAnswers.lockForUpdate(tx, id, 'edit', version)
+      if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
+      if (answer === forget) await tableAnswers.remove(tx, row)
+      else await tableAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})
+      return answer
+    },
+    flash: (answer) => `table.answer.${answer === forget ? 'forgotten' : 'saved'}`,
   })
 }
 
@@ -69,36 +74,4 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     t,
   )
   show(ctx, deps, 'list', page)
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const row = await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  const t = translatorFor(ctx)
-  const place = {
-    title: row.written,
-    above: [{label: t('table.answer.many'), href: answersPath}],
-    lead: t('table.answer.changeLead'),
-    verb: t('table.answer.save'),
-    action: answerPath(row.id),
-    back: answersPath,
-    version: row.version,
-  }
-  const options = optionsOf(choicesOf(row), t)
-  const field = {name: 'answer', kind: 'select', label: 'table.field.answer', blank: null, options} as const
-  show(ctx, deps, 'form', formPage(place, [field], formState, t, {answer: row.answer}), formState.status)
-}
-
-async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
-  const id = String(ctx.params.id)
-  if (!(await tableAnswers.one(deps.db, ctx.state.caller.ability, id))) throw notFound()
-  const {answer, version} = readForm(input, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const row = await tableAnswers.lockForUpdate(tx, id, 'edit', version)
-    if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
-    if (answer === forget) await tableAnswers.remove(tx, row)
-    else await tableAnswers.change(tx, row, {answer, recordedAt: tx.now, recordedByName: tx.actor.name})
-    return answersPath
-  })
-  return {location, flash: {key: `table.answer.${answer === forget ? 'forgotten' : 'saved'}`}}
 }

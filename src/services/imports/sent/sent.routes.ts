@@ -4,17 +4,7 @@ import {type Deps, transact} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
 import {formatInstant} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formRoute,
-  listPage,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {type Ctx, callerOf, type FormState, formGroup, listPage, type Routes, show, translatorFor} from '#web'
 import {answerTable, intakeOf} from './sent.actions.ts'
 import {fieldName, readingPanel} from './sent.page.ts'
 import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts'
@@ -23,12 +13,23 @@ const mostListed = 50
 
 export function sentRoutes(router: Routes, deps: Deps): void {
   router.get(sentTablesPath, (ctx) => showList(ctx as Ctx, deps))
-  formRoute(router, {
+  // The questions differ from table to table, so `readingPanel` shows them and `answeredIn` reads them.
+  const form = formGroup(router, deps, {messages: 'table', load: (ctx) => sentAt(ctx, deps)})
+  form('answer', {
     path: sentPath(':id'),
-    show: (ctx, formState) => showReading(ctx, deps, formState),
-    submit: (ctx) => submitAnswers(ctx, deps),
+    view: 'table',
+    model: (sent, {state}, ctx) => readingPage(ctx, deps, sent, state),
+    handle: (sent, _, {ctx}) => answerTable(deps, callerOf(ctx), sent, answeredIn(ctx, sent)),
+    redirect: ({location}) => location,
+    flash: ({flash}) => flash ?? 'table.sent.answered',
   })
-  router.post(`${sentPath(':id')}/draft`, (ctx) => keepDraft(ctx as Ctx, deps))
+  form('draft', {
+    postTo: `${sentPath(':id')}/draft`,
+    handle: (sent, _, {ctx}) => keepDraft(ctx, deps, sent),
+    respond(_result, _sent, ctx) {
+      ctx.status = 204
+    },
+  })
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
@@ -65,12 +66,11 @@ async function sentAt(ctx: Ctx, deps: Deps): Promise<Sent> {
   return sent
 }
 
-async function showReading(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const sent = await sentAt(ctx, deps)
+async function readingPage(ctx: Ctx, deps: Deps, sent: Sent, formState: FormState) {
   const {from} = await intakeOf(deps, ctx.state.caller, sent)
   const t = translatorFor(ctx)
   const {refused} = formState
-  const page = {
+  return {
     title: sent.name,
     crumbs: [
       {label: t(from.label), href: from.href},
@@ -81,7 +81,6 @@ async function showReading(ctx: Ctx, deps: Deps, formState: FormState): Promise<
     refused: refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []},
     reading: readingPanel(ctx, sent, true, formState),
   }
-  show(ctx, deps, 'table', page, formState.status)
 }
 
 /** The questions that the form answers otherwise than before. @throws Refusal conflict; invalid */
@@ -96,17 +95,10 @@ function answeredIn({state: {body}}: Ctx, {reading, version}: Sent): Question[] 
   throw invalid(wrong.map((each) => ({field: fieldName(each), message: {key: 'form.choiceRequired'}})))
 }
 
-async function submitAnswers(ctx: Ctx, deps: Deps): Promise<Done> {
-  const sent = await sentAt(ctx, deps)
-  return {flash: {key: 'table.sent.answered'}, ...(await answerTable(deps, callerOf(ctx), sent, answeredIn(ctx, sent)))}
-}
-
 /** Saves the page's choices as a draft; they take effect when the form is sent. */
-async function keepDraft(ctx: Ctx, deps: Deps): Promise<void> {
-  const sent = await sentAt(ctx, deps)
+async function keepDraft(ctx: Ctx, deps: Deps, sent: Sent): Promise<void> {
   const draft = JSON.stringify(Object.fromEntries(answeredIn(ctx, sent).map((each) => [fieldName(each), each.answer])))
   await transact(deps, ctx.state.caller, ({db}) =>
     db.updateTable('sentTable').set({draft}).where('id', '=', sent.id).where('version', '=', sent.version).execute(),
   )
-  ctx.status = 204
 }

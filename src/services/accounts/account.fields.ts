@@ -1,0 +1,44 @@
+// The fields that the forms of accounts, roles and passwords share.
+import {z} from 'zod'
+import {langs} from '#core'
+import {field} from '#web'
+import {optionalChoice, optionalText, requiredText} from '#web/fields'
+import {accountNamePattern, plainAccountName} from './account.ts'
+import {newPassword, typedPassword} from './new-password.ts'
+
+export const accountNameField = (extras: {autocomplete: string; width?: 'medium'}) =>
+  field.parsedBy(
+    field.text(40, {label: 'identity.account.accountName', help: 'identity.account.accountNameHelp', ...extras}),
+    requiredText(40)
+      .transform(plainAccountName)
+      .refine((name) => accountNamePattern.test(name), 'identity.account.nameForm'),
+  )
+
+export const nameField = (extras?: {autocomplete: string}) =>
+  field.text(255, {label: 'identity.account.name', help: 'identity.account.nameHelp', ...extras})
+
+export const newAccountFields = {
+  accountName: accountNameField({autocomplete: 'off', width: 'medium'}),
+  name: nameField(),
+  lang: field.parsedBy(
+    field.radios(langs, 'layout.language', {label: 'identity.account.lang'}),
+    optionalChoice(langs).transform((lang) => lang ?? 'th'),
+  ),
+  officialId: field.hidden(optionalText(26)),
+}
+
+export const reasonField = field.textarea(2000, {label: 'identity.reason', rows: 3})
+
+/** A field, so that a form without it is refused as invalid rather than as stale. */
+export const requiredVersion = field.hidden(z.coerce.number('form.unreadable').int())
+
+/** The two fields that set a password: the first one of an account, or another. */
+export function passwordFields(which: 'first' | 'another') {
+  const widget = {kind: 'password', autocomplete: 'new-password'} as const
+  const label = which === 'first' ? 'identity.password.one' : 'identity.password.new'
+  const again = which === 'first' ? 'identity.password.oneAgain' : 'identity.password.again'
+  return {
+    password: field.custom({...widget, label, help: 'identity.password.help'}, newPassword),
+    passwordAgain: field.custom({...widget, label: again}, typedPassword),
+  }
+}

@@ -1,0 +1,21 @@
+// The fields of a new token, for its form and for the command line.
+import {z} from 'zod'
+import {addYears, type Day} from '#thai'
+import {field, type Input} from '#web'
+import {choices, thaiDate} from '#web/fields'
+import {accesses, longestName} from './token.ts'
+
+export const tokenFields = (areas: readonly string[], today: Day) => ({
+  name: field.text(longestName, {help: true}),
+  areas: field.parsedBy(
+    field.checkboxes(areas, 'token.areas'),
+    choices(areas).pipe(z.array(z.string()).min(1, 'form.choiceRequired')),
+  ),
+  access: field.radios(accesses, 'token.access'),
+  lastDay: field.parsedBy(
+    field.date({help: true}),
+    thaiDate().pipe(z.string().refine((day) => day >= today && day <= addYears(today, 1), 'token.withinYear')),
+  ),
+})
+
+export type TokenInput = Input<ReturnType<typeof tokenFields>>

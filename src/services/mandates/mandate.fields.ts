@@ -1,0 +1,50 @@
+// The fields of the form that records a mandate.
+import {z} from 'zod'
+import {mandateKinds, offices} from '#core'
+import type {Problem} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {field, type Input} from '#web'
+import {choices, problemAt} from '#web/fields'
+
+export const scans = ['pdf', 'png', 'jpg'] as const
+
+const texts = (name: string) => ({label: `mandate.${name}`, help: `mandate.${name}Help`})
+
+/** `matters` are the kinds of approval request to choose from; none ticked means all. */
+export const mandateFields = (matters: readonly string[]) => ({
+  kind: field.radios(mandateKinds, 'decision.capacity', {
+    label: 'mandate.kind',
+    options: (t) =>
+      mandateKinds.map((value) => ({
+        value,
+        label: t(`decision.capacity.${value}`),
+        help: t(`mandate.kindHelp.${value}`),
+      })),
+  }),
+  office: field.radios(offices.toReversed(), 'decision.office', texts('office')),
+  unitId: field.reference(texts('unit')),
+  accountId: field.reference(texts('account')),
+  position: field.text(200, texts('position')),
+  orderNumber: field.text(100, texts('orderNumber')),
+  orderedOn: field.date({label: 'mandate.orderedOn'}),
+  fromDay: field.date(texts('fromDay')),
+  toDay: field.date({...texts('toDay'), optional: true}),
+  matters: field.custom({kind: 'checkboxes', ...texts('matters'), optional: true}, choices(matters)),
+  limit: field.money({}, {...texts('limit'), optional: true}),
+  agencies: field.custom(
+    {kind: 'checkboxes', ...texts('agencies'), optional: true},
+    z
+      .union([z.string(), z.array(z.string())])
+      .nullish()
+      .transform((ids) => [ids ?? []].flat().filter(Boolean)),
+  ),
+})
+
+export type NewMandate = Input<ReturnType<typeof mandateFields>>
+
+export const scanField = field.file({...texts('scan'), optional: true, accept: acceptedFiles(scans)})
+
+export const checkMandate = ({fromDay, toDay, orderedOn}: Partial<NewMandate>): Problem[] => [
+  ...(fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'mandate.problem.endsBeforeItBegins')] : []),
+  ...(fromDay && orderedOn && fromDay < orderedOn ? [problemAt('fromDay', 'mandate.problem.beforeOrder')] : []),
+]

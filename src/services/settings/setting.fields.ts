@@ -1,0 +1,41 @@
+// The fields of the form that changes a setting.
+import {z} from 'zod'
+import {roles} from '#core'
+import {readClockTime} from '#thai'
+import {field, type Input} from '#web'
+import {choices, optionalThaiDate, optionalWholeNumber, requiredText, words} from '#web/fields'
+import {definitionOf, type SettingKey, switched} from './setting.ts'
+
+/** The version a person saw; the form of a setting that was never changed sends none. */
+export const seenVersion = field.hidden(
+  optionalWholeNumber(0, Number.MAX_SAFE_INTEGER).transform((version) => version ?? 0),
+)
+
+export const settingFields = {
+  // each setting has its own: see `valueField`
+  value: field.hidden(z.custom<string | number | string[]>()),
+  from: field.date({label: 'setting.from', help: 'setting.fromHelp', optional: true}),
+  to: field.date({label: 'setting.to', help: 'setting.toHelp', optional: true}),
+  reason: field.textarea(1000, {label: 'setting.reason', help: 'setting.reasonHelp', rows: 3}),
+  version: seenVersion,
+}
+export type SettingChange = Input<typeof settingFields>
+
+export function valueField(key: SettingKey) {
+  const definition = definitionOf(key)
+  const texts = {label: `setting.known.${key}.label`, help: `setting.known.${key}.help`}
+  if (definition.kind === 'number') return field.integer(definition.min, definition.max, texts)
+  if (definition.kind === 'list') return field.custom({kind: 'textarea', ...texts}, words(definition.max))
+  if (definition.kind === 'text') return field.text(definition.max, texts)
+  if (definition.kind === 'switch') return field.radios(switched, 'setting.switch', texts)
+  if (definition.kind === 'roles') {
+    const inOrder = choices(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
+    return field.parsedBy(field.checkboxes(roles, 'role', texts), inOrder)
+  }
+  if (definition.kind === 'day') {
+    const dayOrEmpty = optionalThaiDate().transform((day) => day ?? '')
+    return field.custom({kind: 'date', ...texts, optional: true}, dayOrEmpty)
+  }
+  const time = requiredText(20).transform(readClockTime).pipe(z.string('setting.problem.time'))
+  return field.custom({kind: 'text', ...texts}, time)
+}
