@@ -7,7 +7,7 @@ import {liveTokensOf} from './token.store.ts'
 import {mostTokens, tokenPrefix, tokens, tokensPath} from './token.ts'
 
 /** `secret` is shown once and never stored. */
-export type MadeToken = {id: string; secret: string}
+type MadeToken = {id: string; secret: string}
 
 /**
  * People make tokens only for themselves. One made on the command line is shown on its owner's home page until he

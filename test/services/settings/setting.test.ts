@@ -3,7 +3,7 @@ import {historyOf, transact} from '#core'
 import {demo as exampleSettings} from '#example/settings.ts'
 import {Refusal} from '#lib'
 import {changeSetting, readSetting, settings} from '#services/settings'
-import type {SettingChange} from '#services/settings/setting.ts'
+import type {SettingChange} from '#services/settings/setting.fields.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
