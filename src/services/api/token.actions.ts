@@ -2,11 +2,12 @@ import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, notFound} from '#lib'
 import {accountById, accountsWithResetAccess, lacksDemandedFactor} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
+import type {TokenInput} from './token.fields.ts'
 import {liveTokensOf} from './token.store.ts'
-import {mostTokens, type TokenInput, tokenPrefix, tokens, tokensPath} from './token.ts'
+import {mostTokens, tokenPrefix, tokens, tokensPath} from './token.ts'
 
 /** `secret` is shown once and never stored. */
-export type MadeToken = {id: string; secret: string}
+type MadeToken = {id: string; secret: string}
 
 /**
  * People make tokens only for themselves. One made on the command line is shown on its owner's home page until he
