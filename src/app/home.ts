@@ -12,7 +12,7 @@ export const home: Module = {
   name: 'home',
   pages: {
     under: [''],
-    read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx as Ctx, deps)),
+    read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx, deps)),
   },
   nav: [{label: 'layout.home', href: '/', icon: 'home', shows: () => true}],
 }

@@ -46,7 +46,6 @@ export {memorandum} from './memorandum.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
 export {drawSample, hashOfLines} from './paper/sample.ts'
 export {type ApprovalRef, approvalRefs, auditProposal} from './paper-refs.ts'
-export {type PageReader, readerOf} from './reader.ts'
 export {standings} from './standing.ts'
 export {kinOfUnit} from './team/auditor-kin.store.ts'
 

@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearOf, monthOf} from '#thai'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {auditPath} from './audit-tabs.ts'
 import {auditYearOf, auditYears} from './audit-year.store.ts'
 import {chartersOf} from './charter/audit-charter.store.ts'
@@ -11,11 +11,10 @@ import {ownAuditUnit} from './own-unit.ts'
 import {editionsOfPlans, planOfYear} from './plan/annual-audit-plan.store.ts'
 import {plansPath} from './plan/annual-audit-plan.ts'
 import {itemsOf} from './plan/plan-item.store.ts'
-import {readerOf} from './reader.ts'
 import {readUniverseFilter} from './universe/auditable.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(auditPath, (ctx) => showOverview(ctx as Ctx, deps))
+  router.get(auditPath, (ctx) => showOverview(ctx, deps))
 }
 
 /** From July on, the unit plans the coming fiscal year. */

@@ -9,7 +9,7 @@ import {comingResults, listResults, unitNames} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get('/compliance', (ctx) => showOverview(ctx as Ctx, deps))
+  router.get('/compliance', (ctx) => showOverview(ctx, deps))
 }
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {

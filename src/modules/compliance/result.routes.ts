@@ -15,7 +15,7 @@ import {resultsSheet} from './result-sheet.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
-  router.get('/compliance/results', (ctx) => listAll(ctx as Ctx, deps))
+  router.get('/compliance/results', (ctx) => listAll(ctx, deps))
   exportRoutes(router, deps, {
     list: paths.results,
     title: 'compliance.title',
@@ -23,7 +23,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     job: exportResultsJob,
     sheetOf: resultsSheet,
   })
-  router.get('/compliance/results/:id', (ctx) => showOne(ctx as Ctx, deps))
+  router.get('/compliance/results/:id', (ctx) => showOne(ctx, deps))
 }
 
 async function listAll(ctx: Ctx, deps: Deps): Promise<void> {

@@ -10,8 +10,8 @@ import {rulePage, rulesPage} from './rule.page.ts'
 
 /** The law library, open to everybody who is signed in. Its counts cover what each reader may know of. */
 export function ruleRoutes(router: Routes, deps: Deps): void {
-  router.get('/compliance/rules', (ctx) => listRules(ctx as Ctx, deps))
-  router.get('/compliance/rules/:authority/:rule', (ctx) => showRule(ctx as Ctx, deps))
+  router.get('/compliance/rules', (ctx) => listRules(ctx, deps))
+  router.get('/compliance/rules/:authority/:rule', (ctx) => showRule(ctx, deps))
 }
 
 async function listRules(ctx: Ctx, deps: Deps): Promise<void> {

@@ -13,7 +13,7 @@ import {readYear, type Year, yearFrom} from './year.ts'
 
 /** Open to everybody who is signed in; it covers what each reader may know of. */
 export function yearRoutes(router: Routes, deps: Deps): void {
-  router.get('/compliance/years/:year', (ctx) => showYear(ctx as Ctx, deps))
+  router.get('/compliance/years/:year', (ctx) => showYear(ctx, deps))
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,3 +1,4 @@
+// What the forms and pages of development share.
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'

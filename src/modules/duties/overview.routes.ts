@@ -10,8 +10,8 @@ import {isLate, itemRows, tally} from './item/standing.ts'
 import {dutyTabs, latePath, requestedYear, yearsBeside} from './tabs.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(dutiesPath, (ctx) => showOverview(ctx as Ctx, deps))
-  router.get(latePath, (ctx) => showLate(ctx as Ctx, deps))
+  router.get(dutiesPath, (ctx) => showOverview(ctx, deps))
+  router.get(latePath, (ctx) => showLate(ctx, deps))
 }
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {

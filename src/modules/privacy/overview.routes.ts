@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {type Routes, show, translatorFor} from '#web'
 import {activityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type CardFor, privacyPath} from './privacy.ts'
@@ -9,8 +9,7 @@ import {retentionCard} from './retention/card.ts'
 const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(privacyPath, async (params) => {
-    const ctx = params as Ctx
+  router.get(privacyPath, async (ctx) => {
     const title = translatorFor(ctx)('privacy.title')
     const found = await Promise.all(cards.map((card) => card(deps, ctx.state.caller, ctx.state.lang)))
     const crumbs = [{label: title, href: null}]

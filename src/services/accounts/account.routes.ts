@@ -16,9 +16,9 @@ import {personById} from './person.store.ts'
 /** The administrator's pages of accounts. */
 export function accountRoutes(router: Routes, deps: Deps): void {
   router.get('/accounts', async (ctx) => {
-    administers(ctx as Ctx)
+    administers(ctx)
     const search = accountSearch.parse({...ctx.query})
-    show(ctx as Ctx, deps, 'accounts/account/index', await accountsPage(ctx as Ctx, deps, search))
+    show(ctx, deps, 'accounts/account/index', await accountsPage(ctx, deps, search))
   })
   const official = async (id: unknown) => (typeof id === 'string' && id !== '' ? personById(deps.db, id) : null)
   formGroup(router, deps, {messages: 'identity.account', load: administers})('new', {
@@ -43,10 +43,10 @@ export function accountRoutes(router: Routes, deps: Deps): void {
     respond: (link, _, ctx) => showLink(ctx, deps, link, 201),
   })
   router.get('/accounts/:id', async (ctx) => {
-    if (isOwn(ctx as Ctx)) return ctx.redirect('/account')
-    administers(ctx as Ctx)
-    const account = await accountOf(ctx as Ctx, deps)
-    show(ctx as Ctx, deps, 'accounts/account/show', await accountPage(ctx as Ctx, deps, account))
+    if (isOwn(ctx)) return ctx.redirect('/account')
+    administers(ctx)
+    const account = await accountOf(ctx, deps)
+    show(ctx, deps, 'accounts/account/show', await accountPage(ctx, deps, account))
   })
   changeRoutes(router, deps)
 }

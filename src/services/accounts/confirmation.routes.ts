@@ -18,10 +18,9 @@ const waiting = '/accounts/confirmations'
 export function confirmationRoutes(router: Routes, deps: Deps): void {
   router.get(waiting, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
-    show(ctx as Ctx, deps, 'accounts/confirmation/index', await confirmationsPage(ctx as Ctx, deps))
+    show(ctx, deps, 'accounts/confirmation/index', await confirmationsPage(ctx, deps))
   })
-  router.get('/accounts/links/:id', async (context) => {
-    const ctx = context as Ctx
+  router.get('/accounts/links/:id', async (ctx) => {
     const link = await linkOf(ctx, deps)
     requireConfirm(ctx, link)
     show(ctx, deps, 'accounts/account-link/show', await linkPage(ctx, deps, link))

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import type {Crumb, Ctx, FormModel, FormState, ShownForm} from '#web'
+import type {Crumb, Ctx, FormState, ShownForm} from '#web'
 import {passwordProblems} from './new-password.ts'
 
 /** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
@@ -25,17 +25,11 @@ export const refusedNotice = (
   more: {text: string; href: null}[] = [],
 ) => (refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: more} : null)
 
-/** A refused form comes back with what was typed, but never with a password. */
-function withoutPasswords(form: FormModel): FormModel {
-  const list = form.list.map((each) => (each.kind === 'password' ? {...each, value: '', checked: false} : each))
-  return {...form, list, fields: Object.fromEntries(list.map((each) => [each.name, each]))}
-}
-
 /** What the templates of these forms share. */
 export const formView = (title: string, above: Crumb[], {form, state}: ShownForm, t: Translate) => ({
   title,
   crumbs: [...above, {label: title, href: null}],
-  form: withoutPasswords(form),
+  form,
   refused: refusedNotice(state, t),
 })
 

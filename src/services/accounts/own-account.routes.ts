@@ -29,7 +29,7 @@ import {withRetryAfter} from './sign-in.routes.ts'
 /** The page of one's own account: name, language, password. */
 export function ownAccountRoutes(router: Routes, deps: Deps): void {
   router.get('/account', async (ctx) => {
-    show(ctx as Ctx, deps, 'accounts/own-account/show', await ownPage(ctx as Ctx, deps))
+    show(ctx, deps, 'accounts/own-account/show', await ownPage(ctx, deps))
   })
   const form = formGroup(router, deps, {messages: 'identity.account', load: ownerOf, back: () => '/account'})
   form('language', {

@@ -59,8 +59,8 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   router.get('/accounts/grants/:id', async (ctx) => {
-    const page = await grantPage(ctx as Ctx, deps, await grantOf(ctx as Ctx, deps))
-    show(ctx as Ctx, deps, 'accounts/role-grant/show', page)
+    const page = await grantPage(ctx, deps, await grantOf(ctx, deps))
+    show(ctx, deps, 'accounts/role-grant/show', page)
   })
 
   // Afterwards a second person returns to what else waits for him, the administrator to the account.

@@ -1,3 +1,4 @@
+// A role given to an account over a scope for a time. The powerful ones take effect when a second person confirms.
 import {type Role, roles} from '#core'
 import type {Problem} from '#lib'
 import type {RoleGrantTable} from './tables.ts'

@@ -10,7 +10,7 @@ import {takeSession} from './session-cookie.ts'
 /** The page of one's sessions: see them, end one, or end all. */
 export function sessionRoutes(router: Routes, deps: Deps): void {
   router.get('/account/sessions', async (ctx) => {
-    show(ctx as Ctx, deps, 'accounts/session/index', await sessionsPage(ctx as Ctx, deps))
+    show(ctx, deps, 'accounts/session/index', await sessionsPage(ctx, deps))
   })
   const form = formGroup(router, deps, {messages: 'identity.session', load: ownerOf, back: () => '/sign-in'})
   form('endAll', {

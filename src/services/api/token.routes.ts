@@ -13,11 +13,11 @@ import {allTokensPath, areasIn, type TokenTable, tokenState, tokensPath, usualLa
 const formPath = `${tokensPath}/new`
 
 export function tokenRoutes(router: Routes, deps: Deps): void {
-  router.get(tokensPath, (ctx) => showTokens(ctx as Ctx, deps, ownerOf(ctx as Ctx).id))
-  router.get(allTokensPath, (ctx) => showTokens(ctx as Ctx, deps, null))
+  router.get(tokensPath, (ctx) => showTokens(ctx, deps, ownerOf(ctx).id))
+  router.get(allTokensPath, (ctx) => showTokens(ctx, deps, null))
   // A token outlives the session and skips the second factor, so making one needs a recent proof.
   router.use(formPath, async (ctx, next) => {
-    const visit = await visitOf(ctx as Ctx, deps)
+    const visit = await visitOf(ctx, deps)
     return visit.isFresh ? next() : ctx.redirect(proofFor(visit, formPath))
   })
   const form = formGroup(router, deps, {messages: 'token', load: ownerOf, above: (_, t) => above(t)})

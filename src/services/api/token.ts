@@ -1,3 +1,4 @@
+// A token lets a program do a part of what its account may do.
 import {entity} from '#core'
 import {addDays, type Day} from '#thai'
 

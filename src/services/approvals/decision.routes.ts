@@ -60,7 +60,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     show: (ctx, formState) => showRecall(ctx, deps, formState),
     submit: (ctx) => takeBack(ctx, deps),
   })
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
 }
 
 /** The request named in the path, if this reader may know of it. */

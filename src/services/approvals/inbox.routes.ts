@@ -14,7 +14,7 @@ import {countWaiting, proposedBy, signedBy, waiting} from './inbox.store.ts'
 const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
 
 export function inboxRoutes(router: Routes, deps: Deps): void {
-  for (const name of lists) router.get(listPath(name), (ctx) => showList(ctx as Ctx, deps, name))
+  for (const name of lists) router.get(listPath(name), (ctx) => showList(ctx, deps, name))
   formGroup(router, deps, {messages: 'decision', back: () => decisionsPath})('signMany', {
     postTo: `${decisionsPath}/signatures`,
     fields: {ids: field.hidden(z.union([z.string(), z.array(z.string())]).optional())},

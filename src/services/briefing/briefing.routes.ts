@@ -18,8 +18,8 @@ function reader({state: {caller}}: Ctx): string {
 }
 
 export function briefingRoutes(router: Routes, deps: Deps): void {
-  router.get(back, (ctx) => showBriefing(ctx as Ctx, deps))
-  router.get(print, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(back, (ctx) => showBriefing(ctx, deps))
+  router.get(print, (ctx) => showPrint(ctx, deps))
   formGroup(router, deps, {messages: 'monday', back: () => back})('mail', {
     postTo: '/monday/mail',
     load(ctx) {

@@ -3,7 +3,6 @@
 import type {Module} from '#core'
 import {lazy} from '#lib'
 import {accountsWithResetAccess} from '#services/accounts'
-import type {Ctx} from '#web'
 
 export {type CalendarEntry, type Days, plainDeadline} from './entry.ts'
 
@@ -14,7 +13,7 @@ const revokeFeed = lazy(async () => (await import('./feed.actions.ts')).revokeFe
 
 export const calendar: Module = {
   name: 'calendar',
-  publicRoutes: (router, deps) => void router.get('/calendar/:token.ics', (ctx) => sendFeed(ctx as Ctx, deps)),
+  publicRoutes: (router, deps) => void router.get('/calendar/:token.ics', (ctx) => sendFeed(ctx, deps)),
   pages: {under: ['account'], read: async () => (await import('./feed.routes.ts')).feedRoutes},
   listeners: [
     {

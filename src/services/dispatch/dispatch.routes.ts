@@ -1,18 +1,12 @@
-import {z} from 'zod'
 import type {Deps} from '#core'
 import {once} from '#lib'
 import {addressesOf} from '#services/mail'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
-import {optionalText} from '#web/fields'
+import {anyTicked, optionalText} from '#web/fields'
 import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
 import {isOfEdition, lastWays, wayLine} from './dispatch.page.ts'
 import {deliveriesOf, stateOf} from './dispatch.store.ts'
 import {dispatchPath, type Of} from './dispatch.ts'
-
-const accountIds = z
-  .union([z.string(), z.array(z.string())])
-  .nullish()
-  .transform((ids) => [ids ?? []].flat().filter(Boolean))
 
 export function dispatchRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'dispatch', keyOf: () => 'dispatch'})('send', {
@@ -24,7 +18,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       return {record, name, read: once(() => readDispatch(ctx, deps, record, name))}
     },
     fields: {
-      accounts: field.custom({kind: 'checkboxes', optional: true}, accountIds),
+      accounts: field.custom({kind: 'checkboxes', optional: true}, anyTicked()),
       addresses: field.textarea(4000, {rows: 3, optional: true}),
       stand: field.hidden(optionalText(400)),
     },

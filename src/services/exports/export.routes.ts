@@ -20,7 +20,7 @@ type ExportOf = {
 
 /** The routes of an export: the file at once or, when there are too many rows, a page that has it made by a job. */
 export function exportRoutes(router: Routes, deps: Deps, of: ExportOf): void {
-  for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx as Ctx, deps, of, form))
+  for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx, deps, of, form))
   jobForm(router, deps, of)
 }
 

@@ -9,7 +9,7 @@ import type {FileTable} from './tables.ts'
  * `/files/<id>`, for whoever may read the record that the file belongs to. `?inline` shows a picture in the browser.
  */
 export function fileRoutes(router: Routes, deps: Deps): void {
-  router.get('/files/:id', (ctx) => download(ctx as Ctx, deps))
+  router.get('/files/:id', (ctx) => download(ctx, deps))
 }
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {

@@ -9,7 +9,7 @@ import {type Check, doctor} from './checks.ts'
 
 /** `/health` with a session: the administrator's page. Without one, `web/http/health.ts` has answered already. */
 export function healthRoutes(router: Routes, deps: Deps): void {
-  router.get('/health', (ctx) => showHealth(ctx as Ctx, deps))
+  router.get('/health', (ctx) => showHealth(ctx, deps))
 }
 
 async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {

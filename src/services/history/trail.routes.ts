@@ -12,8 +12,8 @@ const pageSize = 50
 
 /** `/trail`: events of the records that the reader may see, newest first; `/trail/<id>`: a single event. */
 export function trailRoutes(router: Routes, deps: Deps): void {
-  router.get('/trail', (ctx) => listEvents(ctx as Ctx, deps))
-  router.get('/trail/:id', (ctx) => showEvent(ctx as Ctx, deps))
+  router.get('/trail', (ctx) => listEvents(ctx, deps))
+  router.get('/trail/:id', (ctx) => showEvent(ctx, deps))
 }
 
 async function listEvents(ctx: Ctx, deps: Deps): Promise<void> {

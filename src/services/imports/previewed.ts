@@ -1,3 +1,4 @@
+// Helpers for import previews that validate each row as the form of a single record would.
 import type {Translate} from '#core'
 import type {Message, Problem} from '#lib'
 import type {Column, TableRow} from '#lib/tables'

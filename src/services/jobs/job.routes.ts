@@ -8,8 +8,8 @@ const pageSize = 50
 
 /** `/jobs`, one's own jobs; `/jobs/<id>`, which updates itself until the job has ended. */
 export function jobRoutes(router: Routes, deps: Deps): void {
-  router.get('/jobs', (ctx) => listJobs(ctx as Ctx, deps))
-  router.get('/jobs/:id', (ctx) => showJob(ctx as Ctx, deps))
+  router.get('/jobs', (ctx) => listJobs(ctx, deps))
+  router.get('/jobs/:id', (ctx) => showJob(ctx, deps))
 }
 
 async function listJobs(ctx: Ctx, deps: Deps): Promise<void> {

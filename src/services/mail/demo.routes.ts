@@ -26,8 +26,7 @@ const filesOf = ({attachments = [], calendar}: Content) => [
 ]
 
 export function demoRoutes(router: Routes, deps: Deps): void {
-  router.get(path, async (params) => {
-    const ctx = params as Ctx
+  router.get(path, async (ctx) => {
     const t = translatorFor(ctx)
     const site = mailLink(deps, '/')
     const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})
@@ -46,7 +45,7 @@ export function demoRoutes(router: Routes, deps: Deps): void {
     show(ctx, deps, 'mail/inbox', {title, crumbs, mails})
   })
   router.get(`${path}/:id/:place`, async (ctx) => {
-    const mail = (await ownMail(ctx as Ctx, deps)).find(({id}) => id === ctx.params.id)
+    const mail = (await ownMail(ctx, deps)).find(({id}) => id === ctx.params.id)
     const file = mail && filesOf(mail)[Number(ctx.params.place)]
     if (!file) throw notFound()
     ctx.attachment(file.name)

@@ -1,10 +1,10 @@
 // The fields of the form that records a mandate.
-import {z} from 'zod'
+
 import {mandateKinds, offices} from '#core'
 import type {Problem} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {field, type Input} from '#web'
-import {choices, problemAt} from '#web/fields'
+import {anyTicked, choices, problemAt} from '#web/fields'
 
 export const scans = ['pdf', 'png', 'jpg'] as const
 
@@ -31,13 +31,7 @@ export const mandateFields = (matters: readonly string[]) => ({
   toDay: field.date({...texts('toDay'), optional: true}),
   matters: field.custom({kind: 'checkboxes', ...texts('matters'), optional: true}, choices(matters)),
   limit: field.money({}, {...texts('limit'), optional: true}),
-  agencies: field.custom(
-    {kind: 'checkboxes', ...texts('agencies'), optional: true},
-    z
-      .union([z.string(), z.array(z.string())])
-      .nullish()
-      .transform((ids) => [ids ?? []].flat().filter(Boolean)),
-  ),
+  agencies: field.custom({kind: 'checkboxes', ...texts('agencies'), optional: true}, anyTicked()),
 })
 
 export type NewMandate = Input<ReturnType<typeof mandateFields>>

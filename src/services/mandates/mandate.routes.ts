@@ -11,7 +11,7 @@ import {type MandateRow, officeUnits, openAccounts, visibleMandate, visibleManda
 import {mandatePath, mandatesPath} from './mandate.ts'
 
 export function mandateRoutes(router: Routes, deps: Deps): void {
-  router.get(mandatesPath, (ctx) => showMandates(ctx as Ctx, deps))
+  router.get(mandatesPath, (ctx) => showMandates(ctx, deps))
   formGroup(router, deps, {
     messages: 'mandate',
     above: (_, t) => [{label: t('mandate.title'), href: mandatesPath}],
@@ -50,7 +50,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     flash: 'mandate.said.recorded',
     created: true,
   })
-  router.get(mandatePath(':id'), (ctx) => showMandate(ctx as Ctx, deps))
+  router.get(mandatePath(':id'), (ctx) => showMandate(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'mandate',
     flashOf: (name) => `mandate.said.${name}`,

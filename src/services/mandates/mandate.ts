@@ -1,3 +1,4 @@
+// An order that lets somebody decide in another's place.
 import type {MandateTable} from '#services/accounts'
 import {addDays, type Day} from '#thai'
 

@@ -40,7 +40,7 @@ export function noticeRoutes(router: Routes, deps: Deps): void {
       else if (differs(row, input)) await choices.change(tx, row, input)
     },
   })
-  router.get(linesPath, (ctx) => showLines(ctx as Ctx, deps))
+  router.get(linesPath, (ctx) => showLines(ctx, deps))
 }
 
 /** Built from the query string alone, without reading a record: whoever gets the lines must still sign in. */

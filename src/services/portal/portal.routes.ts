@@ -47,8 +47,7 @@ export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, handl
   const path = `/${handlers.portal.under}`
   const gate = gateOf(deps)
   const visiting = visitsOf(deps, handlers)
-  router.use(async (context, next) => {
-    const ctx = context as Ctx
+  router.use(async (ctx, next) => {
     const wait = ctx.method === 'POST' && ctx.path === path ? gate.turnsAway(ctx) : 0
     if (wait > 0) return turnAway(ctx, wait)
     if (!(await handlers.portal.isOpen(deps))) throw notFound()

@@ -1,3 +1,4 @@
+// Somebody without an account who follows what he sent.
 import {type Caller, nobody, type Translate} from '#core'
 import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'

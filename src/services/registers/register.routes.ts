@@ -30,7 +30,7 @@ const highest = 999_999
 const listCrumb = (t: Translate) => ({label: t('register.title'), href: registersPath})
 
 export function registerRoutes(router: Routes, deps: Deps): void {
-  router.get(registersPath, (ctx) => showRegisters(ctx as Ctx, deps))
+  router.get(registersPath, (ctx) => showRegisters(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'register',
     keyOf: (name) => `register.${name}`,
@@ -57,7 +57,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     flash: 'register.said.kindAdded',
     created: true,
   })
-  router.get(one, (ctx) => showRegister(ctx as Ctx, deps))
+  router.get(one, (ctx) => showRegister(ctx, deps))
   numberRoutes(router, deps)
 }
 

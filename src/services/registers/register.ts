@@ -1,3 +1,4 @@
+// Registers of numbers (ทะเบียน): one for each kind of document and calendar year, starting at 1 in January.
 import {buddhistOffset, type Day, plainNumber, searchText, yearOf} from '#thai'
 
 export const registersPath = '/registers'

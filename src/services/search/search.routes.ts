@@ -10,7 +10,7 @@ import {hitsOf, sourcesOf} from './sources.ts'
 const shown = {suggested: 3, ofEachKind: 5, ofOneKind: 30}
 
 export function searchRoutes(router: Routes, deps: Deps): void {
-  router.get(searchPath, (ctx) => showSearch(ctx as Ctx, deps))
+  router.get(searchPath, (ctx) => showSearch(ctx, deps))
 }
 
 async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {

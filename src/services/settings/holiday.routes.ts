@@ -12,7 +12,7 @@ const list = '/settings/holidays'
 
 /** The office's holidays, which everybody may see; the administrator and the head of HR edit them. */
 export function holidayRoutes(router: Routes, deps: Deps): void {
-  router.get(list, (ctx) => listHolidays(ctx as Ctx, deps))
+  router.get(list, (ctx) => listHolidays(ctx, deps))
   const form = formGroup<unknown>(router, deps, {messages: 'setting.holiday', load: requireChange})
   form('add', {
     path: `${list}/new`,

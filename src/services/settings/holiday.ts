@@ -1,3 +1,4 @@
+// Holidays: the shipped table, with the office's changes of single days and whole years.
 import type {Problem} from '#lib'
 import {buddhistOffset, type Certainty, type Day, type Holiday, readThaiDate, yearOf} from '#thai'
 import {wholeNumber} from '#web/fields'

@@ -9,7 +9,7 @@ import {definitionOf, isSettingKey} from './setting.ts'
 
 /** `/settings` and `/settings/<key>`, for the administrator. */
 export function settingRoutes(router: Routes, deps: Deps): void {
-  router.get('/settings', (ctx) => listSettings(ctx as Ctx, deps))
+  router.get('/settings', (ctx) => listSettings(ctx, deps))
   formGroup(router, deps, {messages: 'setting'})('change', {
     path: '/settings/:key',
     async load(ctx) {

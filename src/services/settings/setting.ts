@@ -1,3 +1,4 @@
+// The settings that an office may change. Only what the program really uses belongs here.
 import type {Role} from '#core'
 import type {Day} from '#thai'
 import {centreSettings} from './centre-settings.ts'

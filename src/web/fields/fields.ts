@@ -102,6 +102,13 @@ export const choices = <const V extends string>(values: readonly V[]) =>
     .nullish()
     .transform((given, context) => [given ?? []].flat().map((text) => chosen(values, text, context)))
 
+/** Whatever was ticked, each once, for an action that checks the values itself. */
+export const anyTicked = () =>
+  z
+    .union([z.string(), z.array(z.string())])
+    .nullish()
+    .transform((sent) => [...new Set([sent ?? []].flat().filter(Boolean))])
+
 /** No page offers more at once, and no database takes any number of values in one question. */
 const mostTicked = 1000
 

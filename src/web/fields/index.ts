@@ -2,6 +2,7 @@
 export {problemAt, withCrossChecks} from './cross-checks.ts'
 export {
   answer,
+  anyTicked,
   baht,
   choice,
   choices,

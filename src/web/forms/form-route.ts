@@ -44,13 +44,13 @@ export const formSentTo = (router: Routes, action: string): FormRoute | undefine
 export function formRoute(router: Routes, route: FormRoute): void {
   const {path, show, action = String(path)} = route
   forms.getOrInsert(router, new Map()).set(action, route)
-  if (path && show) router.get(path, (ctx) => show(ctx as Ctx, fresh))
-  router.post(action, (ctx) => sendForm(ctx as Ctx, route))
+  if (path && show) router.get(path, (ctx) => show(ctx, fresh))
+  router.post(action, (ctx) => sendForm(ctx, route))
 }
 
 /** A POST whose form is on another page, or is only a button. */
 export function actionRoute(router: Routes, path: string, submit: FormRoute['submit']): void {
-  router.post(path, (ctx) => sendForm(ctx as Ctx, {submit}))
+  router.post(path, (ctx) => sendForm(ctx, {submit}))
 }
 
 /** Refusals of no single field that the person can do something about in the form itself. */

@@ -125,7 +125,8 @@ function limitOf({kind, limits}: FieldDefinition, t: Translate) {
 
 function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: Problem | undefined, t: Translate) {
   const id = idOf(field.name)
-  const chosen = typed === null || typed === undefined ? [] : typeof typed === 'string' ? [typed] : typed
+  // A refused form comes back with what was typed, but never with a password.
+  const chosen = field.kind === 'password' ? [] : [typed ?? []].flat()
   const help = helpOf(field, t)
   const error = problem ? t(problem.message.key, problem.message.values) : null
   const limit = limitOf(field, t)

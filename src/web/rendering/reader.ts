@@ -6,7 +6,10 @@ import {translatorFor} from './page.ts'
 /** What a page needs to know of whoever reads it. */
 export type PageReader = {ability: Ability; lang: Lang; today: Day; t: Translate}
 
-export const readerOf = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PageReader & {actor: Actor} => ({
+/** The same with the person, for a page that differs for his own records. */
+export type PersonalReader = PageReader & {actor: Actor}
+
+export const readerOf = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PersonalReader => ({
   actor: ctx.state.caller.actor,
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,

@@ -29,7 +29,7 @@ const usualBounds = [10_000_00, 100_000_00, 500_000_00]
 /** The tests and samples of a ledger. */
 export function analysisRoutes(router: Routes, deps: Deps): void {
   const form = ledgerForms(router, deps)
-  router.get(`${ledgerRoute}/tests`, (ctx) => showTests(ctx as Ctx, deps))
+  router.get(`${ledgerRoute}/tests`, (ctx) => showTests(ctx, deps))
   form('allTests', {
     postTo: `${ledgerRoute}/tests`,
     run: (tx, {ledger}) => askAllTests(tx, ledger),
@@ -65,7 +65,7 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     flash: null,
     created: true,
   })
-  router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx as Ctx, deps))
+  router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx, deps))
   form('sample', {
     path: `${ledgerRoute}/samples/new`,
     postTo: `${ledgerRoute}/samples`,

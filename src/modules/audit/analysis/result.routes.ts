@@ -2,13 +2,12 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {planJob} from '#services/jobs'
-import {type Ctx, field, formGroup, queryOf, type Routes, sendWorkbook, show} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, sendWorkbook, show} from '#web'
 import {ticked} from '#web/fields'
 import {findingPath} from '../finding/finding.ts'
 import {paperRoute} from '../paper/paper-route.ts'
 import {paperFileOf, paperOf} from '../paper/read-paper.ts'
 import {paperPath} from '../paper/working-paper.ts'
-import {readerOf} from '../reader.ts'
 import {exportHitsJob, isSample, resultPath, testKinds, testsPath} from './analysis.ts'
 import {hitTable, numberedHits} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
@@ -68,8 +67,8 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     redirect: (id, {ledger}) => paperPath({engagementId: ledger.engagementId, id}),
     flash: 'analysis.said.inPaper',
   })
-  router.get(resultRoute, (ctx) => showResult(ctx as Ctx, deps))
-  router.get(`${resultRoute}/hits.xlsx`, (ctx) => sendHits(ctx as Ctx, deps))
+  router.get(resultRoute, (ctx) => showResult(ctx, deps))
+  router.get(`${resultRoute}/hits.xlsx`, (ctx) => sendHits(ctx, deps))
   const button = formGroup(router, deps, {messages: 'analysis'})
   button('export', {
     postTo: `${resultRoute}/hits.xlsx`,

@@ -2,11 +2,11 @@ import {can, canSome, type Translate} from '#core'
 import {stateBadge as decisionBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {listPage, type Panel} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
-import type {PageReader} from '../reader.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {
   annualReportPath,

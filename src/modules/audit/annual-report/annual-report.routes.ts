@@ -3,10 +3,9 @@ import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal} from '../paper-refs.ts'
-import {readerOf} from '../reader.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {fiscalYear} from '../universe/auditable.ts'
 import {beginAnnualReport, proposeAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
@@ -22,7 +21,7 @@ const one = `${annualReportsPath}/:id`
 const group = {messages: 'annualReport', keyOf: (name: string) => `annualReport.${name}`}
 
 export function annualReportRoutes(router: Routes, deps: Deps): void {
-  router.get(annualReportsPath, (ctx) => showReports(ctx as Ctx, deps))
+  router.get(annualReportsPath, (ctx) => showReports(ctx, deps))
   formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('new', {
     path: `${annualReportsPath}/new`,
     postTo: annualReportsPath,
@@ -39,10 +38,10 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     flash: 'annualReport.said.begun',
     created: true,
   })
-  router.get(one, (ctx) => showReport(ctx as Ctx, deps))
+  router.get(one, (ctx) => showReport(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {id} = await loadById(deps, annualReports, 'read')(ctx as Ctx)
-    await showIssued(ctx as Ctx, deps, annualReportSheet, id)
+    const {id} = await loadById(deps, annualReports, 'read')(ctx)
+    await showIssued(ctx, deps, annualReportSheet, id)
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,

@@ -1,10 +1,10 @@
 // What the page of a finding says about a completion that the head of the agency has yet to confirm, or has returned.
 import {can} from '#core'
+import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import type {FollowUpKind, FollowUpTable} from '../finding/tables.ts'
-import type {PageReader} from '../reader.ts'
 import {agencyFindingPath} from './notice.ts'
 
 type CompletionPageData = {finding: FindingRow; followUps: readonly FollowUpTable[]; headed: boolean}

@@ -3,12 +3,11 @@ import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
 import {attachedFlash, filesForMany} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {answerFiles, editionOf} from '../finding/answer/answer.ts'
 import {editionsOf} from '../finding/edition/edition.store.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {agencyFiles, isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
-import {readerOf} from '../reader.ts'
 import {isHeaded} from './agency-head.store.ts'
 import {confirmCompletion, returnCompletion} from './completion.actions.ts'
 import {agencyFindingPage} from './finding.page.ts'
@@ -48,7 +47,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
       {label: title, href: agencyFindingPath(id)},
     ],
   })
-  router.get(one, (ctx) => showFinding(ctx as Ctx, deps))
+  router.get(one, (ctx) => showFinding(ctx, deps))
   form('response', {
     path: `${one}/response`,
     requireOpen(finding) {

@@ -1,7 +1,7 @@
 import type {Successor} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import type {PageReader} from '../reader.ts'
 import {requestBadge} from '../request/document-request.page.ts'
 import type {RequestRow} from '../request/document-request.store.ts'
 import type {AgencyFindingRow, NoticeRow, ordersGiven} from './notice.store.ts'

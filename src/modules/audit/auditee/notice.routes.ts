@@ -1,9 +1,8 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
-import {type Ctx, queryOf, type Routes, show} from '#web'
+import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
-import {readerOf} from '../reader.ts'
 import {editionsSince} from '../report/report-since.page.ts'
 import {owedRequests, requestsOf} from '../request/document-request.store.ts'
 import {agencyRequestRoutes} from './delivery.routes.ts'
@@ -14,10 +13,10 @@ import {noticePath, noticesPath} from './notice.ts'
 
 /** The agency's side: the audits it was notified of, the documents it is asked for, and the findings. */
 export function auditeeRoutes(router: Routes, deps: Deps): void {
-  router.get(noticesPath, (ctx) => showAll(ctx as Ctx, deps))
+  router.get(noticesPath, (ctx) => showAll(ctx, deps))
   agencyRequestRoutes(router, deps)
   agencyFindingRoutes(router, deps)
-  router.get(noticePath(':id'), (ctx) => showOne(ctx as Ctx, deps))
+  router.get(noticePath(':id'), (ctx) => showOne(ctx, deps))
 }
 
 async function showAll(ctx: Ctx, deps: Deps): Promise<void> {

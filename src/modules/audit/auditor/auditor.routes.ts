@@ -2,9 +2,8 @@ import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, panelsOf, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
-import {readerOf} from '../reader.ts'
 import {standings} from '../standing.ts'
 import {
   acknowledgeEthics,
@@ -43,8 +42,8 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => auditorOf(ctx, deps),
     above: (row, t) => [listCrumb(t), {label: fullName(row), href: auditorPath(row.id)}],
   })
-  router.get(auditorsPath, (ctx) => showAuditors(ctx as Ctx, deps))
-  router.get(one, (ctx) => showAuditor(ctx as Ctx, deps))
+  router.get(auditorsPath, (ctx) => showAuditors(ctx, deps))
+  router.get(one, (ctx) => showAuditor(ctx, deps))
   form('dutyForm', {
     path: `${one}/duties/new`,
     postTo: `${one}/duties`,

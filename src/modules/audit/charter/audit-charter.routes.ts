@@ -2,10 +2,9 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, formGroup, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
-import {readerOf} from '../reader.ts'
 import type {AuditCharterTable} from '../tables.ts'
 import {draftCharter, editCharter, proposeCharter, publishCharter, reviewCharter} from './audit-charter.actions.ts'
 import {publicationFields, reviewFields, textFields} from './audit-charter.fields.ts'
@@ -20,7 +19,7 @@ const group = {messages: 'audit.charter', keyOf: (name: string) => `audit.charte
 const listCrumb = (t: Translate) => ({label: t('audit.charter.one'), href: chartersPath})
 
 export function charterRoutes(router: Routes, deps: Deps): void {
-  router.get(chartersPath, (ctx) => showCharters(ctx as Ctx, deps))
+  router.get(chartersPath, (ctx) => showCharters(ctx, deps))
   formGroup<string>(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('new', {
     path: `${chartersPath}/new`,
     postTo: chartersPath,
@@ -32,10 +31,10 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     flash: 'audit.said.drafted',
     created: true,
   })
-  router.get(one, (ctx) => showCharter(ctx as Ctx, deps))
+  router.get(one, (ctx) => showCharter(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {id} = await loadById(deps, charters, 'read')(ctx as Ctx)
-    await showIssued(ctx as Ctx, deps, charterSheet, id)
+    const {id} = await loadById(deps, charters, 'read')(ctx)
+    await showIssued(ctx, deps, charterSheet, id)
   })
   const form = formGroup<AuditCharterTable>(router, deps, {
     ...group,

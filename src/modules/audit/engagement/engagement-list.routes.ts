@@ -1,10 +1,9 @@
 import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, isFetched, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {agenciesById, auditUnitIds} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {ownAuditUnits} from '../own-unit.ts'
-import {readerOf} from '../reader.ts'
 import {engagementsPath} from './engagement.ts'
 import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
 import {
@@ -16,8 +15,8 @@ import {
 } from './engagements.page.ts'
 
 export function engagementListRoutes(router: Routes, deps: Deps): void {
-  router.get(engagementsPath, (ctx) => showEngagements(ctx as Ctx, deps))
-  router.get(filtersPath, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(engagementsPath, (ctx) => showEngagements(ctx, deps))
+  router.get(filtersPath, (ctx) => showFilters(ctx, deps))
 }
 
 /** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */

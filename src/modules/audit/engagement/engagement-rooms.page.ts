@@ -1,9 +1,9 @@
 // The rooms of an engagement: each part of the work in one line, with its state and a link to it.
 
 import {can} from '#core'
+import type {PageReader} from '#web'
 import {gapsOf, standingOf} from '../matrix/matrix.ts'
 import {programmeApproval} from '../programme/programme.ts'
-import type {PageReader} from '../reader.ts'
 import {inspects} from '../team/inspected.ts'
 import {engagementPath, hasReached, isConsulting} from './engagement.ts'
 import {isIncomplete, isOpen} from './gates.ts'

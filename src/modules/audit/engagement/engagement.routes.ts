@@ -1,11 +1,10 @@
 import {type Action, batched, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, panelsOf, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
-import {readerOf} from '../reader.ts'
 import {
   addObjective,
   agreeAdvice,
@@ -44,7 +43,7 @@ export const loadEngagement = (deps: Deps, action: Action<'Engagement'>) => asyn
 export function engagementRoutes(router: Routes, deps: Deps): void {
   engagementListRoutes(router, deps)
   openingRoutes(router, deps)
-  router.get(one, (ctx) => showEngagement(ctx as Ctx, deps))
+  router.get(one, (ctx) => showEngagement(ctx, deps))
   const load = loadEngagement(deps, 'work')
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'engagement',

@@ -84,7 +84,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, {reason}, {version}) => cancelEngagement(tx, id, {reason, version}),
     flash: 'engagement.said.cancelled',
   })
-  router.get(`${one}/notice/print`, (ctx) => showNotice(ctx as Ctx, deps))
+  router.get(`${one}/notice/print`, (ctx) => showNotice(ctx, deps))
 }
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
-import type {PageReader} from '../reader.ts'
 import type {EngagementTable, FindingTable} from '../tables.ts'
 import {awaitsReply, editionOf, type Heard} from './answer/answer.ts'
 import type {FindingRow} from './finding.store.ts'

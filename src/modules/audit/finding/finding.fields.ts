@@ -1,8 +1,9 @@
 // The fields of a finding's draft, and those that other forms share with it.
+
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type Versioned} from '#web'
-import {problemAt, requiredText} from '#web/fields'
-import {each, longParts, many, moneyParts} from './finding.ts'
+import {anyTicked, problemAt, requiredText} from '#web/fields'
+import {each, longParts, moneyParts} from './finding.ts'
 
 export const titleField = field.text(240, {label: 'finding.field.title'})
 
@@ -29,7 +30,7 @@ export const findingFields = {
   owner: field.text(240, {help: 'finding.form.ownerHelp', optional: true}),
   dueOn: field.date({optional: true}),
   ...each(moneyParts, amountField),
-  papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, many),
+  papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, anyTicked()),
 }
 
 type Part = (typeof longParts)[number] | (typeof moneyParts)[number]

@@ -4,9 +4,8 @@ import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {readerOf} from '../reader.ts'
 import {heardBlocks} from './answer/answer.print.ts'
 import {editionsOf} from './edition/edition.store.ts'
 import {findingName, findingPage} from './finding.page.ts'
@@ -22,8 +21,8 @@ const one = `${findingsPath}/:id`
 
 /** The page of a finding, and its sheet. */
 export function findingRoutes(router: Routes, deps: Deps): void {
-  router.get(one, (ctx) => showFinding(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showSheet(ctx as Ctx, deps))
+  router.get(one, (ctx) => showFinding(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showSheet(ctx, deps))
 }
 
 /** The finding named by the address, for those who may see all of it. */

@@ -1,5 +1,4 @@
 // A finding: its five parts, owner and due date, the amounts concerned, and what can be done with a draft.
-import {z} from 'zod'
 import type {Translate} from '#core'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable, FindingState, FindingTable} from '../tables.ts'
@@ -50,7 +49,3 @@ export const takesDrafts = ({state}: Pick<EngagementTable, 'state'>): boolean =>
 
 export const each = <Name extends string, Field>(names: readonly Name[], field: (name: Name) => Field) =>
   Object.fromEntries(names.map((name) => [name, field(name)])) as Record<Name, Field>
-export const many = z
-  .union([z.string(), z.array(z.string())])
-  .nullish()
-  .transform((sent) => [...new Set([sent ?? []].flat().filter(Boolean))])

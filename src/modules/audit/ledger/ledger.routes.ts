@@ -4,13 +4,12 @@ import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiveTable, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {paperFileHeadOf, paperFileOf} from '../paper/read-paper.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
-import {readerOf} from '../reader.ts'
 import {confirmLedger, removeLedger} from './ledger.actions.ts'
 import {checkTie, tieFields, uploadFields} from './ledger.fields.ts'
 import {ledgerPage, rowsShown} from './ledger.page.ts'
@@ -38,9 +37,9 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {messages: 'ledger', load, above: crumbsToLedgers})
   router.get('/audit/ledgers/:ledgerId', async (ctx) => {
     ctx.status = 303
-    ctx.redirect(ledgerPath(await ledgerAt(ctx as Ctx, deps)))
+    ctx.redirect(ledgerPath(await ledgerAt(ctx, deps)))
   })
-  router.get(ledgersRoute, (ctx) => showList(ctx as Ctx, deps))
+  router.get(ledgersRoute, (ctx) => showList(ctx, deps))
   form('new', {
     path: `${ledgersRoute}/new`,
     requireOpen: requireWritten,
@@ -56,7 +55,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     flash: ({flash}) => flash ?? null,
     created: true,
   })
-  router.get(ledgerRoute, (ctx) => showLedger(ctx as Ctx, deps))
+  router.get(ledgerRoute, (ctx) => showLedger(ctx, deps))
   form('tie', {
     path: `${ledgerRoute}/confirmation`,
     async load(ctx: Ctx) {

@@ -2,11 +2,11 @@ import {type Action, can, canSome, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, formatNumber} from '#thai'
+import type {PageReader} from '#web'
 import {confirmButton, listPage} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
-import type {PageReader} from '../reader.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {
   isLive,

@@ -3,10 +3,9 @@ import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, loadById, type Routes, readerOf, show, translatorFor} from '#web'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
-import {readerOf} from '../reader.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
 import {
@@ -41,7 +40,7 @@ export function requireDraft({state}: LongTermAuditPlanTable): void {
 }
 
 export function longTermPlanRoutes(router: Routes, deps: Deps): void {
-  router.get(longTermPlansPath, (ctx) => showPlans(ctx as Ctx, deps))
+  router.get(longTermPlansPath, (ctx) => showPlans(ctx, deps))
   formGroup(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('new', {
     path: `${longTermPlansPath}/new`,
     postTo: longTermPlansPath,
@@ -60,10 +59,10 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     flash: 'audit.said.drafted',
     created: true,
   })
-  router.get(one, (ctx) => showPlan(ctx as Ctx, deps))
+  router.get(one, (ctx) => showPlan(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {id} = await loadById(deps, longTermPlans, 'read')(ctx as Ctx)
-    await showIssued(ctx as Ctx, deps, longTermSheet, id)
+    const {id} = await loadById(deps, longTermPlans, 'read')(ctx)
+    await showIssued(ctx, deps, longTermSheet, id)
   })
   const form = longTermForms(router, deps)
   form('edit', {

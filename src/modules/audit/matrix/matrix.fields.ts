@@ -1,8 +1,8 @@
 // The fields of a row, in a matrix as well as in the library.
+
 import {z} from 'zod'
 import {field} from '#web'
-import {choice, problemAt} from '#web/fields'
-import {many} from '../finding/finding.ts'
+import {anyTicked, choice, problemAt} from '#web/fields'
 import {controlKinds, frequencies, scores} from './matrix.ts'
 import type {RowTexts} from './tables.ts'
 
@@ -24,7 +24,10 @@ export const templateFields = {
   test: field.textarea(4000, {help: true, optional: true, rows: 3}),
 }
 
-export const rowFields = {...templateFields, procedures: field.custom({kind: 'checkboxes', optional: true}, many)}
+export const rowFields = {
+  ...templateFields,
+  procedures: field.custom({kind: 'checkboxes', optional: true}, anyTicked()),
+}
 
 export const checkControl = ({control, controlOwner, frequency, controlKind}: Partial<RowTexts>) =>
   control === null && (controlOwner || frequency || controlKind)

@@ -14,10 +14,10 @@ import {matrixFileOf, rowIn} from './matrix-reading.ts'
 const base = `${engagementsPath}/:id/matrix`
 /** The matrix of an engagement: its rows, their results and their findings. */
 export function matrixRoutes(router: Routes, deps: Deps): void {
-  router.get(base, (ctx) => showMatrix(ctx as Ctx, deps))
-  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(base, (ctx) => showMatrix(ctx, deps))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx, deps))
   matrixFormRoutes(router, deps)
-  router.get(`${base}/rows/:row`, (ctx) => showRow(ctx as Ctx, deps))
+  router.get(`${base}/rows/:row`, (ctx) => showRow(ctx, deps))
 }
 
 async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixRead> {

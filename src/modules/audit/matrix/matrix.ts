@@ -1,3 +1,4 @@
+// The risk and control matrix of an engagement: its rows, how grave a risk is, its gaps, and what a signature covers.
 import {engagementPath} from '../engagement/engagement.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'

@@ -35,7 +35,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     load,
     above: (row, t) => [...above(row, t), {label: t('programme.meeting.many'), href: meetingsPath(row.id)}],
   })
-  router.get(base, (ctx) => showMeetings(ctx as Ctx, deps))
+  router.get(base, (ctx) => showMeetings(ctx, deps))
   form('new', {
     path: `${base}/new`,
     postTo: base,
@@ -68,7 +68,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, meeting}, input, {version}) => changeMeeting(tx, id, meeting.id, {...input, version}),
     flash: 'programme.meeting.said.changed',
   })
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   form('remove', {
     postTo: `${one}/removal`,
     run: (tx, {id}, _, {param}) => removeMeeting(tx, id, param('meeting')),

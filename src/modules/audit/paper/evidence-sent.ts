@@ -1,3 +1,4 @@
+// Evidence that an agency sent: how it is chosen, and how its origin is told.
 import {translator} from '#core'
 import type {Lang} from '#thai'
 import type {SentFile} from './evidence-sent.store.ts'

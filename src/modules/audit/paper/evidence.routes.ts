@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {fileById, sendFile} from '#services/files'
 import {type Ctx, field, type Routes, translatorFor} from '#web'
-import {many} from '../finding/finding.ts'
+import {anyTicked} from '#web/fields'
 import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
 import {sentFiles} from './evidence-sent.store.ts'
 import {mostSent, originOf} from './evidence-sent.ts'
@@ -33,7 +33,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   form('attached', {
     path: `${paperRoute}/evidence/sent`,
     requireOpen: requireWrites,
-    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, many)},
+    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, anyTicked())},
     async widgets({engagement}, _, ctx) {
       const options = (await sentFiles(deps.db, engagement, {most: mostSent})).map((each) => ({
         value: each.id,
@@ -57,7 +57,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {engagement, paper}, {sent}) => useAsEvidence(tx, engagement.id, paper.id, sent),
   })
-  router.get(`${one}/file`, (ctx) => download(ctx as Ctx, deps))
+  router.get(`${one}/file`, (ctx) => download(ctx, deps))
   form('replaced', {
     path: `${one}/replacement`,
     async load(ctx) {

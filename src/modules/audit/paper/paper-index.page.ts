@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
 import {cacheFor} from '#lib'
+import type {PageReader} from '#web'
 import {formModel} from '#web'
 import type {EngagementHead} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
-import type {PageReader} from '../reader.ts'
 import {type ListedWorkingPaper, papersPageSize} from './paper-list.store.ts'
 import {paperPath, paperStates, papersPath, whyNotWritten} from './working-paper.ts'
 

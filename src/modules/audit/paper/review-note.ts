@@ -1,3 +1,4 @@
+// Review notes: a reviewer's remark and the preparer's answer.
 import type {ReviewNoteTable} from '../engagement/tables.ts'
 
 /** A note is cleared by whoever wrote it or by another reviewer. */

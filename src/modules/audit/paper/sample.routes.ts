@@ -37,8 +37,8 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     redirect: ({location}) => location,
     flash: ({flash}) => flash ?? null,
   })
-  router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx as Ctx, deps))
-  router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx as Ctx, deps))
+  router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx, deps))
+  router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx, deps))
 }
 
 async function draw(

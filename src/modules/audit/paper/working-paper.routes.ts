@@ -2,9 +2,8 @@ import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {resultsInPrint, resultsOfPage} from '../analysis/in-paper.page.ts'
-import {readerOf} from '../reader.ts'
 import {crossReferenceRoutes} from './cross-reference.routes.ts'
 import {evidenceRoutes} from './evidence.routes.ts'
 import {type PaperFilter, papersPage} from './paper-index.page.ts'
@@ -21,12 +20,12 @@ import {workingPaperFormRoutes} from './working-paper-form.routes.ts'
 
 /** The working papers of an engagement. Fixed addresses are registered before those with a paper's id. */
 export function workingPaperRoutes(router: Routes, deps: Deps): void {
-  router.get('/audit/papers/:paperId', (ctx) => leadToPaper(ctx as Ctx, deps))
-  router.get(papersRoute, (ctx) => showIndex(ctx as Ctx, deps))
-  router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx as Ctx, deps))
+  router.get('/audit/papers/:paperId', (ctx) => leadToPaper(ctx, deps))
+  router.get(papersRoute, (ctx) => showIndex(ctx, deps))
+  router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx, deps))
   workingPaperFormRoutes(router, deps)
-  router.get(paperRoute, (ctx) => showPaper(ctx as Ctx, deps))
-  router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx as Ctx, deps))
+  router.get(paperRoute, (ctx) => showPaper(ctx, deps))
+  router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx, deps))
   evidenceRoutes(router, deps)
   sampleRoutes(router, deps)
   reviewNoteRoutes(router, deps)

@@ -1,9 +1,9 @@
 // The fields of a plan's foundation and of its items.
+
 import {field, type Input, type Versioned} from '#web'
-import {problemAt} from '#web/fields'
+import {anyTicked, problemAt} from '#web/fields'
 import {approvers} from '../approver.ts'
 import {auditKinds} from '../audit-kind.ts'
-import {anyTicked} from '../universe/auditable.fields.ts'
 import {fiscalMonths} from './annual-audit-plan.ts'
 
 const foundation = 'audit.planForm.foundation'
@@ -42,7 +42,9 @@ export function checkEarlier(input: Partial<PlanFoundation>) {
 }
 
 const someTicked = (message: string) =>
-  anyTicked.transform((values) => values.filter(Boolean)).refine((values) => values.length > 0, message)
+  anyTicked()
+    .transform((values) => values.filter(Boolean))
+    .refine((values) => values.length > 0, message)
 
 const monthValues = fiscalMonths.map(String)
 

@@ -2,11 +2,10 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {auditProposal, returnedNotice} from '../paper-refs.ts'
-import {readerOf} from '../reader.ts'
 import {fiscalYear} from '../universe/auditable.ts'
 import {beginEdition, makePlan, proposePlan, publishPlan, settleFoundation} from './annual-audit-plan.actions.ts'
 import {checkEarlier, foundationFields} from './annual-audit-plan.fields.ts'
@@ -25,11 +24,11 @@ import {planOf, readComparison, readPlan} from './read-plan.ts'
 const one = `${plansPath}/:id`
 
 export function planRoutes(router: Routes, deps: Deps): void {
-  router.get(plansPath, (ctx) => showPlans(ctx as Ctx, deps))
+  router.get(plansPath, (ctx) => showPlans(ctx, deps))
   newPlanRoutes(router, deps)
-  router.get(one, (ctx) => showPlan(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  router.get(`${one}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
+  router.get(one, (ctx) => showPlan(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
+  router.get(`${one}/comparison`, (ctx) => showComparison(ctx, deps))
   planFormRoutes(router, deps)
   planItemRoutes(router, deps)
 }

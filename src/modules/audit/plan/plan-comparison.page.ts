@@ -1,5 +1,5 @@
 import {formatBaht} from '#thai'
-import type {PageReader} from '../reader.ts'
+import type {PageReader} from '#web'
 import {planPath, plansPath} from './annual-audit-plan.ts'
 import type {PlanItemRow} from './plan-item.store.ts'
 import {matchItems} from './plan-matching.ts'

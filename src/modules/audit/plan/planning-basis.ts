@@ -1,3 +1,5 @@
+// The basis of planning: risk factors and their weights, the scale, the limit for high risk, and the money the unit may
+// audit.
 import type {PlanningBasisTable} from '../tables.ts'
 
 /** The default factors, with weights in hundredths. Each office can change them from a fiscal year on. */

@@ -1,11 +1,11 @@
 // The library of procedures: its own page, and the page on which a programme takes from it.
 
 import {can, canSome, type Translate} from '#core'
+import type {PageReader} from '#web'
 import {confirmButton, formModel, type ShownForm} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
-import type {PageReader} from '../reader.ts'
 import {cursorOf, pathWith} from '../universe/auditable.ts'
 import type {Period} from './due-days.ts'
 import {type ProcedureTexts, programmePath, sameProcedure} from './procedure.ts'

@@ -1,8 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, formGroup, loadById, type Routes, show} from '#web'
+import {type Ctx, formGroup, loadById, type Routes, readerOf, show} from '#web'
 import {ownAuditUnit} from '../own-unit.ts'
-import {readerOf} from '../reader.ts'
 import {readUniversePlace} from '../universe/auditable.ts'
 import {libraryPage} from './library.page.ts'
 import {templateFields} from './procedure.fields.ts'
@@ -14,7 +13,7 @@ const one = `${libraryPath}/:id`
 
 /** The library of procedures, ordered by subject. */
 export function libraryRoutes(router: Routes, deps: Deps): void {
-  router.get(libraryPath, (ctx) => showLibrary(ctx as Ctx, deps))
+  router.get(libraryPath, (ctx) => showLibrary(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'programme',
     above: (_, t) => [{label: t('programme.library.title'), href: libraryPath}],

@@ -1,3 +1,4 @@
+// The library of procedures by subject: programmes take procedures from it, and add new ones.
 export const libraryPath = '/audit/procedures'
 export const templatePath = (id: string): string => `${libraryPath}/${id}`
 

@@ -1,3 +1,4 @@
+// A procedure of the work programme: its texts and its progress.
 import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {WorkingPaperInFile} from '../engagement/engagement-file.store.ts'

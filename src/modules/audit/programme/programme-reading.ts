@@ -3,10 +3,10 @@
 import {type Actor, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
+import {type PageReader, readerOf} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
-import {type PageReader, readerOf} from '../reader.ts'
 import {programmePath} from './procedure.ts'
 
 export type EngagementReader = PageReader & {actor: Actor}

@@ -19,9 +19,9 @@ const base = `${one}/programme`
  * and its prints.
  */
 export function programmeRoutes(router: Routes, deps: Deps): void {
-  router.get(base, (ctx) => showProgramme(ctx as Ctx, deps))
-  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps, programmeSheet))
-  router.get(`${one}/plan/print`, (ctx) => showPrint(ctx as Ctx, deps, planSheet))
+  router.get(base, (ctx) => showProgramme(ctx, deps))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx, deps, programmeSheet))
+  router.get(`${one}/plan/print`, (ctx) => showPrint(ctx, deps, planSheet))
   programmeFormRoutes(router, deps)
 }
 

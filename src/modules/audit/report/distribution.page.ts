@@ -1,10 +1,10 @@
 import {can, translator} from '#core'
 import {cell, type DocumentBody} from '#services/approvals'
 import {formatDay} from '#thai'
+import type {PageReader} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
-import type {PageReader} from '../reader.ts'
 import {distributionPath, type IssuedPaper, issuedPapers, issuedSince, theAgency} from './distribution.ts'
 import {crumbsTo} from './report.page.ts'
 

@@ -3,10 +3,9 @@ import {conflict, forbidden, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
-import {readerOf} from '../reader.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {distribute} from './distribution.actions.ts'
 import {distributionPage, distributionSheet, namedRecipients, withoutPaper} from './distribution.page.ts'
@@ -25,8 +24,8 @@ import {crumbsTo} from './report.page.ts'
 const one = `${engagementsPath}/:id/distribution`
 
 export function distributionRoutes(router: Routes, deps: Deps): void {
-  router.get(one, (ctx) => showList(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(one, (ctx) => showList(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'distribution',
     keyOf: () => 'distribution.form',

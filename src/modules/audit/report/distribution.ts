@@ -1,3 +1,4 @@
+// Who received which issued paper: the kinds of papers, when each can be sent, and the ways of sending.
 import type {SettingKey} from '#services/settings'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'

@@ -1,7 +1,7 @@
 // The fields of a report, of the orders it proposes, and of its distribution.
+
 import {field, type Input, type Versioned} from '#web'
-import {optionalText} from '#web/fields'
-import {many} from '../finding/finding.ts'
+import {anyTicked, optionalText} from '#web/fields'
 import {ways} from './distribution.ts'
 
 export const reportFields = {
@@ -21,7 +21,7 @@ export type ReportOrder = Input<typeof orderFields>
 export const distributionFields = {
   recipients: field.custom(
     {kind: 'checkboxes', label: 'distribution.form.recipients', help: 'distribution.form.usualHelp', optional: true},
-    many,
+    anyTicked(),
   ),
   others: field.textarea(4000, {
     label: 'distribution.form.others',

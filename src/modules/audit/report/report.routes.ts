@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {contentOf, decisionsOf} from '#services/approvals'
 import {showDocument, showIssued} from '#services/documents'
-import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
@@ -11,7 +11,6 @@ import {editionNote} from '../finding/edition/edition.text.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {memoToGovernor} from '../memorandum.ts'
 import {approvalRefs} from '../paper-refs.ts'
-import {readerOf} from '../reader.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {draftReportLetter} from './draft-letter.page.ts'
 import {reportPage} from './report.page.ts'
@@ -24,9 +23,9 @@ import {sinceReport} from './report-since.page.ts'
 const one = `${engagementsPath}/:id/report`
 
 export function reportRoutes(router: Routes, deps: Deps): void {
-  router.get(one, (ctx) => showReport(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  router.get(`${one}/draft-letter`, (ctx) => showLetter(ctx as Ctx, deps))
+  router.get(one, (ctx) => showReport(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
+  router.get(`${one}/draft-letter`, (ctx) => showLetter(ctx, deps))
   reportFormRoutes(router, deps)
 }
 

@@ -1,3 +1,4 @@
+// The report of an engagement: how it discloses the review of the work.
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'

@@ -2,11 +2,11 @@ import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {linePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {agencyRequestPath} from '../auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import type {PageReader} from '../reader.ts'
 import {requestsPath, requestTones, standingOf} from './document-request.ts'
 
 /** The state of a request in words. */

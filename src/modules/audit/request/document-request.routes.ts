@@ -1,11 +1,10 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import {readerOf} from '../reader.ts'
 import {askForDocuments, recordDelivery, withdrawRequest} from './document-request.actions.ts'
 import {checkRequests, handDeliveryFields, requestFields} from './document-request.fields.ts'
 import {crumbsOf, requestsPage} from './document-request.page.ts'
@@ -53,7 +52,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     flash: (count) => ({key: 'auditee.said.asked', values: {count}}),
     created: true,
   })
-  router.get(all, (ctx) => showAll(ctx as Ctx, deps))
+  router.get(all, (ctx) => showAll(ctx, deps))
 
   const ofRequest = {
     async load(ctx: Ctx): Promise<WithRequest> {

@@ -1,12 +1,11 @@
 import type {Deps} from '#core'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {type Ctx, field, parseFields, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, parseFields, type Routes, readerOf, show, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {auditYearOf, auditYears} from '../audit-year.store.ts'
 import {basesOf} from '../plan/planning-basis.store.ts'
 import {boundsOf} from '../plan/planning-basis.ts'
-import {readerOf} from '../reader.ts'
 import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
 import {filtered, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
 import {concludeAssessment, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
@@ -20,8 +19,8 @@ import {gridPathOf} from './risk-grid.ts'
 import {opinionRoutes} from './risk-opinion.routes.ts'
 
 export function riskRoutes(router: Routes, deps: Deps): void {
-  router.get(riskPath, (ctx) => showRisk(ctx as Ctx, deps))
-  router.get(`${riskPath}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(riskPath, (ctx) => showRisk(ctx, deps))
+  router.get(`${riskPath}/print`, (ctx) => showPrint(ctx, deps))
   conclusionRoutes(router, deps)
   basisRoutes(router, deps)
   opinionRoutes(router, deps)

@@ -1,3 +1,5 @@
+// Assessing the risk of auditable items: each auditor gives scores with reasons, the head concludes the year's
+// assessment, and a proposed plan freezes it.
 import type {Translate} from '#core'
 import type {FactorKey} from '../plan/planning-basis.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'

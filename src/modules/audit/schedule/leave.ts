@@ -1,3 +1,4 @@
+// Days on which an auditor is not available for audits: leave, training, other work.
 import {schedulePath} from './slot.ts'
 
 export const leavesPath = `${schedulePath}/leaves`

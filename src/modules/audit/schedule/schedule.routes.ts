@@ -4,12 +4,11 @@ import {officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {hasGap, sayingGap} from '../disposal/gap.store.ts'
 import {engagementYears, unopenedItems} from '../engagement/engagement-list.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
-import {readerOf} from '../reader.ts'
 import {leaveRoutes} from './leave.routes.ts'
 import {leavesOf} from './leave.store.ts'
 import {quartersPage} from './quarters.page.ts'
@@ -36,7 +35,7 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     const gap = await hasGap(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
     await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer})
   })
-  router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
+  router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx, deps))
   slotRoutes(router, deps)
   leaveRoutes(router, deps)
 }

@@ -2,13 +2,12 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, type FormState, field, formGroup, type Input, type Routes, show, translatorFor} from '#web'
+import {type Ctx, type FormState, field, formGroup, type Input, type Routes, readerOf, show, translatorFor} from '#web'
 import {choices, optionalText, problemAt, requiredText} from '#web/fields'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {unopenedItems} from '../engagement/engagement-list.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
-import {readerOf} from '../reader.ts'
 import {placeablesOf} from './placeable.ts'
 import {engagementsToPlace} from './schedule.store.ts'
 import {aboveSchedule, auditorChoice, auditorField, checkSpan, onlyAuditor, spanFields} from './schedule-forms.ts'
@@ -76,7 +75,7 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     flash: 'schedule.said.placed',
     created: true,
   })
-  router.get(one, (ctx) => showSlot(ctx as Ctx, deps))
+  router.get(one, (ctx) => showSlot(ctx, deps))
   changeRoutes(router, deps)
 }
 

@@ -1,3 +1,4 @@
+// A slot: the time an auditor works on an engagement. Some conditions forbid it, others only raise a warning.
 import type {Message, Problem} from '#lib'
 import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthOf} from '#thai'
 import {problemAt} from '#web/fields'

@@ -11,7 +11,7 @@ const base = hoursPath(':id')
 
 /** The hours worked on an engagement by each person, beside the person-days planned. */
 export function hoursRoutes(router: Routes, deps: Deps): void {
-  router.get(base, (ctx) => showHours(ctx as Ctx, deps))
+  router.get(base, (ctx) => showHours(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'programme.hours',
     keyOf: (name) => `programme.hours.${name}`,

@@ -1,3 +1,4 @@
+// Hours worked on an engagement: who, when, how long and on what, and how they compare with the days planned.
 import {addDays, type Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {SmallRecord} from '../engagement/engagement-file.store.ts'

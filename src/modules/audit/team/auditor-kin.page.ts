@@ -1,8 +1,8 @@
 import {can, type Translate} from '#core'
 import {fullName} from '#thai'
+import type {PageReader} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from '../auditor/auditor.ts'
-import type {PageReader} from '../reader.ts'
 import type {KinRow} from './auditor-kin.store.ts'
 import {kinPath} from './auditor-kin.ts'
 

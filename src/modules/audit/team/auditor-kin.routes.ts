@@ -1,10 +1,9 @@
 import {type Action, can, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
 import {auditorsPath} from '../auditor/auditor.ts'
-import {readerOf} from '../reader.ts'
 import {endKin, noteKinViewed, recordKin} from './auditor-kin.actions.ts'
 import {auditorCrumbs, kinPage} from './auditor-kin.page.ts'
 import {kinOf} from './auditor-kin.store.ts'
@@ -20,7 +19,7 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => auditorOf(ctx, deps, 'edit'),
     above: (row, t) => [...auditorCrumbs(row, t), {label: t('team.kinPage.title'), href: kinPath(row.id)}],
   })
-  router.get(kin, (ctx) => showKin(ctx as Ctx, deps))
+  router.get(kin, (ctx) => showKin(ctx, deps))
   form('kin', {
     path: `${kin}/new`,
     postTo: kin,

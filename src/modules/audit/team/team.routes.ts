@@ -3,13 +3,12 @@ import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, engagementOf, loadEngagement} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {readerOf} from '../reader.ts'
 import {declareImpairment, discloseImpairment, endImpairment} from './impairment.actions.ts'
 import {disclosureSheet} from './impairment.page.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
@@ -31,7 +30,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     load,
     above: (row, t) => [...engagementCrumbs(row, t), {label: t('team.title'), href: teamPath(row.id)}],
   })
-  router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
+  router.get(team, (ctx) => showTeam(ctx, deps))
   form('member', {
     path: `${team}/members/new`,
     postTo: `${team}/members`,
@@ -115,7 +114,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, impairment}, input, {version}) => discloseImpairment(tx, id, keyOf(impairment), {...input, version}),
     flash: 'team.said.disclosed',
   })
-  router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx as Ctx, deps))
+  router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx, deps))
   form('peer', {
     path: `${team}/peers/new`,
     postTo: `${team}/peers`,

@@ -2,11 +2,11 @@
 
 import {type Translate, translator} from '#core'
 import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {listPage, type PanelsFor} from '#web'
 import type {Agency} from '../agencies.ts'
 import {findings} from '../finding/finding.store.ts'
 import {findingsPath} from '../finding/finding.ts'
-import type {PageReader} from '../reader.ts'
 import {type Tort, tortsOf} from './tort.store.ts'
 import {hasDamage, type Standing, tortPath, tortsPath} from './tort.ts'
 

@@ -1,3 +1,4 @@
+// What is recorded of each kind of step, and which values fit together.
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'

@@ -2,9 +2,9 @@ import {type Action, can, type Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import type {FindingRow} from '../finding/finding.store.ts'
 import {findingPath} from '../finding/finding.ts'
-import type {PageReader} from '../reader.ts'
 import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
 import {
   counting,

@@ -2,12 +2,11 @@ import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, queryOf, type Routes, show} from '#web'
+import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {sayingGap} from '../disposal/gap.store.ts'
 import {ownAuditUnits} from '../own-unit.ts'
-import {readerOf} from '../reader.ts'
 import {tortPage} from './tort.page.ts'
 import {cases, limitsOn, stepFiles, tortsOf} from './tort.store.ts'
 import {tortPath, tortsPath} from './tort.ts'
@@ -18,9 +17,9 @@ import {tortsPage} from './tort-standing.page.ts'
 const one = tortPath(':id')
 /** The cases of tort liability. Each stands under the address of its finding. */
 export function tortRoutes(router: Routes, deps: Deps): void {
-  router.get(tortsPath, (ctx) => showList(ctx as Ctx, deps))
-  router.get(`${tortsPath}/:id`, (ctx) => leadToCase(ctx as Ctx, deps))
-  router.get(one, (ctx) => showCase(ctx as Ctx, deps))
+  router.get(tortsPath, (ctx) => showList(ctx, deps))
+  router.get(`${tortsPath}/:id`, (ctx) => leadToCase(ctx, deps))
+  router.get(one, (ctx) => showCase(ctx, deps))
   tortFormRoutes(router, deps)
 }
 

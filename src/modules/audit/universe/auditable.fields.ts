@@ -1,5 +1,3 @@
-// The fields of a thing of the universe, and those that the planning forms share.
-import {z} from 'zod'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
@@ -10,12 +8,6 @@ export const yearField = {year: field.hidden(fiscalYear())}
 
 /** Set by the page, so that a form that was refused for its year comes back with a valid one. */
 export const hiddenYear = (year: number) => [{name: 'year', value: String(year)}]
-
-/** Whatever was ticked, for an action that checks the values itself. */
-export const anyTicked = z
-  .union([z.string(), z.array(z.string())])
-  .nullish()
-  .transform((values) => [values ?? []].flat())
 
 const key = 'audit.auditable'
 

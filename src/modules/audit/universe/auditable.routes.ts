@@ -2,13 +2,12 @@ import type {Translate} from '#core'
 import {can, type Deps} from '#core'
 import {takeSheet} from '#services/exports'
 import {timelineFor} from '#services/history'
-import {type Ctx, isFetched, parseFields, type Routes, show, translatorFor} from '#web'
+import {type Ctx, isFetched, parseFields, type Routes, readerOf, show, translatorFor} from '#web'
 import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
 import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {plansWith} from '../plan/plan-item.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
-import {readerOf} from '../reader.ts'
 import {assessmentOf, opinionsOf} from '../risk/risk-assessment.store.ts'
 import {addAuditable, changeAuditable, copyFromLastYear, removeAuditable} from './auditable.actions.ts'
 import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
@@ -34,11 +33,11 @@ const one = `${universePath}/:id`
 
 /** The audit universe. Register after its import, whose addresses `:id` would match too. */
 export function universeRoutes(router: Routes, deps: Deps): void {
-  router.get(universePath, (ctx) => showUniverse(ctx as Ctx, deps))
-  router.get(universeFiltersPath, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${universePath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(universePath, (ctx) => showUniverse(ctx, deps))
+  router.get(universeFiltersPath, (ctx) => showFilters(ctx, deps))
+  router.get(`${universePath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
   formRoutes(router, deps)
-  router.get(one, (ctx) => showAuditable(ctx as Ctx, deps))
+  router.get(one, (ctx) => showAuditable(ctx, deps))
 }
 
 async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,3 +1,4 @@
+// The audit universe: everything that can be audited in a fiscal year, with the sources of its money.
 import {idPattern} from '#lib'
 import {wholeNumber} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'

@@ -1,14 +1,15 @@
 import type {Deps, Translate} from '#core'
 import {type Ctx, field, type Routes} from '#web'
+import {anyTicked} from '#web/fields'
 import {agencies} from '../agencies.ts'
-import {anyTicked, hiddenYear, yearField} from './auditable.fields.ts'
+import {hiddenYear, yearField} from './auditable.fields.ts'
 import {auditablesOfYear} from './auditable.store.ts'
 import {universeOf, universePath} from './auditable.ts'
 import {addOfficeDuties} from './office-duties.actions.ts'
 import {type DutyGroup, dutyGroupKeys, officeDuties} from './office-duties.ts'
 import {assertYearOpen, yearForms} from './universe-forms.ts'
 
-const dutiesField = field.custom({kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true}, anyTicked)
+const dutiesField = field.custom({kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true}, anyTicked())
 
 /** The duties of one group, to be ticked. Those that are in the universe already are ticked and fixed. */
 const widgetOf = ({agency, duties}: DutyGroup, t: Translate) => ({

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {field, type Routes, translatorFor} from '#web'
-import {anyTicked} from './auditable.fields.ts'
+import {anyTicked} from '#web/fields'
 import type {AuditableRow} from './auditable.store.ts'
 import {universePath} from './auditable.ts'
 import {tieAudits} from './track-record.actions.ts'
@@ -19,8 +19,8 @@ export function trackRecordRoutes(router: Routes, deps: Deps): void {
   auditableForms(router, deps)('track.tie', {
     path: `${universePath}/:id/audits`,
     fields: {
-      engagements: field.custom({kind: 'checkboxes', label: 'track.tie.engagements', optional: true}, anyTicked),
-      was: field.hidden(anyTicked),
+      engagements: field.custom({kind: 'checkboxes', label: 'track.tie.engagements', optional: true}, anyTicked()),
+      was: field.hidden(anyTicked()),
     },
     async widgets(thing, t) {
       const offered = await offeredFor(thing)

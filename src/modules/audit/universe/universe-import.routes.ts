@@ -38,8 +38,8 @@ export function universeImportRoutes(router: Routes, deps: Deps): void {
     model: async (_, {page}) => ({...(await page()), example: `${path}/example.xlsx`}),
     ...receiving(deps, 'universe', (_, {year}: {year: number}) => ({year: String(year)})),
   })
-  router.get(`${path}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
-  router.get(one, (ctx) => showPreview(ctx as Ctx, deps))
+  router.get(`${path}/example.xlsx`, (ctx) => sendExample(ctx))
+  router.get(one, (ctx) => showPreview(ctx, deps))
   form('application', {
     postTo: `${one}/application`,
     load,

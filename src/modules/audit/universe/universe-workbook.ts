@@ -16,7 +16,7 @@ type Fetch = (from: UniversePlace | null, limit: number) => Promise<ExportedAudi
 type Known = {agencies: ReadonlyMap<string, Agency>; trackOf: TrackOf}
 
 /** The items of a year as a sheet, read in batches in the order of the list. */
-export function universeSheet(year: number, fetch: Fetch, known: Known, t: Translate): Omit<Sheet, 'told'> {
+export function universeSheet(year: number, fetch: Fetch, known: Known, t: Translate): Omit<Sheet, 'eventOf'> {
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: UniversePlace | null = null; ; ) {
       const some: ExportedAuditable[] = await fetch(from, stretch)

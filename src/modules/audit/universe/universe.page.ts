@@ -2,11 +2,11 @@
 import type {Ability, Translate} from '#core'
 import {cacheFor} from '#lib'
 import {formatBaht, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {confirmButton, filtersPage, optionsOf} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {budgetSources, type PlanningBasis} from '../plan/planning-basis.ts'
-import type {PageReader} from '../reader.ts'
 import {riskBadge} from './auditable.page.ts'
 import {
   auditableKinds,

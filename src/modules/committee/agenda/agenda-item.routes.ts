@@ -68,7 +68,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       return leadToSavedItem(ctx, deps, item, {flash: 'agenda.said.added', created: true, ...toRoom})
     },
   })
-  router.get(itemRoute, (ctx) => showItem(ctx as Ctx, deps))
+  router.get(itemRoute, (ctx) => showItem(ctx, deps))
   meetingForm('place', {
     postTo: `${itemRoute}/place`,
     fields: {to: field.hidden(choice(['up', 'down']))},

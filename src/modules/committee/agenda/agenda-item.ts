@@ -1,3 +1,5 @@
+// An item of the agenda. The agenda has the five parts used by every office (SB-04), and items are numbered within
+// them.
 import {meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemState} from '../tables.ts'
 

@@ -36,10 +36,10 @@ export function copyRoutes(router: Routes, deps: Deps): void {
     flash: 'agenda.copy.saidGiven',
   })
   router.get(`${path}/print`, async (ctx) => {
-    const {row, item, copies} = await itemWithCopiesOut(ctx as Ctx, deps)
+    const {row, item, copies} = await itemWithCopiesOut(ctx, deps)
     if (copies.length === 0) throw conflict('agenda.copy.notGiven')
     const number = itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''
-    await showDocument(ctx as Ctx, deps, 'committee/agenda/enclosure', enclosureSheet({row, item, number, copies}))
+    await showDocument(ctx, deps, 'committee/agenda/enclosure', enclosureSheet({row, item, number, copies}))
   })
   form('takeBack', {
     path: `${path}/returns`,

@@ -1,3 +1,4 @@
+// Printed copies of secret papers. Each copy is numbered, goes to one member and has to be returned.
 import type {AgendaItemTable, RecusalTable} from '../tables.ts'
 import {itemPath} from './agenda-item.ts'
 import {isOut} from './recusal.ts'

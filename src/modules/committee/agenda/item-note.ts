@@ -1,3 +1,5 @@
+// A private note on an agenda item. Neither the secretary nor anybody else can read it, and the trail does not contain
+// it.
 import {type Keys, seal, unseal} from '#lib'
 import type {ItemNoteTable} from './tables.ts'
 

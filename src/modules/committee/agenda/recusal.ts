@@ -1,3 +1,5 @@
+// Who must leave the room for an item (s.13-16): found in the records, declared by the member, or challenged by
+// another.
 import type {Relative} from '#modules/personnel'
 import {isCalled} from '#thai'
 import type {Ground} from '../meeting/procedure.ts'

@@ -24,7 +24,7 @@ export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
 const one = `${committeesPath}/:id`
 
 export function committeeRoutes(router: Routes, deps: Deps): void {
-  router.get(committeesPath, (ctx) => showCommittees(ctx as Ctx, deps))
+  router.get(committeesPath, (ctx) => showCommittees(ctx, deps))
   formGroup(router, deps, {messages: 'committee'})('new', {
     path: `${committeesPath}/new`,
     postTo: committeesPath,
@@ -41,7 +41,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
     flash: 'committee.said.established',
     created: true,
   })
-  router.get(one, (ctx) => showCommittee(ctx as Ctx, deps))
+  router.get(one, (ctx) => showCommittee(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'committee',
     load: (ctx) => committeeToKeep(ctx, deps),

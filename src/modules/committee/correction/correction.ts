@@ -1,3 +1,4 @@
+// What was recorded in the room can be corrected until the minutes are confirmed.
 import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'

@@ -22,13 +22,13 @@ import {seatsOn} from './seat.store.ts'
 const one = meetingPath(':id')
 
 export function meetingRoutes(router: Routes, deps: Deps): void {
-  router.get(meetingsPath, (ctx) => showMeetings(ctx as Ctx, deps))
+  router.get(meetingsPath, (ctx) => showMeetings(ctx, deps))
   newMeetingRoutes(router, deps)
-  router.get(one, (ctx) => showMeeting(ctx as Ctx, deps))
-  router.get(`${one}/now`, (ctx) => showNow(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  router.get(`${one}/invitation`, (ctx) => showInvitation(ctx as Ctx, deps))
-  router.get(`${one}/attendance`, (ctx) => showAttendance(ctx as Ctx, deps))
+  router.get(one, (ctx) => showMeeting(ctx, deps))
+  router.get(`${one}/now`, (ctx) => showNow(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
+  router.get(`${one}/invitation`, (ctx) => showInvitation(ctx, deps))
+  router.get(`${one}/attendance`, (ctx) => showAttendance(ctx, deps))
   meetingFormRoutes(router, deps)
 }
 

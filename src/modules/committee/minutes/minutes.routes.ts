@@ -32,9 +32,9 @@ function requireUnconfirmed({minutes}: {minutes: MinutesTable}): void {
 }
 
 export function minutesRoutes(router: Routes, deps: Deps): void {
-  router.get(base, (ctx) => showMinutes(ctx as Ctx, deps))
-  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  router.get(`${base}/items/:item/extract`, (ctx) => showExtract(ctx as Ctx, deps))
+  router.get(base, (ctx) => showMinutes(ctx, deps))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx, deps))
+  router.get(`${base}/items/:item/extract`, (ctx) => showExtract(ctx, deps))
   minutesFormRoutes(router, deps)
 }
 

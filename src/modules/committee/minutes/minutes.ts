@@ -1,3 +1,4 @@
+// รายงานการประชุม: minutes are drawn from the meeting's records, sent to the members and confirmed at a later meeting.
 import {meetingPath} from '../meeting/meeting.ts'
 import type {MinutesTable} from '../tables.ts'
 

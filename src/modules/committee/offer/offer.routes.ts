@@ -19,7 +19,7 @@ const mostMeetings = 50
 const keyOf = (name: string) => `offer.${name}`
 
 export function offerRoutes(router: Routes, deps: Deps): void {
-  router.get(offersPath, (ctx) => showOffers(ctx as Ctx, deps))
+  router.get(offersPath, (ctx) => showOffers(ctx, deps))
   departmentForms(router, deps)
   secretaryForms(router, deps)
 }

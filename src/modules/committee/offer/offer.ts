@@ -1,3 +1,4 @@
+// เรื่องที่เสนอเข้าที่ประชุม: records that other departments put before a committee and its secretary takes up.
 import type {Module} from '#core'
 import type {Concerned, OfferKind} from '#services/agenda-offers'
 import {meetingsPath} from '../meeting/meeting.ts'

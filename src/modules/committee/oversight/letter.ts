@@ -1,3 +1,4 @@
+// Letters of a committee of good governance: advice to an agency, and notice of neglect or corruption (GT-03).
 import type {OversightLetterTable, OversightVisitTable} from './tables.ts'
 
 /** Neglect or corruption must be reported to one of these two. */

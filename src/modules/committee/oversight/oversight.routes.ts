@@ -42,7 +42,7 @@ export const projectForms = (router: Routes, deps: Deps) =>
   })
 
 export function oversightRoutes(router: Routes, deps: Deps): void {
-  router.get(plan, (ctx) => showPlan(ctx as Ctx, deps))
+  router.get(plan, (ctx) => showPlan(ctx, deps))
   const planForm = formGroup(router, deps, {
     messages: 'oversight',
     keyOf,
@@ -59,8 +59,8 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
     flash: 'oversight.said.chosen',
     created: true,
   })
-  router.get(`${plan}/report`, (ctx) => showHalfYear(ctx as Ctx, deps))
-  router.get(one, (ctx) => showProject(ctx as Ctx, deps))
+  router.get(`${plan}/report`, (ctx) => showHalfYear(ctx, deps))
+  router.get(one, (ctx) => showProject(ctx, deps))
   const form = projectForms(router, deps)
   form('change', {
     path: `${one}/edit`,

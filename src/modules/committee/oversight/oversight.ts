@@ -1,3 +1,4 @@
+// งานของ ก.ธ.จ.: the projects that a committee of good governance watches in a fiscal year, and its visits to them.
 import {committeePath} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 

@@ -14,8 +14,8 @@ import {resolutionsPath, taskPath, tasksPath} from './register.ts'
 const mostTasks = 200
 
 export function registerRoutes(router: Routes, deps: Deps): void {
-  router.get(resolutionsPath, (ctx) => showResolutions(ctx as Ctx, deps))
-  router.get(tasksPath, (ctx) => showTasks(ctx as Ctx, deps))
+  router.get(resolutionsPath, (ctx) => showResolutions(ctx, deps))
+  router.get(tasksPath, (ctx) => showTasks(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'resolutions',
     keyOf: (name) => `resolutions.${name}`,

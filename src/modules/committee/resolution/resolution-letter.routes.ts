@@ -48,9 +48,9 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       flash,
     })
   router.get(`${one}/print`, async (ctx) => {
-    const {letter} = await letterOf(ctx as Ctx, deps)
+    const {letter} = await letterOf(ctx, deps)
     if (!letter) throw notFound()
-    await showIssued(ctx as Ctx, deps, resolutionLetter, letter.id)
+    await showIssued(ctx, deps, resolutionLetter, letter.id)
   })
 }
 

@@ -1,3 +1,4 @@
+// หนังสือแจ้งมติ: the letter that tells somebody what a committee resolved.
 import {resolutionPath} from './resolution.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 

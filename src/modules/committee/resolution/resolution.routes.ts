@@ -17,7 +17,7 @@ import {resolutionPath} from './resolution.ts'
 import {voteWays} from './vote.ts'
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
-  router.get(resolutionPath(':id'), (ctx) => leadToItem(ctx as Ctx, deps))
+  router.get(resolutionPath(':id'), (ctx) => leadToItem(ctx, deps))
   const form = itemForms(router, deps, 'resolution')
   form('vote', {
     path: `${itemRoute}/resolution`,

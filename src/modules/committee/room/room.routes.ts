@@ -22,7 +22,7 @@ const roomUnlessOver = (row: MeetingRow) => (isOver(row) ? meetingPath(row.id) :
 const roomIfOpen = ({row, item}: MeetingItem) => (item.state === 'open' ? roomPath(row.id) : itemPath(item))
 
 export function roomRoutes(router: Routes, deps: Deps): void {
-  router.get(`${one}/room`, (ctx) => showRoom(ctx as Ctx, deps))
+  router.get(`${one}/room`, (ctx) => showRoom(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'room',
     keyOf: (name) => `room.${name}`,

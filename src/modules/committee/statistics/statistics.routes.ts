@@ -18,18 +18,18 @@ const base = statisticsPath(':id')
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(base, async (ctx) => {
-    const read = await readStatistics(ctx as Ctx, deps)
-    show(ctx as Ctx, deps, 'committee/statistics/show', statisticsPage(read, readerOf(ctx as Ctx, deps)))
+    const read = await readStatistics(ctx, deps)
+    show(ctx, deps, 'committee/statistics/show', statisticsPage(read, readerOf(ctx, deps)))
   })
   router.get(`${base}/print`, async (ctx) => {
-    const reader = {...readerOf(ctx as Ctx, deps), lang: 'th' as const, t: translator('th')}
-    const read = await readStatistics(ctx as Ctx, deps, reader.t)
-    await showDocument(ctx as Ctx, deps, 'committee/statistics/print', statisticsPaper(read, reader))
+    const reader = {...readerOf(ctx, deps), lang: 'th' as const, t: translator('th')}
+    const read = await readStatistics(ctx, deps, reader.t)
+    await showDocument(ctx, deps, 'committee/statistics/print', statisticsPaper(read, reader))
   })
   router.get(`${base}/export.xlsx`, async (ctx) => {
-    const sheet = statisticsSheet(await readStatistics(ctx as Ctx, deps), readerOf(ctx as Ctx, deps))
+    const sheet = statisticsSheet(await readStatistics(ctx, deps), readerOf(ctx, deps))
     const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-    sendWorkbook(ctx as Ctx, sheet.name, taken?.bytes ?? new Uint8Array())
+    sendWorkbook(ctx, sheet.name, taken?.bytes ?? new Uint8Array())
   })
 }
 

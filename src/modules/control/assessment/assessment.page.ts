@@ -1,7 +1,7 @@
 import {type Action, can, type Reader} from '#core'
 import {notFound} from '#lib'
-import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {assessmentPath, assessmentSubject, components, eachComponent, reportPath, reportSubject} from '../control.ts'
 import {badgeOf, type Entry, factsOf, stepLink, type View} from '../page.ts'
 import {reportById} from '../report/report.store.ts'

@@ -1,8 +1,7 @@
 import type {Translate} from '#core'
 import {notFound} from '#lib'
-import {readerOf} from '#modules/audit'
 import {showIssued} from '#services/documents'
-import {type Ctx, type DefinePages, field, loadById, translatorFor} from '#web'
+import {type Ctx, type DefinePages, field, loadById, readerOf, translatorFor} from '#web'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {controlForms} from '../forms.ts'
 import {showRecord} from '../page.ts'
@@ -26,15 +25,14 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
   const readable = loadById(deps, assessments, 'read')
   const writable = loadById(deps, assessments, 'write')
   const form = controlForms(router, deps, crumbOf)
-  router.get(one, async (context) => {
-    const ctx = context as Ctx
+  router.get(one, async (ctx) => {
     const it = await readable(ctx)
     await showRecord(ctx, deps, assessmentSubject, it, await assessmentPage(deps.db, it, readerOf(ctx, deps)))
   })
   router.get(`${one}/print`, async (ctx) => {
-    const {id, state} = await readable(ctx as Ctx)
-    const since = [recalled(translatorFor(ctx as Ctx))]
-    await showIssued(ctx as Ctx, deps, assessmentSheet, id, {drafting: state !== 'submitted', since})
+    const {id, state} = await readable(ctx)
+    const since = [recalled(translatorFor(ctx))]
+    await showIssued(ctx, deps, assessmentSheet, id, {drafting: state !== 'submitted', since})
   })
   form('components', {
     path: `${one}/components`,

@@ -1,6 +1,7 @@
 import {can} from '#core'
-import {levelOf, levelsFrom, type PageReader} from '#modules/audit'
+import {levelOf, levelsFrom} from '#modules/audit'
 import {formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {planPath, planSubject} from '../control.ts'
 import {badgeOf, type Entry, factsOf, stepLink, type View} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'

@@ -1,10 +1,9 @@
 import type {Translate} from '#core'
 import {notFound} from '#lib'
-import {readerOf} from '#modules/audit'
 import {decisionPath} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearOf} from '#thai'
-import {type Ctx, type DefinePages, field, loadById, queryOf} from '#web'
+import {type Ctx, type DefinePages, field, loadById, queryOf, readerOf} from '#web'
 import {planPath, planSubject} from '../control.ts'
 import {controlForms, editableProvince, proposalForm} from '../forms.ts'
 import {showRecord} from '../page.ts'
@@ -40,8 +39,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     redirect: planPath,
     created: true,
   })
-  router.get(one, async (context) => {
-    const ctx = context as Ctx
+  router.get(one, async (ctx) => {
     const plan = await readable(ctx)
     await showRecord(ctx, deps, planSubject, plan, planPage(plan, await risksOf(deps.db, plan.id), readerOf(ctx, deps)))
   })
@@ -50,9 +48,9 @@ export const planRoutes: DefinePages = (router, deps) => {
     ['results', 'results/print', 'results', 'proposeResults', act.proposeResults],
   ] as const) {
     router.get(`${one}/${print}`, async (ctx) => {
-      const plan = await readable(ctx as Ctx)
+      const plan = await readable(ctx)
       const drafting = isAhead(which, plan, await risksOf(deps.db, plan.id))
-      await showIssued(ctx as Ctx, deps, planSheets[which], plan.id, {drafting})
+      await showIssued(ctx, deps, planSheets[which], plan.id, {drafting})
     })
     form(name, {
       path: `${one}/${path}`,

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
-import type {PageReader} from '#modules/audit'
 import {daysBetween, fiscalYearEnd, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {isLate} from '../assessment/assessment.ts'
 import {assessmentPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'

@@ -1,11 +1,10 @@
 import {z} from 'zod'
 import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
-import {readerOf} from '#modules/audit'
 import {decisionPath} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {type Ctx, type DefinePages, field, loadById, queryOf, translatorFor} from '#web'
+import {type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
 import {problemAt, ticked} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
@@ -94,13 +93,11 @@ export const reportRoutes: DefinePages = (router, deps) => {
     redirect: reportPath,
     created: true,
   })
-  router.get(one, async (context) => {
-    const ctx = context as Ctx
+  router.get(one, async (ctx) => {
     const report = await readable(ctx)
     await showRecord(ctx, deps, reportSubject, report, await reportPage(deps, report, readerOf(ctx, deps)))
   })
-  router.get(`${one}/print/:form`, async (context) => {
-    const ctx = context as Ctx
+  router.get(`${one}/print/:form`, async (ctx) => {
     const report = await readable(ctx)
     const [, sheet] = Object.entries(reportSheets).find(([form]) => form === ctx.params.form) ?? []
     if (!sheet) throw notFound()

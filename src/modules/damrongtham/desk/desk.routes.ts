@@ -12,7 +12,7 @@ import {waiting} from './desk.store.ts'
 import {centreTabs} from './tabs.ts'
 
 export function deskRoutes(router: Routes, deps: Deps): void {
-  router.get(deskPath, (ctx) => showDesk(ctx as Ctx, deps))
+  router.get(deskPath, (ctx) => showDesk(ctx, deps))
 }
 
 async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {

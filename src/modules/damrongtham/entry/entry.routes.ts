@@ -44,7 +44,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       return null
     },
   })
-  router.post(alikePath, (ctx) => sendAlike(ctx as Ctx, deps))
+  router.post(alikePath, (ctx) => sendAlike(ctx, deps))
   // prints the slip for whoever has the code at hand
   actionRoute(router, below(':id', 'receipt'), async (ctx) => {
     const matter = await openMatter(ctx, deps, 'edit')

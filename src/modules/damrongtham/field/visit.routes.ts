@@ -26,9 +26,9 @@ export function visitRoutes(router: Routes, deps: Deps): void {
       ),
   })
   router.get(`${visitPath(':id', ':visit')}/print`, async (ctx) => {
-    const matter = await openMatter(ctx as Ctx, deps)
-    const sheet = minutesSheet(matter, await visitOf(ctx as Ctx, deps, matter.id))
-    await showDocument(ctx as Ctx, deps, 'damrongtham/field/minutes', sheet)
+    const matter = await openMatter(ctx, deps)
+    const sheet = minutesSheet(matter, await visitOf(ctx, deps, matter.id))
+    await showDocument(ctx, deps, 'damrongtham/field/minutes', sheet)
   })
 }
 

@@ -32,7 +32,7 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
         handOver(tx, deps, id, readForm(handoverInput, ctx.state.body)),
       ),
   })
-  router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx as Ctx, deps))
+  router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx, deps))
 }
 
 async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

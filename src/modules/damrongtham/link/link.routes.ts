@@ -24,10 +24,10 @@ import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, deps: Deps): void {
   const one = linkPath(':id')
-  router.get(linksPath, (ctx) => showList(ctx as Ctx, deps))
-  router.get(one, (ctx) => showLink(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showLetter(ctx as Ctx, deps))
-  router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx as Ctx, deps))
+  router.get(linksPath, (ctx) => showList(ctx, deps))
+  router.get(one, (ctx) => showLink(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showLetter(ctx, deps))
+  router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx, deps))
   letterRoutes(router, deps)
   entryRoutes(router, deps)
 }

@@ -12,11 +12,9 @@ import {listed} from './list.store.ts'
 import {parseQuery} from './list.ts'
 
 export function listRoutes(router: Routes, deps: Deps): void {
-  router.get(mattersPath, (ctx) => showList(ctx as Ctx, deps, null))
+  router.get(mattersPath, (ctx) => showList(ctx, deps, null))
   // by POST, so that no name stands in an address
-  router.post(mattersPath, (ctx) =>
-    showList(ctx as Ctx, deps, cleanText(String(ctx.state.body.person ?? '')).slice(0, 240)),
-  )
+  router.post(mattersPath, (ctx) => showList(ctx, deps, cleanText(String(ctx.state.body.person ?? '')).slice(0, 240)))
 }
 
 const mostOfPerson = 200

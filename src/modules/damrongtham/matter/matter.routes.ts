@@ -12,7 +12,7 @@ import {matterNumber, matterPath, matterSubject, mattersPath, noteSubject} from 
 import {openMatter} from './opened.ts'
 
 export function matterRoutes(router: Routes, deps: Deps): void {
-  router.get(matterPath(':id'), async (ctx) => (await showHandedOver(ctx as Ctx, deps)) || showMatter(ctx as Ctx, deps))
+  router.get(matterPath(':id'), async (ctx) => (await showHandedOver(ctx, deps)) || showMatter(ctx, deps))
 }
 
 async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {

@@ -13,19 +13,19 @@ import {openOuting, outingFormRoutes} from './outing-form.routes.ts'
 
 export function outingRoutes(router: Routes, deps: Deps): void {
   outingFormRoutes(router, deps)
-  router.get(mobilePath, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(mobilePath, (ctx) => showYear(ctx, deps))
   router.get(`${mobilePath}/print`, async (ctx) => {
-    const page = await readYear(ctx as Ctx, deps, 'th')
+    const page = await readYear(ctx, deps, 'th')
     const sheet = {...page, crumbs: [], back: yearPath(page.year)}
-    await showDocument(ctx as Ctx, deps, 'damrongtham/mobile/year-sheet', sheet)
+    await showDocument(ctx, deps, 'damrongtham/mobile/year-sheet', sheet)
   })
-  router.get(outingPath(':id'), (ctx) => showOuting(ctx as Ctx, deps))
+  router.get(outingPath(':id'), (ctx) => showOuting(ctx, deps))
   router.get(`${outingPath(':id')}/print`, async (ctx) => {
-    const page = await readOuting(ctx as Ctx, deps, 'th')
+    const page = await readOuting(ctx, deps, 'th')
     // the sheet goes to other offices, and the words of a matter may name people
     const matters = page.matters.map(({named, topic, badge}) => ({named, topic, badge}))
     const sheet = {...page, matters, crumbs: [], back: outingPath(page.id)}
-    await showDocument(ctx as Ctx, deps, 'damrongtham/mobile/sheet', sheet)
+    await showDocument(ctx, deps, 'damrongtham/mobile/sheet', sheet)
   })
 }
 

@@ -56,7 +56,7 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
     receiveTable(ctx, deps, 'outside', {system: (await readRequest(ctx, deps)).system}),
   )
   form(numberPath(':id'), showNumber, submitNumber)
-  router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, deps))
+  router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx, deps))
 }
 
 /** The system of the address, or the first. @throws Refusal not-found */

@@ -44,7 +44,7 @@ export async function openManual(
 }
 
 export function manualRoutes(router: Routes, deps: Deps): void {
-  router.get(manualsPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(manualsPath, (ctx) => showList(ctx, deps))
   for (const path of [`${manualsPath}/new`, `${manualPath(':id')}/edition`])
     formRoute(router, {
       path,
@@ -59,7 +59,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
         return {location, flash: {key: 'manual.said.published'}, created: true}
       },
     })
-  router.get(manualPath(':id'), (ctx) => showManual(ctx as Ctx, deps))
+  router.get(manualPath(':id'), (ctx) => showManual(ctx, deps))
   actionRoute(router, `${manualPath(':id')}/withdrawal`, (ctx) =>
     changing(openManual, manualPath)(ctx, deps, 'manual.said.withdrawn', withdrawManual),
   )
@@ -68,9 +68,9 @@ export function manualRoutes(router: Routes, deps: Deps): void {
 /** In the centre's public portal. */
 export function publicManualRoutes(router: Routes, deps: Deps): void {
   router.get(publicManualsPath, async (ctx) => {
-    const t = translatorFor(ctx as Ctx)
+    const t = translatorFor(ctx)
     const all = (await currentManuals(deps.db)).sort(byTitle).map((manual) => manualModel(manual, t))
-    show(ctx as Ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
+    show(ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
   })
 }
 

@@ -43,9 +43,9 @@ const changeRequest = changing(openRequest, requestPath)
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
-  router.get(requestsPath, (ctx) => showList(ctx as Ctx, deps))
-  router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
-  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(requestsPath, (ctx) => showList(ctx, deps))
+  router.get(one, (ctx) => showRequest(ctx, deps))
+  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx, deps))
   formRoute(router, {
     path: `${manualPath(':id')}/request`,
     show: (ctx, formState) => showCounter(ctx, deps, formState),

@@ -44,7 +44,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
     })
   }
   shownOnce('reveal', revealPetitioner, showIdentity)
-  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx as Ctx, deps))
+  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx, deps))
   shownOnce('code', replaceCode, showReceipt)
   formRoute(router, {
     path: below(':id', 'contact'),

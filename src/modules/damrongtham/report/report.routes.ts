@@ -19,11 +19,11 @@ import {sentReportOf} from './sent-report.store.ts'
 import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
 
 export function reportRoutes(router: Routes, deps: Deps): void {
-  router.get(reportsPath, (ctx) => showReport(ctx as Ctx, deps))
-  for (const kind of papers) router.get(`${reportsPath}/${kind}`, (ctx) => showPaper(ctx as Ctx, deps, kind))
-  router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx as Ctx, deps))
+  router.get(reportsPath, (ctx) => showReport(ctx, deps))
+  for (const kind of papers) router.get(`${reportsPath}/${kind}`, (ctx) => showPaper(ctx, deps, kind))
+  router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
-  router.get(agenciesPath, (ctx) => showAgencies(ctx as Ctx, deps))
+  router.get(agenciesPath, (ctx) => showAgencies(ctx, deps))
 }
 
 /**

@@ -15,8 +15,7 @@ import {hasRevealed, tellingForLetter} from './telling.store.ts'
 import {copyPath, letterPath} from './telling.ts'
 
 export function letterRoutes(router: Routes, deps: Deps): void {
-  router.get(letterPath(':id', ':telling'), async (context) => {
-    const ctx = context as Ctx
+  router.get(letterPath(':id', ':telling'), async (ctx) => {
     await showIssued(ctx, deps, tellingLetter, (await letterAt(ctx, deps, 'read')).id)
   })
   formRoute(router, {

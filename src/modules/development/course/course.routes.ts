@@ -13,7 +13,7 @@ const tones = {named: 'info', passed: 'good', failed: 'attention', absent: 'neut
 
 export function courseRoutes(router: Routes, deps: Deps): void {
   courseFormRoutes(router, deps)
-  router.get(coursePath(':id'), (ctx) => showCourse(ctx as Ctx, deps))
+  router.get(coursePath(':id'), (ctx) => showCourse(ctx, deps))
 }
 
 function factsOf(course: Course, lang: Lang, t: Translate) {

@@ -47,7 +47,7 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {address}) => address({}),
     flash: (count) => ({key: 'decoration.said', values: {count}}),
   })
-  router.get(`${decorationsPath}/export.xlsx`, (ctx) => sendList(ctx as Ctx, deps))
+  router.get(`${decorationsPath}/export.xlsx`, (ctx) => sendList(ctx, deps))
 }
 
 async function readRequest(ctx: Ctx, {db, clock}: Deps) {

@@ -41,7 +41,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
     load: readable,
     back: ({id}) => it.planPath(id),
   })
-  router.get(it.plansPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(it.plansPath, (ctx) => showList(ctx, deps))
   formGroup(router, deps, {messages: 'individualPlan'})('begin', {
     postTo: it.plansPath,
     run: (tx, _, __, {ctx}) => act.beginPlan(tx, queryOf(ctx).appraisal ?? null),
@@ -49,19 +49,19 @@ export function planRoutes(router: Routes, deps: Deps): void {
     flash: 'individualPlan.said.begun',
   })
   router.get(one, async (ctx) => {
-    const {caller, lang} = (ctx as Ctx).state
+    const {caller, lang} = ctx.state
     const plan = await it.plans.one(deps.db, caller.ability, String(ctx.params.id))
-    const above = {label: translatorFor(ctx as Ctx)('individualPlan.one'), href: it.plansPath}
-    if (!plan) return showDeleted(ctx as Ctx, deps, it.planSubject, above)
+    const above = {label: translatorFor(ctx)('individualPlan.one'), href: it.plansPath}
+    if (!plan) return showDeleted(ctx, deps, it.planSubject, above)
     const [page, {events, all}] = await Promise.all([
-      planPage(deps.db, plan, readingOf(ctx as Ctx, deps)),
+      planPage(deps.db, plan, readingOf(ctx, deps)),
       timelineFor(deps, caller, it.planSubject, plan.id, lang),
     ])
-    show(ctx as Ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
+    show(ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
   })
   router.get(`${one}/print`, async (ctx) => {
-    const paper = await planPaper(deps.db, await readable(ctx as Ctx), deps.clock.today())
-    await showDocument(ctx as Ctx, deps, 'development/plan/print', paper)
+    const paper = await planPaper(deps.db, await readable(ctx), deps.clock.today())
+    await showDocument(ctx, deps, 'development/plan/print', paper)
   })
   button('agreed', {postTo: `${one}/agreement`, run: (tx, {id}, _, {version}) => act.agreePlan(tx, id, version)})
   button('removed', {

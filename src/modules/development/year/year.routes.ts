@@ -19,7 +19,7 @@ const papers = {plan: planPage, report: counting(courseRecords, reportPage)}
 const mostNeeds = 40
 
 export function yearRoutes(router: Routes, deps: Deps): void {
-  router.get(developmentPath, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(developmentPath, (ctx) => showYear(ctx, deps))
   const form = formGroup<{year: Year}>(router, deps, {
     messages: 'development',
     above: ({year}, t) => yearCrumbs(year.fiscalYear, t),
@@ -39,11 +39,11 @@ export function yearRoutes(router: Routes, deps: Deps): void {
   })
   for (const [name, page] of Object.entries(papers))
     router.get(`${developmentPath}/${name}/print`, async (ctx) => {
-      const {unitId: provinceId, fiscalYear} = await requestedYear(ctx as Ctx, deps)
+      const {unitId: provinceId, fiscalYear} = await requestedYear(ctx, deps)
       const t = translator('th')
       const on = deps.clock.today()
       const blocks = await page({deps, db: deps.db, provinceId, fiscalYear, on, t})
-      await showDocument(ctx as Ctx, deps, 'development/year/print', {
+      await showDocument(ctx, deps, 'development/year/print', {
         title: t('duty.name', {kind: t(`live.development-${name}`), year: fiscalYear}),
         crumbs: [],
         back: yearPath(fiscalYear),

@@ -9,7 +9,7 @@ import {calendarPath, dutyTabs, requestedYear, yearsBeside} from '../tabs.ts'
 import {monthsOf} from './calendar.ts'
 
 export function calendarRoutes(router: Routes, deps: Deps): void {
-  router.get(calendarPath, (ctx) => showCalendar(ctx as Ctx, deps))
+  router.get(calendarPath, (ctx) => showCalendar(ctx, deps))
 }
 
 /** More items of one duty on one day stand as one line, for who may open their year. */

@@ -19,7 +19,7 @@ async function provinceOf(ctx: Ctx, {db}: Deps): Promise<string> {
 }
 
 export function adviceRoutes(router: Routes, deps: Deps): void {
-  router.get(ethicsPath, (ctx) => showAdvice(ctx as Ctx, deps))
+  router.get(ethicsPath, (ctx) => showAdvice(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'advice',
     above: (_, t) => [{label: t('ethics.way.advice'), href: ethicsPath}],
@@ -33,7 +33,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
     flash: 'advice.asked',
     created: true,
   })
-  router.get(questionPath(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
+  router.get(questionPath(':id'), (ctx) => showQuestion(ctx, deps))
   const answerable = loadById(deps, questions, 'answer')
   form('reply', {
     path: `${questionPath(':id')}/answer`,

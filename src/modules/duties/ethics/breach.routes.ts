@@ -43,7 +43,7 @@ async function opened(ctx: Ctx, {db, clock}: Deps) {
 }
 
 export function breachRoutes(router: Routes, deps: Deps): void {
-  router.get(breachesPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(breachesPath, (ctx) => showList(ctx, deps))
   router.get(breachPath(':id'), async (ctx) => {
     const row = await breaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
     if (!row) throw notFound()

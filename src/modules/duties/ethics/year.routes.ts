@@ -90,7 +90,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     run: (tx, {duty}, input) => sendReport(tx, deps, duty.id, input),
   })
   router.get(`${ethicsYearPath(':id')}/report`, async (ctx) => {
-    const {duty} = await openedYear(ctx as Ctx, deps, 'read', 'ethics')
-    await showIssued(ctx as Ctx, deps, reportPaper, duty.id)
+    const {duty} = await openedYear(ctx, deps, 'read', 'ethics')
+    await showIssued(ctx, deps, reportPaper, duty.id)
   })
 }

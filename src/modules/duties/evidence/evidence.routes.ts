@@ -36,7 +36,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       fiscalYear: field.integer(2550, fiscalYearOf(deps.clock.today()) + 1),
     }
   }
-  router.get(evidencePath(':id'), (ctx) => showLive(ctx as Ctx, deps))
+  router.get(evidencePath(':id'), (ctx) => showLive(ctx, deps))
   form('file', {
     ...ofItem(deps, 'file', 'answer'),
     fields: {title, onDay, files: field.files({label: 'dutyItem.files', optional: false, accept})},

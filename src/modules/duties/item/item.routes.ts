@@ -15,7 +15,7 @@ import {standingOfItem} from './standing.store.ts'
 import {itemRows} from './standing.ts'
 
 export function itemRoutes(router: Routes, deps: Deps): void {
-  router.get(itemPath(':id'), (ctx) => showItem(ctx as Ctx, deps))
+  router.get(itemPath(':id'), (ctx) => showItem(ctx, deps))
 }
 
 function linksOf({item, may, t, deps}: OpenedItem, shown: readonly EvidenceTable[], own: boolean) {

@@ -1,3 +1,4 @@
+// Publishing one item, taking it back, and its score.
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
@@ -123,8 +124,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     version: ({row}) => row?.version ?? 0,
     run: (tx, {item}, input, {version}) => recordScore(tx, item.id, version, input),
   })
-  router.get(disclosurePath(':id', 'editions/:edition'), async (context) => {
-    const ctx = context as Ctx
+  router.get(disclosurePath(':id', 'editions/:edition'), async (ctx) => {
     const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')
     const row = await editionOf(deps.db, item.id, String(ctx.params.edition))
     if (!row) throw notFound()

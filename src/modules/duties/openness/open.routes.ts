@@ -11,9 +11,9 @@ import {openPath, openWord, type Part} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
 export const openRoutes: DefinePages = (router, deps) => {
-  router.get(openPath(), (ctx) => showYear(ctx as Ctx, deps))
-  router.get(`${openPath()}/:year`, (ctx) => showYear(ctx as Ctx, deps))
-  router.get(`${openPath()}/:year/:code`, (ctx) => showItem(ctx as Ctx, deps))
+  router.get(openPath(), (ctx) => showYear(ctx, deps))
+  router.get(`${openPath()}/:year`, (ctx) => showYear(ctx, deps))
+  router.get(`${openPath()}/:year/:code`, (ctx) => showItem(ctx, deps))
 }
 
 export const hasPublished = async ({db}: Deps): Promise<boolean> =>

@@ -24,7 +24,7 @@ const itemsField = (codes: readonly string[]) =>
   )
 
 export function opennessYearRoutes(router: Routes, deps: Deps): void {
-  router.get(disclosuresPath(':id'), (ctx) => showAll(ctx as Ctx, deps))
+  router.get(disclosuresPath(':id'), (ctx) => showAll(ctx, deps))
   const form = dutyForms(router, deps, 'duty')
   form('publication', {
     path: publicationPath(':id'),

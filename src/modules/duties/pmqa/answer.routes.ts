@@ -77,8 +77,8 @@ export function answerRoutes(router: Routes, deps: Deps): void {
     run: (tx, {item}, input) => planGap(tx, item.id, input),
   })
   router.get(itemWay(':id', 'print'), async (ctx) => {
-    const {standing, criterion, duty, t} = await opened(ctx as Ctx, deps, 'read')
-    await showDocument(ctx as Ctx, deps, 'duties/pmqa/print', itemDocument(standing, criterion), doubtNotes(duty, t))
+    const {standing, criterion, duty, t} = await opened(ctx, deps, 'read')
+    await showDocument(ctx, deps, 'duties/pmqa/print', itemDocument(standing, criterion), doubtNotes(duty, t))
   })
 }
 

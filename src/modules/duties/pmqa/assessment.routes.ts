@@ -162,8 +162,8 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     run: (tx, {duty}, {indicatorId}, {version}) => reportScore(tx, duty.id, version, indicatorId),
   })
   router.get(yearWay(':id', 'print'), async (ctx) => {
-    const {duty, stage} = await opened(ctx as Ctx, deps, 'read')
-    const options = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, translatorFor(ctx as Ctx))}
-    await showIssued(ctx as Ctx, deps, pmqaDocument, duty.id, options)
+    const {duty, stage} = await opened(ctx, deps, 'read')
+    const options = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, translatorFor(ctx))}
+    await showIssued(ctx, deps, pmqaDocument, duty.id, options)
   })
 }

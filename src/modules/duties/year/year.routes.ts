@@ -14,10 +14,10 @@ import {anyYear, openedYear, sectionsOf} from './opened.ts'
 import {yearPaper} from './year.paper.ts'
 
 export function yearRoutes(router: Routes, deps: Deps): void {
-  router.get(dutyPath(':id'), (ctx) => showYear(ctx as Ctx, deps))
+  router.get(dutyPath(':id'), (ctx) => showYear(ctx, deps))
   router.get(`${dutyPath(':id')}/print`, async (ctx) => {
-    const {duty} = await openedYear(ctx as Ctx, deps)
-    await showIssued(ctx as Ctx, deps, yearPaper, duty.id, {drafting: !duty.closedOn})
+    const {duty} = await openedYear(ctx, deps)
+    await showIssued(ctx, deps, yearPaper, duty.id, {drafting: !duty.closedOn})
   })
 }
 

@@ -7,7 +7,7 @@ import {clocksPath, type Owner, owners} from './clock.ts'
 import {watchedBy} from './ticking.ts'
 
 export function clockRoutes(router: Routes, deps: Deps): void {
-  router.get(clocksPath, (ctx) => showClocks(ctx as Ctx, deps))
+  router.get(clocksPath, (ctx) => showClocks(ctx, deps))
 }
 
 function pathOf(whose: Owner | null, page = 1): string {

@@ -75,7 +75,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, at('noted'), (ctx) =>
     change(ctx, deps, 'noted', (tx, id) => act.noteUnsealings(tx, id, String(ctx.state.body.latest ?? ''))),
   )
-  router.get(at('files/:file'), (ctx) => sendSealed(ctx as Ctx, deps))
+  router.get(at('files/:file'), (ctx) => sendSealed(ctx, deps))
   for (const [below, make] of [
     ['receipt', act.giveCode],
     ['code', act.replaceCode],

@@ -12,7 +12,7 @@ import {openDocket} from './lock.ts'
 import {accusedWays} from './people/people.page.ts'
 
 export function docketRoutes(router: Routes, deps: Deps): void {
-  router.get(docketPath(':id'), (ctx) => showDocket(ctx as Ctx, deps))
+  router.get(docketPath(':id'), (ctx) => showDocket(ctx, deps))
 }
 
 async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {

@@ -35,7 +35,7 @@ export const readerOf = (ctx: Ctx): PageReader => ({
 })
 
 export function giftRoutes(router: Routes, deps: Deps): void {
-  router.get(giftsPath, (ctx) => showGifts(ctx as Ctx, deps))
+  router.get(giftsPath, (ctx) => showGifts(ctx, deps))
   formRoute(router, {
     path: `${giftsPath}/new`,
     show: (ctx, formState) => showReport(ctx, deps, null, formState),
@@ -46,8 +46,8 @@ export function giftRoutes(router: Routes, deps: Deps): void {
       return {location, flash: {key: 'gift.said.reported'}, created: true}
     },
   })
-  router.get(giftPath(':id'), (ctx) => showGift(ctx as Ctx, deps))
-  router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(giftPath(':id'), (ctx) => showGift(ctx, deps))
+  router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx, deps))
   formRoute(router, {
     path: `${giftPath(':id')}/edit`,
     show: async (ctx, formState) => showReport(ctx, deps, await requestedRow(giftForms, ctx, deps), formState),

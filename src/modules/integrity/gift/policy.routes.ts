@@ -23,7 +23,7 @@ const yearField = (years: string[]) =>
 const routeOptions = (t: Translate) => policyPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
 export function policyRoutes(router: Routes, deps: Deps): void {
-  router.get(policiesPath, (ctx) => showPolicies(ctx as Ctx, deps))
+  router.get(policiesPath, (ctx) => showPolicies(ctx, deps))
   const years = () => yearsOpen(deps.clock.today())
   const form = formGroup(router, deps, {
     messages: 'giftPolicy',
@@ -55,8 +55,8 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   router.get(`${policyPath(':id')}/print`, async (ctx) => {
-    const {id} = await requestedRow({rows: policies}, ctx as Ctx, deps)
-    await showIssued(ctx as Ctx, deps, policySheet, id)
+    const {id} = await requestedRow({rows: policies}, ctx, deps)
+    await showIssued(ctx, deps, policySheet, id)
   })
 }
 

@@ -12,7 +12,7 @@ import {orderServed, receiptOf} from './informing.ts'
 import {sittingOf} from './stage.ts'
 
 export function receiptRoutes(router: Routes, deps: Deps): void {
-  router.get(receiptPath(':id'), (ctx) => showReceipt(ctx as Ctx, deps))
+  router.get(receiptPath(':id'), (ctx) => showReceipt(ctx, deps))
 }
 
 /** It is taken along when the order is served, so it is printed before there is a step. */

@@ -36,8 +36,8 @@ import {
 } from './interest.ts'
 
 export function interestRoutes(router: Routes, deps: Deps): void {
-  router.get(interestsPath, (ctx) => showList(ctx as Ctx, deps))
-  router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx as Ctx, deps))
+  router.get(interestsPath, (ctx) => showList(ctx, deps))
+  router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx, deps))
   formRoute(router, {
     path: `${interestsOfPath(':id')}/new`,
     show: (ctx, formState) => showForm(ctx, deps, formState),
@@ -50,7 +50,7 @@ export function interestRoutes(router: Routes, deps: Deps): void {
     },
   })
   recordFormRoutes(router, deps, interestForms)
-  router.get(postChangePath(':id'), (ctx) => showPostChange(ctx as Ctx, deps))
+  router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
   recordFormRoutes(router, deps, postChangeForms)
 }
 

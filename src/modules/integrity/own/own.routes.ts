@@ -14,8 +14,8 @@ import {servedOn, withPapers} from './own.store.ts'
 import {ownPath, ownSteps} from './own.ts'
 
 export function ownRoutes(router: Routes, deps: Deps): void {
-  router.get(ownPath, (ctx) => showOwn(ctx as Ctx, deps))
-  router.get(`${ownPath}/:step`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(ownPath, (ctx) => showOwn(ctx, deps))
+  router.get(`${ownPath}/:step`, (ctx) => showPaper(ctx, deps))
 }
 
 async function servedOf(ctx: Ctx, deps: Deps): Promise<Served[]> {

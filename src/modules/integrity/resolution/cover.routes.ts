@@ -18,7 +18,7 @@ import {stepName} from '../step/step.page.ts'
 import {coverPath} from './cover.ts'
 
 export function coverRoutes(router: Routes, deps: Deps): void {
-  router.get(coverPath(':id'), (ctx) => showCover(ctx as Ctx, deps))
+  router.get(coverPath(':id'), (ctx) => showCover(ctx, deps))
 }
 
 function entryOf({docket, accused}: Dossier, files: number): DocumentBlock[] {

@@ -16,9 +16,9 @@ import {fileOf, itemFilePath} from './resolution.ts'
 
 export function itemFileRoutes(router: Routes, deps: Deps): void {
   const base = itemFilePath(':item')
-  router.get(base, (ctx) => showFile(ctx as Ctx, deps))
-  router.get(`${base}/steps/:step/paper`, (ctx) => showPaper(ctx as Ctx, deps))
-  router.get(`${base}/files/:file`, (ctx) => download(ctx as Ctx, deps))
+  router.get(base, (ctx) => showFile(ctx, deps))
+  router.get(`${base}/steps/:step/paper`, (ctx) => showPaper(ctx, deps))
+  router.get(`${base}/files/:file`, (ctx) => download(ctx, deps))
 }
 
 /** @throws Refusal not-found */

@@ -1,13 +1,13 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import type {Ctx, Routes} from '#web'
+import type {Routes} from '#web'
 import {docketPath} from '../docket/docket.ts'
 import {docketOfAccused} from './rule-subject.store.ts'
 import {accusedPath} from './rule-subject.ts'
 
 export function judgedRoutes(router: Routes, {db}: Deps): void {
   router.get(accusedPath(':accused'), async (ctx) => {
-    const docket = await docketOfAccused(db, (ctx as Ctx).state.caller.ability, String(ctx.params.accused))
+    const docket = await docketOfAccused(db, ctx.state.caller.ability, String(ctx.params.accused))
     if (!docket) throw notFound()
     ctx.redirect(docketPath(docket.id))
   })

@@ -27,10 +27,10 @@ import {publicFigures, readYear} from './statistics.store.ts'
 import {countsOwn, figuresOf, mayCount, statisticsPath} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
-  router.get(statisticsPath, (ctx) => showStatistics(ctx as Ctx, deps))
-  router.get(`${statisticsPath}/print`, (ctx) => showPaper(ctx as Ctx, deps))
-  router.get(`${statisticsPath}/export.xlsx`, (ctx) => sendFigures(ctx as Ctx, deps))
-  router.get(`${statisticsPath}/ministry.xlsx`, (ctx) => sendCases(ctx as Ctx, deps))
+  router.get(statisticsPath, (ctx) => showStatistics(ctx, deps))
+  router.get(`${statisticsPath}/print`, (ctx) => showPaper(ctx, deps))
+  router.get(`${statisticsPath}/export.xlsx`, (ctx) => sendFigures(ctx, deps))
+  router.get(`${statisticsPath}/ministry.xlsx`, (ctx) => sendCases(ctx, deps))
 }
 
 const yearsOffered = 5

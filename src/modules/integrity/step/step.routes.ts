@@ -32,7 +32,7 @@ import {formOf} from './step-form.ts'
 const one = stepPath(':id', ':step')
 
 export function stepRoutes(router: Routes, deps: Deps): void {
-  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, deps))
+  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx, deps))
   formRoute(router, {
     path: newStepPath(':id', ':kind'),
     show: (ctx, formState) => showNewStep(ctx, deps, formState),
@@ -50,7 +50,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       )
     },
   })
-  router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(`${one}/paper`, (ctx) => showPaper(ctx, deps))
   for (const [name, field, act] of [
     ['withdrawal', {name: 'reason', kind: 'textarea', label: 'docket.field.withdrawnReason', max: 1000}, withdrawStep],
     ['number', {name: 'letter', kind: 'text', label: 'docket.field.letter', max: 120}, numberStep],

@@ -5,13 +5,12 @@ import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, panelsOf, queryOf, type Routes, show} from '#web'
+import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {frameworkName, frameworks, type Level, levels} from '../framework/framework.ts'
 import {draftOf} from '../indicator/draft.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {papersOf} from '../papers-open.store.ts'
-import {readerOf} from '../reader.ts'
 import {latestScores, reportsOf} from '../report/report.store.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
@@ -25,7 +24,7 @@ import {changesOf} from './change.store.ts'
 const pageSize = 50
 
 export function agreementRoutes(router: Routes, deps: Deps): void {
-  router.get(agreementsPath, (ctx) => showAgreements(ctx as Ctx, deps))
+  router.get(agreementsPath, (ctx) => showAgreements(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'agreement',
     keyOf: () => 'agreement.new',
@@ -58,7 +57,7 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
     flash: 'agreement.said.drafted',
     created: true,
   })
-  router.get(`${agreementsPath}/:id`, (ctx) => showAgreement(ctx as Ctx, deps))
+  router.get(`${agreementsPath}/:id`, (ctx) => showAgreement(ctx, deps))
 }
 
 const requestedYear = (ctx: Ctx, deps: Deps): number => {

@@ -1,3 +1,4 @@
+// คำรับรองการปฏิบัติราชการ: what one side promises another for a fiscal year, and the indicators that measure it.
 import type {Translate} from '#core'
 import {frameworks, type Level} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'

@@ -1,9 +1,9 @@
 import {canSome} from '#core'
+import type {PageReader, PersonalReader} from '#web'
 import {formModel} from '#web'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
-import type {PageReader} from '../reader.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementsPath, stateBadge} from './agreement.ts'
@@ -35,7 +35,7 @@ type AgreementsPageData = {
 /** `/agreements` */
 export function agreementsPage(
   {rows, scores, years, filter, after, more, total}: AgreementsPageData,
-  reader: PageReader,
+  reader: PersonalReader,
 ) {
   const {ability, lang, t} = reader
   const title = t('agreement.many')

@@ -1,3 +1,5 @@
+// What a new edition of an agreement changes: its scale and periods, and indicators that are added, dropped, or given
+// other weights or targets.
 import type {Translate} from '#core'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'

@@ -2,8 +2,7 @@ import {canSome, type Deps} from '#core'
 import {forbidden, idPattern} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, formGroup, panelsOf, queryOf, type Routes, show} from '#web'
-import {readerOf} from '../reader.ts'
+import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {reviewForm} from './appraisal.actions.ts'
 import {appraisalPage, type FormContent} from './appraisal.page.ts'
 import {appraisalPaper} from './appraisal.paper.ts'
@@ -25,8 +24,8 @@ import {formsToReview, nextToAssess, sharesToAssess} from './tasks.store.ts'
 const one = formPath(':id')
 
 export function appraisalRoutes(router: Routes, deps: Deps): void {
-  router.get(assessmentsPath, (ctx) => showAssessments(ctx as Ctx, deps))
-  router.get(reviewsPath, (ctx) => showReviews(ctx as Ctx, deps))
+  router.get(assessmentsPath, (ctx) => showAssessments(ctx, deps))
+  router.get(reviewsPath, (ctx) => showReviews(ctx, deps))
   formGroup(router, deps, {messages: 'appraisal', back: () => reviewsPath})('agreement', {
     postTo: agreementPath,
     load(ctx) {
@@ -38,10 +37,10 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
     },
     flash: (_, seen) => ({key: 'appraisal.said.agreedToAll', values: {count: seen.length}}),
   })
-  router.get(one, (ctx) => showForm(ctx as Ctx, deps))
+  router.get(one, (ctx) => showForm(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const paper = appraisalPaper(await readWhole(ctx as Ctx, deps), (ctx as Ctx).state.caller.ability)
-    await showDocument(ctx as Ctx, deps, 'performance/appraisal/print', paper)
+    const paper = appraisalPaper(await readWhole(ctx, deps), ctx.state.caller.ability)
+    await showDocument(ctx, deps, 'performance/appraisal/print', paper)
   })
   appraisalFormRoutes(router, deps)
 }

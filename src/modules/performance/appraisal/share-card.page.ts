@@ -1,8 +1,8 @@
 // One share of a form as a card: its indicators, the scores and comments, and what the reader may do with it.
 import {type Action, can, type Office} from '#core'
+import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
-import type {PageReader} from '../reader.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {appraisalSubject, sharePath, shareSubject} from './appraisal.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'

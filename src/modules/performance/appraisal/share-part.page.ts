@@ -1,7 +1,7 @@
 // The page of a single share, for somebody who assessed an official for only a part of the round.
 import {can} from '#core'
 import {fullName} from '#thai'
-import type {PageReader} from '../reader.ts'
+import type {PageReader} from '#web'
 import {crumbsOf} from './appraisal.page.ts'
 import {resultSubject, shareSubject} from './appraisal.ts'
 import type {ShareRead} from './share.page.ts'

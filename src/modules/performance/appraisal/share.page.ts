@@ -1,7 +1,6 @@
 import {can} from '#core'
-import type {ShownForm} from '#web'
+import type {PageReader, ShownForm} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
-import type {PageReader} from '../reader.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {shareSubject} from './appraisal.ts'
 import {levelField, noteField} from './share.fields.ts'

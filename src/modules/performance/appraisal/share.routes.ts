@@ -1,10 +1,9 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
-import {readerOf} from '../reader.ts'
 import {crumbsOf} from './appraisal.page.ts'
 import {appraisalById, itemsOfShares, namesOf, visibleShare} from './appraisal.store.ts'
 import {appraisalSubject, formPath, sharePath, shareSubject} from './appraisal.ts'
@@ -49,7 +48,7 @@ const keysOf = (record: ShareRead, ctx: Ctx) => indicatorKeys(indicatorsIn(recor
 
 /** The pages of one share: its indicators, the official's own view and the assessor's levels. */
 export function shareRoutes(router: Routes, deps: Deps): void {
-  router.get(one, (ctx) => showShare(ctx as Ctx, deps))
+  router.get(one, (ctx) => showShare(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'appraisal',
     flashOf: (name) => `appraisal.said.${name}`,

@@ -1,6 +1,6 @@
 import {fullName} from '#thai'
+import type {PageReader} from '#web'
 import {confirmButton} from '#web'
-import type {PageReader} from '../reader.ts'
 import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {agreementPath, assessmentsPath, formPath, reviewsPath, sharePath} from './appraisal.ts'

@@ -1,6 +1,7 @@
 // The steps of a form from the agreement on indicators to the official's signature, with the last day of those to come.
+
+import type {PageReader} from '#web'
 import {dueOn, stepOf, steps} from '../calibration/step.ts'
-import type {PageReader} from '../reader.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import type {AppraisalShareTable} from './tables.ts'
 

@@ -1,5 +1,5 @@
 import {fullName} from '#thai'
-import type {PageReader} from '../reader.ts'
+import type {PageReader} from '#web'
 import {appraisalsCrumb} from '../round/round.ts'
 import type {assessorsNamed} from './unit-assessor.store.ts'
 import {assessorsPath} from './unit-assessor.ts'

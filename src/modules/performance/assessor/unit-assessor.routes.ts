@@ -1,13 +1,12 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, formPath, sharePath} from '../appraisal/appraisal.ts'
 import {formOf} from '../appraisal/appraisal-form.routes.ts'
 import {optionsByName, textsOf} from '../forms.ts'
-import {readerOf} from '../reader.ts'
 import {unitsToAppraise} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
 import {assignAssessor, endAssessor, nameUnitAssessor} from './assessor.actions.ts'
@@ -18,8 +17,7 @@ import {assessorsPath, unitAssessorSubject} from './unit-assessor.ts'
 
 /** The pages on which HR names assessors where the register names none. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
-  router.get(assessorsPath, async (context) => {
-    const ctx = context as Ctx
+  router.get(assessorsPath, async (ctx) => {
     const rows = await assessorsNamed(deps.db, editorAbility(ctx))
     show(ctx, deps, 'performance/assessor/index', assessorsPage(rows, readerOf(ctx, deps)))
   })

@@ -1,8 +1,7 @@
 // Finds the round a page is about, and what the reader may know of it.
 import {type Caller, can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, queryOf} from '#web'
-import {type PageReader, readerOf} from '../reader.ts'
+import {type Ctx, type PageReader, queryOf, readerOf} from '#web'
 import {appraisalsPath, roundSubject} from '../round/round.ts'
 import {type CalibrationQuery, parseQuery, screeningSubject} from './calibration.ts'
 import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'

@@ -11,14 +11,14 @@ import {coverageSheet} from './coverage-sheet.ts'
 /** The page that shows who carries each indicator of the province. */
 export function coverageRoutes(router: Routes, deps: Deps): void {
   router.get(coveragePath, async (ctx) => {
-    const {read, reader} = await readCoverage(ctx as Ctx, deps)
-    show(ctx as Ctx, deps, 'performance/cascade/coverage', coveragePage(read, reader))
+    const {read, reader} = await readCoverage(ctx, deps)
+    show(ctx, deps, 'performance/cascade/coverage', coveragePage(read, reader))
   })
   router.get(`${coveragePath}/export.xlsx`, async (ctx) => {
-    const {read, reader} = await readCoverage(ctx as Ctx, deps)
+    const {read, reader} = await readCoverage(ctx, deps)
     const chosen = chosenIn(read)
     if (!chosen) throw notFound()
-    await sendSheet(ctx as Ctx, deps, coverageSheet(read, chosen.unitId, reader))
+    await sendSheet(ctx, deps, coverageSheet(read, chosen.unitId, reader))
   })
 }
 

@@ -1,3 +1,4 @@
+// ถ่ายทอดตัวชี้วัด: copies an indicator of a higher agreement into lower ones, which then carry it.
 import {type Level, levels} from '../framework/framework.ts'
 import {indicatorPath} from '../indicator/result.ts'
 

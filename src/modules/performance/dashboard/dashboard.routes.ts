@@ -12,19 +12,19 @@ import {readAgreements, yearsOfAgreements} from './year.store.ts'
 
 export function dashboardRoutes(router: Routes, deps: Deps): void {
   router.get(dashboardPath, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx as Ctx, deps)
-    show(ctx as Ctx, deps, 'performance/dashboard/show', dashboardPage(read, reader))
+    const {read, reader} = await readDashboard(ctx, deps)
+    show(ctx, deps, 'performance/dashboard/show', dashboardPage(read, reader))
   })
   router.get(`${dashboardPath}/print`, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx as Ctx, deps)
+    const {read, reader} = await readDashboard(ctx, deps)
     if (!read.chosen) throw notFound()
     const paper = dashboardPaper(read, read.chosen, reader)
-    await showDocument(ctx as Ctx, deps, 'performance/dashboard/print', paper)
+    await showDocument(ctx, deps, 'performance/dashboard/print', paper)
   })
   router.get(`${dashboardPath}/export.xlsx`, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx as Ctx, deps)
+    const {read, reader} = await readDashboard(ctx, deps)
     if (!read.chosen) throw notFound()
-    await sendSheet(ctx as Ctx, deps, dashboardSheet(read.scored, read.chosen.agreement.unitId, reader))
+    await sendSheet(ctx, deps, dashboardSheet(read.scored, read.chosen.agreement.unitId, reader))
   })
 }
 

@@ -12,7 +12,7 @@ const mostYears = 5
 
 /** The page that compares an agreement with those of earlier years. */
 export function yearsRoutes(router: Routes, deps: Deps): void {
-  router.get(`${agreementPath(':id')}/years`, (ctx) => showYears(ctx as Ctx, deps))
+  router.get(`${agreementPath(':id')}/years`, (ctx) => showYears(ctx, deps))
 }
 
 async function showYears(ctx: Ctx, deps: Deps): Promise<void> {

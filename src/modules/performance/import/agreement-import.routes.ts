@@ -1,13 +1,12 @@
 import {can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {readingPanel, receiveTable, sentOf, tableUpload, versionSeen} from '#services/imports'
-import {type Ctx, formGroup, type Routes, sendWorkbook, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, sendWorkbook, show} from '#web'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {resultsOf} from '../indicator/result.store.ts'
-import {readerOf} from '../reader.ts'
 import {applyImport, discardImport, importPlace} from './agreement-import.actions.ts'
 import {previewPage, titleOf} from './agreement-import.page.ts'
 import {importOf} from './agreement-import.store.ts'
@@ -44,8 +43,8 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
     flash: null,
     created: true,
   })
-  router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx as Ctx, deps))
-  router.get(`${all}/:import`, (ctx) => showPreview(ctx as Ctx, deps))
+  router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx, deps))
+  router.get(`${all}/:import`, (ctx) => showPreview(ctx, deps))
   form('apply', {
     postTo: `${all}/:import/application`,
     run: (tx, {agreement}, _, {param, ctx}) =>

@@ -1,3 +1,4 @@
+// ตัวชี้วัด: what is measured, its weight, and a target for each level of the agreement's scale.
 import type {Problem} from '#lib'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'

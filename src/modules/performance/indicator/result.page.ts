@@ -1,6 +1,7 @@
 import {can} from '#core'
 import type {ShownFile} from '#services/files'
 import {fiscalYearOf} from '#thai'
+import type {PageReader, PersonalReader} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
@@ -8,7 +9,6 @@ import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
-import type {PageReader} from '../reader.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {mayReport} from './result.actions.ts'
 import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
@@ -92,7 +92,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
 type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId: string | null; unitName: string}
 
 /** `/indicators`: the indicators the reader answers for. */
-export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: PageReader) {
+export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: PersonalReader) {
   const title = t('agreement.own.title')
   return {
     title,

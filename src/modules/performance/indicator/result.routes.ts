@@ -4,10 +4,9 @@ import type {Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {formatValue} from '../decimal.ts'
-import {readerOf} from '../reader.ts'
 import {reportsOf} from '../report/report.store.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {resultFields} from './indicator.fields.ts'
@@ -19,13 +18,13 @@ import {indicatorPath, indicatorsPath, resultPath, resultSubject} from './result
 
 export function resultRoutes(router: Routes, deps: Deps): void {
   router.get(indicatorsPath, async (ctx) => {
-    const reader = readerOf(ctx as Ctx, deps)
+    const reader = readerOf(ctx, deps)
     const {officialId} = reader.actor
     if (officialId === null) throw notFound()
     const rows = await indicatorsOwned(deps.db, officialId)
-    show(ctx as Ctx, deps, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
+    show(ctx, deps, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
   })
-  router.get(indicatorPath(':id'), (ctx) => showIndicator(ctx as Ctx, deps))
+  router.get(indicatorPath(':id'), (ctx) => showIndicator(ctx, deps))
   const form = formGroup<{indicator: IndicatorTable}>(router, deps, {
     messages: 'agreement',
     keyOf: () => 'agreement.result',

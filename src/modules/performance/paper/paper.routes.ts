@@ -13,17 +13,16 @@ import {reportPaper, reportSheet} from './report.paper.ts'
 export function agreementPaperRoutes(router: Routes, deps: Deps): void {
   const one = agreementPath(':id')
   router.get(`${one}/print`, async (ctx) => {
-    const {agreement} = await paperOf(ctx as Ctx, deps)
-    await showIssued(ctx as Ctx, deps, agreementSheet, agreement.id)
+    const {agreement} = await paperOf(ctx, deps)
+    await showIssued(ctx, deps, agreementSheet, agreement.id)
   })
   router.get(`${one}/reports/:period/print`, async (ctx) => {
-    const found = await paperOf(ctx as Ctx, deps)
+    const found = await paperOf(ctx, deps)
     const period = (JSON.parse(found.agreement.periods) as number[]).find((each) => String(each) === ctx.params.period)
     if (period === undefined) throw notFound()
     const payload = await periodOnPaper(deps.db, found.agreement.id, period)
-    if (payload.report)
-      await showIssued(ctx as Ctx, deps, reportSheet, payload.report.id, {drafting: !payload.report.sentOn})
-    else await showDocument(ctx as Ctx, deps, reportSheet.view, reportPaper({...found, ...payload, period}))
+    if (payload.report) await showIssued(ctx, deps, reportSheet, payload.report.id, {drafting: !payload.report.sentOn})
+    else await showDocument(ctx, deps, reportSheet.view, reportPaper({...found, ...payload, period}))
   })
 }
 

@@ -1,4 +1,5 @@
 import {can} from '#core'
+import type {PageReader} from '#web'
 import {confirmButton, type FormState} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
@@ -9,7 +10,6 @@ import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
 import {importsPath} from '../import/agreement-import.ts'
 import {valueShown} from '../indicator/result.page.ts'
 import {indicatorPath, resultPath} from '../indicator/result.ts'
-import type {PageReader} from '../reader.ts'
 import type {AgreementReportTable} from '../tables.ts'
 import {type Progress, reportPath, scoreOfPeriod} from './report.ts'
 

@@ -1,11 +1,10 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, type FormState, field, formGroup, fresh, type Routes, show} from '#web'
+import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show} from '#web'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
-import {readerOf} from '../reader.ts'
 import {reopenReport, sendReport, writeReport} from './report.actions.ts'
 import {reportFields} from './report.fields.ts'
 import {reportPage} from './report.page.ts'
@@ -16,8 +15,7 @@ const one = reportPath(':id', ':period')
 const view = 'performance/report/show'
 
 export function reportRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (context) => {
-    const ctx = context as Ctx
+  router.get(one, async (ctx) => {
     show(ctx, deps, view, await pageOf(ctx, deps, await reportAt(ctx, deps), fresh))
   })
   const form = formGroup(router, deps, {

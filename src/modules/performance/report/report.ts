@@ -1,3 +1,4 @@
+// รายงานการประเมินตนเอง: what was achieved in a period, what got in the way, and what is planned next.
 import {agreementPath} from '../agreement/agreement.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {weightedScore} from '../indicator/score.ts'

@@ -1,12 +1,12 @@
 import {can} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {daysBetween, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {formPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {followMenu} from '../calibration/calibration.ts'
 import {formatWeight} from '../decimal.ts'
-import type {PageReader} from '../reader.ts'
 import type {RoundRow} from './round.store.ts'
 import {
   appraisalsPath,

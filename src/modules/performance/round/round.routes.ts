@@ -5,7 +5,7 @@ import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf, fullName} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {tellResults} from '../appraisal/appraisal.actions.ts'
 import {planForms} from '../appraisal/forms.actions.ts'
 import type {RoundState} from '../appraisal/tables.ts'
@@ -13,7 +13,6 @@ import {formCounts, ownAppraisals, withoutAssessor} from '../appraisal/tasks.sto
 import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
 import {papersOf} from '../papers-open.store.ts'
-import {readerOf} from '../reader.ts'
 import {announcement} from './announcement.paper.ts'
 import {announceRound, keepsRound, makeRounds, proposeRound, removeRound, settleAnnouncement} from './round.actions.ts'
 import {announcementFields, announcementValues, bandRows, checkAnnouncement, publicationFields} from './round.fields.ts'
@@ -32,7 +31,7 @@ const requireState =
   }
 
 export function roundRoutes(router: Routes, deps: Deps): void {
-  router.get(appraisalsPath, (ctx) => showRounds(ctx as Ctx, deps))
+  router.get(appraisalsPath, (ctx) => showRounds(ctx, deps))
   const messages = {messages: 'appraisalRound', keyOf: (name: string) => `appraisalRound.${name}`}
   const thisYear = () => fiscalYearOf(deps.clock.today())
   formGroup(router, deps, {...messages, above: (_, t) => [appraisalsCrumb(t)]})('make', {
@@ -58,8 +57,8 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     flash: ({count}) => ({key: 'appraisalRound.said.made', values: {count}}),
     created: true,
   })
-  router.get(one, (ctx) => showRound(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(one, (ctx) => showRound(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     ...messages,
     async load(ctx) {

@@ -50,7 +50,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     flash: (_, {isOwn}) => (isOwn ? 'certificate.said.asked' : null),
     created: true,
   })
-  router.get(certificatesPath, (ctx) => showCertificates(ctx as Ctx, deps))
+  router.get(certificatesPath, (ctx) => showCertificates(ctx, deps))
   form('issue', {
     path: `${one}/issue`,
     load: (ctx: Ctx) => toIssue(ctx, deps),
@@ -85,11 +85,11 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     flash: (outcome) => `certificate.said.${outcome}`,
   })
   router.get(`${one}/print`, async (ctx) => {
-    const row = await certificateOf(ctx as Ctx, deps)
+    const row = await certificateOf(ctx, deps)
     if (row.state !== 'issued') throw notFound()
     const mine = row.officialId === ctx.state.caller.actor.officialId
     const back = mine ? `${officialPath(row.officialId)}/owner` : `${certificatesPath}?state=issued`
-    await showDocument(ctx as Ctx, deps, 'personnel/certificate/print', certificatePaper(row, back))
+    await showDocument(ctx, deps, 'personnel/certificate/print', certificatePaper(row, back))
   })
 }
 

@@ -57,6 +57,6 @@ export function contractSheet(
     headings: [of('name'), of('position'), of('unit'), head('number'), head('from'), head('to'), head('renewal')],
     rows: rows(),
     count: null,
-    told: exportedBy(ability, filter.unit, directory),
+    eventOf: exportedBy(ability, filter.unit, directory),
   }
 }

@@ -17,17 +17,12 @@ import {contractSheet} from './contract-workbook.ts'
 /** The contracts that end soon, and whether their renewal is under way, as a page and a workbook. */
 export function contractRoutes(router: Routes, deps: Deps): void {
   router.get(contractsPath, async (ctx) => {
-    const after = readPlace(queryOf(ctx as Ctx).after ?? '')
-    const read = await readContracts(ctx as Ctx, deps, after)
-    show(
-      ctx as Ctx,
-      deps,
-      'personnel/official/contracts',
-      contractsPage(read, ctx.state.caller.ability, translatorFor(ctx as Ctx)),
-    )
+    const after = readPlace(queryOf(ctx).after ?? '')
+    const read = await readContracts(ctx, deps, after)
+    show(ctx, deps, 'personnel/official/contracts', contractsPage(read, ctx.state.caller.ability, translatorFor(ctx)))
   })
-  router.get(`${contractsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${contractsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(`${contractsPath}/filters`, (ctx) => showFilters(ctx, deps))
+  router.get(`${contractsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
 
 async function readRequest(ctx: Ctx, deps: Deps) {

@@ -57,7 +57,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     return answers
   }
 
-  router.get(base, (ctx) => showKind(ctx as Ctx, deps))
+  router.get(base, (ctx) => showKind(ctx, deps))
   form('new', {
     path: `${base}/new`,
     postTo: base,

@@ -36,9 +36,9 @@ export function importRoutes(router: Routes, deps: Deps): void {
     model: (_, shown, ctx) => listImports(ctx, deps, shown),
     ...receiving(deps, 'officials'),
   })
-  router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
-  router.get(`${importsPath}/:id`, (ctx) => showImport(ctx as Ctx, deps))
-  router.get(`${importsPath}/:id/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, deps))
+  router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx))
+  router.get(`${importsPath}/:id`, (ctx) => showImport(ctx, deps))
+  router.get(`${importsPath}/:id/refused.xlsx`, (ctx) => sendRefused(ctx, deps))
   for (const [noun, verb] of [
     ['preview', 'preview'],
     ['application', 'apply'],

@@ -1,3 +1,4 @@
+// An import is a personnel workbook that is read, previewed and applied to the register. It may be undone later.
 import type {OfficialValues} from '../official/official-row.ts'
 
 export const importJobs = {

@@ -59,7 +59,7 @@ const decisionFields = {
 export function comparisonRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'comparison', back: () => comparisonsPath})
   const readable = loadById(deps, comparisons, 'read')
-  router.get(comparisonsPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(comparisonsPath, (ctx) => showList(ctx, deps))
   form('send', {
     path: `${comparisonsPath}/new`,
     load: allowed,

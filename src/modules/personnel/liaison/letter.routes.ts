@@ -38,7 +38,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       verb: t('commissionLetter.save'),
     }),
   })
-  router.get(lettersPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(lettersPath, (ctx) => showList(ctx, deps))
   for (const name of ['new', 'change'] as const)
     form(name, {
       ...step(name),
@@ -62,7 +62,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     check: ({answeredOn}, row) => checkAnswer(row, answeredOn, deps.clock.today()),
     run: (tx, {id}, input, {version}) => answerLetter(tx, id, {...input, version}),
   })
-  router.get(letterPath(':id'), (ctx) => showOne(ctx as Ctx, deps))
+  router.get(letterPath(':id'), (ctx) => showOne(ctx, deps))
 }
 
 function stateOf({dueOn, answeredOn}: Letter, today: Day, t: Translate) {

@@ -33,7 +33,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {version}) => enforceRecorded(tx, id, {version}),
     flash: 'order.said.issued',
   })
-  router.get(`${one}/print`, (ctx) => printOrder(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => printOrder(ctx, deps))
   form('propose', {
     path: `${one}/proposal`,
     ...proposalFor(orderPaper.routes, 'order.propose'),

@@ -1,3 +1,4 @@
+// An order (คำสั่ง) changes an official's post, pay or service.
 import type {Translate} from '#core'
 import type {Message} from '#lib'
 import {writtenNumber} from '#services/registers'

@@ -27,7 +27,7 @@ const fileFields = {
 
 /** The pages on which an official asks for a correction of his file. */
 export function askRoutes(router: Routes, deps: Deps): void {
-  router.get(`${base}/new`, (ctx) => showParts(ctx as Ctx, deps))
+  router.get(`${base}/new`, (ctx) => showParts(ctx, deps))
   const form = formGroup(router, deps, {messages: 'official'})
   for (const path of [`${base}/:about`, `${base}/:about/:entry`])
     form('ask', {

@@ -23,7 +23,7 @@ const mostShown = 100
 
 /** The page for the owner of a file, his statements about it, and HR's answers. */
 export function ownerRoutes(router: Routes, deps: Deps): void {
-  router.get(`${one}/owner`, (ctx) => showOwner(ctx as Ctx, deps))
+  router.get(`${one}/owner`, (ctx) => showOwner(ctx, deps))
   const form = formGroup(router, deps, {messages: 'entry.owner', back: () => requestsPath})
   form('certify', {
     postTo: `${one}/certification`,
@@ -33,7 +33,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
     flash: 'entry.owner.saidCertified',
   })
   askRoutes(router, deps)
-  router.get(requestsPath, (ctx) => showInbox(ctx as Ctx, deps))
+  router.get(requestsPath, (ctx) => showInbox(ctx, deps))
   form('answer', {
     path: `${requestsPath}/:id/answer`,
     load: (ctx: Ctx) => requestToAnswer(ctx, deps),

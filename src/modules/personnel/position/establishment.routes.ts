@@ -22,15 +22,15 @@ import {pathOf} from './position-list.ts'
 /** The establishment table as a page, a print page and a workbook. */
 export function establishmentRoutes(router: Routes, deps: Deps): void {
   router.get(establishmentPath, async (ctx) => {
-    const read = await readTable(ctx as Ctx, deps)
-    show(ctx as Ctx, deps, 'personnel/position/establishment', establishmentPage(read, labelsOf(ctx as Ctx)))
+    const read = await readTable(ctx, deps)
+    show(ctx, deps, 'personnel/position/establishment', establishmentPage(read, labelsOf(ctx)))
   })
   router.get(`${establishmentPath}/print`, async (ctx) => {
-    const paper = establishmentPaper(await readTable(ctx as Ctx, deps), {lang: 'th', t: translator('th')})
-    await showDocument(ctx as Ctx, deps, 'personnel/position/establishment-print', paper)
+    const paper = establishmentPaper(await readTable(ctx, deps), {lang: 'th', t: translator('th')})
+    await showDocument(ctx, deps, 'personnel/position/establishment-print', paper)
   })
-  router.get(`${establishmentPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${establishmentPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(`${establishmentPath}/filters`, (ctx) => showFilters(ctx, deps))
+  router.get(`${establishmentPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
 
 const labelsOf = (ctx: Ctx) => ({lang: ctx.state.lang, t: translatorFor(ctx)})

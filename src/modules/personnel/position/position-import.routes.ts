@@ -23,11 +23,11 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
     ...receiving(deps, 'positions'),
   })
   router.get(`${positionImportsPath}/example.xlsx`, async (ctx) => {
-    requireKeep(ctx as Ctx)
-    const t = translatorFor(ctx as Ctx)
-    sendWorkbook(ctx as Ctx, t('positionImport.exampleName'), await positionsExample(t))
+    requireKeep(ctx)
+    const t = translatorFor(ctx)
+    sendWorkbook(ctx, t('positionImport.exampleName'), await positionsExample(t))
   })
-  router.get(`${positionImportsPath}/:id`, (ctx) => showImport(ctx as Ctx, deps))
+  router.get(`${positionImportsPath}/:id`, (ctx) => showImport(ctx, deps))
   form('application', {
     postTo: `${positionImportsPath}/:id/application`,
     run: (tx, _, __, {param, ctx}) => planPositions(tx, param('id'), versionSeen(ctx.state.body)),

@@ -23,11 +23,11 @@ const one = `${positionsPath}/:id`
 
 /** The pages of numbered posts. */
 export function positionRoutes(router: Routes, deps: Deps): void {
-  router.get(positionsPath, (ctx) => showPositions(ctx as Ctx, deps))
-  router.get(`${positionsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${positionsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(positionsPath, (ctx) => showPositions(ctx, deps))
+  router.get(`${positionsPath}/filters`, (ctx) => showFilters(ctx, deps))
+  router.get(`${positionsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
   positionFormRoutes(router, deps)
-  router.get(one, (ctx) => showPosition(ctx as Ctx, deps))
+  router.get(one, (ctx) => showPosition(ctx, deps))
 }
 
 function positionFormRoutes(router: Routes, deps: Deps): void {

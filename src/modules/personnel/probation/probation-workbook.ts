@@ -42,6 +42,6 @@ export function probationSheet(rows: readonly Probation[], {ability}: Caller, re
       }
     })(),
     count: rows.length,
-    told: exportedBy(ability, filter.unit, directory),
+    eventOf: exportedBy(ability, filter.unit, directory),
   }
 }

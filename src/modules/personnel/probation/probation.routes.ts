@@ -15,9 +15,9 @@ import {probationSheet} from './probation-workbook.ts'
 
 /** The civil servants on probation and their next evaluations, as a page and a workbook. */
 export function probationRoutes(router: Routes, deps: Deps): void {
-  router.get(probationsPath, (ctx) => showProbations(ctx as Ctx, deps))
-  router.get(`${probationsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${probationsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(probationsPath, (ctx) => showProbations(ctx, deps))
+  router.get(`${probationsPath}/filters`, (ctx) => showFilters(ctx, deps))
+  router.get(`${probationsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
 
 async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {

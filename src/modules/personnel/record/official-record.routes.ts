@@ -17,7 +17,7 @@ import {mayPrintRecord} from './official-record.ts'
 
 /** The print of what the database holds about an official, as of a day. */
 export function recordRoutes(router: Routes, deps: Deps): void {
-  router.get('/personnel/officials/:id/record', (ctx) => printRecord(ctx as Ctx, deps))
+  router.get('/personnel/officials/:id/record', (ctx) => printRecord(ctx, deps))
 }
 
 async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {

@@ -17,18 +17,18 @@ import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirem
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
 export function retirementRoutes(router: Routes, deps: Deps): void {
   router.get(retirementsPath, async (ctx) => {
-    const read = await readList(ctx as Ctx, deps, pageSize)
-    const ordered = await readOrdered(ctx as Ctx, deps, read)
-    show(ctx as Ctx, deps, 'personnel/official/retirements', retirementsPage(read, ordered, translatorFor(ctx as Ctx)))
+    const read = await readList(ctx, deps, pageSize)
+    const ordered = await readOrdered(ctx, deps, read)
+    show(ctx, deps, 'personnel/official/retirements', retirementsPage(read, ordered, translatorFor(ctx)))
   })
   router.get(`${retirementsPath}/print`, async (ctx) => {
-    const read = await readList(ctx as Ctx, deps, onPaper)
+    const read = await readList(ctx, deps, onPaper)
     const paper = retirementsPaper(read, translator('th'))
-    await showDocument(ctx as Ctx, deps, 'personnel/official/retirements-print', paper)
+    await showDocument(ctx, deps, 'personnel/official/retirements-print', paper)
   })
-  router.get(noticePath, (ctx) => printNotice(ctx as Ctx, deps))
-  router.get(`${retirementsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${retirementsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(noticePath, (ctx) => printNotice(ctx, deps))
+  router.get(`${retirementsPath}/filters`, (ctx) => showFilters(ctx, deps))
+  router.get(`${retirementsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */

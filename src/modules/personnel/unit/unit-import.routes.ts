@@ -9,7 +9,7 @@ import {unitsForm} from './unit-table-form.ts'
 
 /** Imports the units of a province from a table, the first step of an installation. */
 export function unitImportRoutes(router: Routes, deps: Deps): void {
-  router.get(`${unitsPath}/import/example.csv`, (ctx) => sendExample(ctx as Ctx))
+  router.get(`${unitsPath}/import/example.csv`, (ctx) => sendExample(ctx))
   formGroup(router, deps, {messages: 'personnel.unit'})('import', {
     path: `${unitsPath}/import`,
     load: requireImport,

@@ -14,9 +14,9 @@ import {unitFormRoutes} from './unit-form.routes.ts'
 import {type UnitsParams, unitsPage} from './unit-tree.page.ts'
 
 export function unitRoutes(router: Routes, deps: Deps): void {
-  router.get(unitsPath, (ctx) => showUnits(ctx as Ctx, deps))
+  router.get(unitsPath, (ctx) => showUnits(ctx, deps))
   unitFormRoutes(router, deps)
-  router.get(`${unitsPath}/:id`, (ctx) => showUnit(ctx as Ctx, deps))
+  router.get(`${unitsPath}/:id`, (ctx) => showUnit(ctx, deps))
 }
 
 async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,3 +1,4 @@
+// A unit is an office, group or district of the province. It has a place in each of two trees.
 import type {Message, Problem} from '#lib'
 import type {Day} from '#thai'
 import type {UnitStateTable, UnitTable} from '../tables.ts'

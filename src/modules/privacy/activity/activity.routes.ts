@@ -30,8 +30,8 @@ export const activityCard: CardFor = async (deps, _caller, lang) => {
 }
 
 export function activityRoutes(router: Routes, deps: Deps): void {
-  router.get(activitiesPath, (ctx) => showList(ctx as Ctx, deps))
-  router.get(`${activitiesPath}/print`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(activitiesPath, (ctx) => showList(ctx, deps))
+  router.get(`${activitiesPath}/print`, (ctx) => showPaper(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'processing',
     flashOf: () => 'privacy.saved',
@@ -70,7 +70,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
     run: (tx, {key}, input, {version}) => keepActivity(tx, key, input, version),
     redirect: activityPath,
   })
-  router.get(activityPath(':key'), (ctx) => showOne(ctx as Ctx, deps))
+  router.get(activityPath(':key'), (ctx) => showOne(ctx, deps))
 }
 
 async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {

@@ -16,14 +16,14 @@ import {breachFormRoutes} from './breach-form.routes.ts'
 const one = breachPath(':id')
 
 export function breachRoutes(router: Routes, deps: Deps): void {
-  router.get(breachesPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(breachesPath, (ctx) => showList(ctx, deps))
   breachFormRoutes(router, deps)
-  router.get(one, (ctx) => showBreach(ctx as Ctx, deps))
+  router.get(one, (ctx) => showBreach(ctx, deps))
   for (const [name, paper] of Object.entries({notice: noticePaper, telling: tellingPaper}))
     router.get(`${one}/papers/${name}`, async (ctx) => {
-      const {id, destroyedOn} = await loadById(deps, breaches, 'know')(ctx as Ctx)
+      const {id, destroyedOn} = await loadById(deps, breaches, 'know')(ctx)
       if (destroyedOn) throw notFound()
-      await showIssued(ctx as Ctx, deps, paper, id)
+      await showIssued(ctx, deps, paper, id)
     })
 }
 

@@ -29,8 +29,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     flashOf: () => 'privacy.saved',
     above: (_, t) => above(t),
   })
-  router.get(requestsPath, async (params) => {
-    const ctx = params as Ctx
+  router.get(requestsPath, async (ctx) => {
     const {caller, lang} = ctx.state
     if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
     show(ctx, deps, 'privacy/requests', await requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang))
@@ -95,13 +94,11 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, {receivedOn, reason}) => correctReceipt(tx, deps, id, receivedOn, reason),
     redirect: (_, {id}) => requestPath(id),
   })
-  router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
-  router.get(`${one}/letter`, async (ctx) => showIssued(ctx as Ctx, deps, answerPaper, (await known(ctx as Ctx)).id))
-  router.get(`${one}/copy`, async (ctx) =>
-    showDocument(ctx as Ctx, deps, paperView, (await taken(ctx as Ctx, deps)).model),
-  )
+  router.get(one, (ctx) => showRequest(ctx, deps))
+  router.get(`${one}/letter`, async (ctx) => showIssued(ctx, deps, answerPaper, (await known(ctx)).id))
+  router.get(`${one}/copy`, async (ctx) => showDocument(ctx, deps, paperView, (await taken(ctx, deps)).model))
   router.get(`${one}/copy/zip`, async (ctx) => {
-    const copy = await taken(ctx as Ctx, deps)
+    const copy = await taken(ctx, deps)
     ctx.body = await zipOf(deps, copy)
     ctx.attachment(`${copy.model.title}.zip`, {fallback: 'personal-data.zip'})
     ctx.type = 'application/zip'

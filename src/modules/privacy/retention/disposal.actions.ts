@@ -1,3 +1,4 @@
+// A list is made, approved by somebody else, and then carried out record by record.
 import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
 import {conflict, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'

@@ -29,9 +29,9 @@ import {
 const one = disposalPath(':id')
 
 export function disposalRoutes(router: Routes, deps: Deps): void {
-  router.get(disposalsPath, (ctx) => showLists(ctx as Ctx, deps))
-  router.get(one, (ctx) => showList(ctx as Ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(disposalsPath, (ctx) => showLists(ctx, deps))
+  router.get(one, (ctx) => showList(ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup<DisposalTable>(router, deps, {
     messages: 'disposal',
     keyOf: (name) => `disposal.${name}`,

@@ -31,9 +31,9 @@ async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Prom
 }
 
 export function holdRoutes(router: Routes, deps: Deps): void {
-  router.get(holdsPath, (ctx) => showHolds(ctx as Ctx, deps))
+  router.get(holdsPath, (ctx) => showHolds(ctx, deps))
   newHoldRoutes(router, deps)
-  router.get(holdPath(':id'), (ctx) => showHold(ctx as Ctx, deps))
+  router.get(holdPath(':id'), (ctx) => showHold(ctx, deps))
   const form = formGroup<HoldTable>(router, deps, {
     messages: 'hold',
     keyOf: (name) => `hold.${name}`,

@@ -27,7 +27,7 @@ export function mustKnow({state: {caller}}: Ctx): Ability {
 }
 
 export function periodRoutes(router: Routes, deps: Deps): void {
-  router.get(retentionPath, (ctx) => showPeriods(ctx as Ctx, deps))
+  router.get(retentionPath, (ctx) => showPeriods(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'retention',
     keyOf: () => 'retention',

@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {Refusal, statusOf} from '#lib'
-import {type Ctx, type Middleware, portalsOf} from '#web'
+import {type Middleware, portalsOf} from '#web'
 import {insertLines} from './traffic.store.ts'
 import {isLogged, type Line, pageOf} from './traffic.ts'
 
@@ -35,7 +35,7 @@ export function noteRequests(deps: Deps): Middleware {
     } finally {
       const {id: accountId = null, name: actor = null} = state.account ?? {}
       const address = state.address.slice(0, 60).trim()
-      const page = pageOf(path, (ctx as Ctx).routerPath)
+      const page = pageOf(path, ctx.routerPath)
       // a stranger who only looks may be on his way to complain
       const onlyLooks = accountId === null && method !== 'POST' && !state.byProgram
       if (!onlyLooks && lines.length < mostWaiting) lines.push({at, accountId, actor, address, method, page, status})

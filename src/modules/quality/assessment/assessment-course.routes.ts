@@ -104,8 +104,8 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     flash: 'assessment.said.sent',
   })
   givingUpRoutes(router, deps)
-  router.get(`${one}/print`, (ctx) => showPaper(ctx as Ctx, deps, 'print'))
-  router.get(`${one}/letter`, (ctx) => showPaper(ctx as Ctx, deps, 'letter'))
+  router.get(`${one}/print`, (ctx) => showPaper(ctx, deps, 'print'))
+  router.get(`${one}/letter`, (ctx) => showPaper(ctx, deps, 'letter'))
 }
 
 /** It has no `load`: sent twice, it must lead to the list again, although the assessment is gone by then. */

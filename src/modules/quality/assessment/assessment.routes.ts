@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, idsOf, notFound} from '#lib'
-import {approvalRefs, ownAuditUnit, ownAuditUnits, readerOf} from '#modules/audit'
+import {approvalRefs, ownAuditUnit, ownAuditUnits} from '#modules/audit'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, panelsOf, queryOf, type Routes, show} from '#web'
+import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {stepsOfAssessment} from '../cycle/cycle-step.store.ts'
 import {unitCycle} from '../cycle/unit-cycle.ts'
 import {actionsOfAssessment, standingActions} from '../improvement/improvement.store.ts'
@@ -22,10 +22,10 @@ import {scoresOfAssessments} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 export function assessmentRoutes(router: Routes, deps: Deps): void {
-  router.get(assessmentsPath, (ctx) => showAssessments(ctx as Ctx, deps))
+  router.get(assessmentsPath, (ctx) => showAssessments(ctx, deps))
   newAssessmentRoutes(router, deps)
-  router.get(`${assessmentsPath}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
-  router.get(`${assessmentsPath}/:id`, (ctx) => showAssessment(ctx as Ctx, deps))
+  router.get(`${assessmentsPath}/comparison`, (ctx) => showComparison(ctx, deps))
+  router.get(`${assessmentsPath}/:id`, (ctx) => showAssessment(ctx, deps))
 }
 
 /** The assessment at this address, if the reader may see it. @throws Refusal not-found */

@@ -1,3 +1,4 @@
+// An assessment of the audit unit's quality: the unit's own every year, and an external one at least every five years.
 import {type Day, fiscalYearOf} from '#thai'
 import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
 

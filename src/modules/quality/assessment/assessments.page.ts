@@ -1,6 +1,6 @@
 import {canSome} from '#core'
-import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import type {Cycle} from '../cycle/cycle.ts'
 import {qualityTabs} from '../quality-tabs.ts'

@@ -1,5 +1,5 @@
 // Assessments side by side: what each standard reached in the latest ones.
-import type {PageReader} from '#modules/audit'
+import type {PageReader} from '#web'
 import {type Edition, edition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
 import {aboveAssessments, assessmentName, bandText} from './assessment-text.page.ts'

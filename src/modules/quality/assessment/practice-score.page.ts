@@ -1,7 +1,6 @@
 import {type Action, can, type Translate} from '#core'
-import type {PageReader} from '#modules/audit'
 import type {Lang} from '#thai'
-import type {Panel} from '#web'
+import type {PageReader, Panel} from '#web'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import {type ShownRead, shownEvidence} from '../readiness/shown-evidence.page.ts'

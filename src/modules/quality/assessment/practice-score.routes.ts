@@ -1,10 +1,9 @@
 import type {Translate} from '#core'
 import {can, type Deps} from '#core'
 import {conflict, idsOf, notFound} from '#lib'
-import {readerOf} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, field, formGroup, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {standingActions} from '../improvement/improvement.store.ts'
 import {readReadiness} from '../readiness/read-readiness.ts'
@@ -32,7 +31,7 @@ const practiceSubject = 'PracticeScore'
 
 export function practiceScoreRoutes(router: Routes, deps: Deps): void {
   scoreTableRoutes(router, deps)
-  router.get(`${one}/practices/:practice`, (ctx) => showPractice(ctx as Ctx, deps))
+  router.get(`${one}/practices/:practice`, (ctx) => showPractice(ctx, deps))
   practiceFormRoutes(router, deps)
 }
 

@@ -1,7 +1,6 @@
 // All practices of an assessment on one page, with scores and reasons, for those who go through them in one sitting.
 
-import type {PageReader} from '#modules/audit'
-import type {ShownForm} from '#web'
+import type {PageReader, ShownForm} from '#web'
 import {percentText} from '../readiness/readiness.page.ts'
 import {percentOf, type Readiness} from '../readiness/readiness.ts'
 import type {Edition} from '../standard/standard.ts'

@@ -1,7 +1,7 @@
 // How an assessor's independence is put into words, on all pages that show him.
 
 import {can, type Translate} from '#core'
-import type {PageReader} from '#modules/audit'
+import type {PageReader} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessorPath, assessorSubject, assessorsPath, qualificationsOf, type SelectionState} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'

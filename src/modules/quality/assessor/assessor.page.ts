@@ -1,7 +1,7 @@
 import {can, canSome} from '#core'
-import type {PageReader} from '#modules/audit'
 import type {TimelineEvent} from '#services/history'
 import {type Day, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityTabs} from '../quality-tabs.ts'

@@ -1,9 +1,8 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {readerOf} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, loadById, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes, readerOf, show} from '#web'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
 import {assessorFields} from './assessor.fields.ts'
@@ -19,7 +18,7 @@ const one = `${assessorsPath}/:id`
 
 /** The pages of the register of external assessors. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
-  router.get(assessorsPath, (ctx) => showAssessors(ctx as Ctx, deps))
+  router.get(assessorsPath, (ctx) => showAssessors(ctx, deps))
   formGroup(router, deps, {messages: 'assessor', above: (_, t) => aboveAssessors(t)})('new', {
     path: `${assessorsPath}/new`,
     postTo: assessorsPath,
@@ -35,7 +34,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     flash: 'assessor.said.registered',
     created: true,
   })
-  router.get(one, (ctx) => showAssessor(ctx as Ctx, deps))
+  router.get(one, (ctx) => showAssessor(ctx, deps))
   const editable = loadById(deps, assessors, 'edit')
   const form = formGroup(router, deps, {
     messages: 'assessor',

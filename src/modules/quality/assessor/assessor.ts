@@ -1,3 +1,4 @@
+// External assessors, and their part in an assessment.
 import type {Day} from '#thai'
 import {assessmentPath} from '../assessment/assessment.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'

@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {PageReader} from '#modules/audit'
+import type {PageReader} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'

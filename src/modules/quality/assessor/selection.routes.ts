@@ -1,7 +1,6 @@
 import {type Action, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {readerOf} from '#modules/audit'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {selectionFields} from './assessor.fields.ts'
@@ -18,7 +17,7 @@ const team = `${assessmentsPath}/:id/assessors`
 
 /** The pages on which the head of the audit unit chooses assessors and ends their part. */
 export function selectionRoutes(router: Routes, deps: Deps): void {
-  router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
+  router.get(team, (ctx) => showTeam(ctx, deps))
   const {db, clock} = deps
   const form = formGroup(router, deps, {
     messages: 'assessor',

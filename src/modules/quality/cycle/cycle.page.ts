@@ -1,5 +1,5 @@
-import type {PageReader} from '#modules/audit'
 import {type Day, daysBetween, formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {assessmentPath, isSelf} from '../assessment/assessment.ts'
 import {kindText} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'

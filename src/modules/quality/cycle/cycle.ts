@@ -1,3 +1,4 @@
+// The five years between two external assessments: when the next one is due, and the steps that prepare it.
 import {addMonths, addYears, type Day, type Lang} from '#thai'
 import {externalKind, warnMonths} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'

@@ -1,3 +1,4 @@
+// Evidence that a person adds to a standard, because no record in the program can show it.
 import type {Day} from '#thai'
 import {standardPath} from '../standard/standard.ts'
 import type {StandardEvidenceTable} from './tables.ts'

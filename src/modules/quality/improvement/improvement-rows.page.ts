@@ -1,5 +1,5 @@
-import type {PageReader} from '#modules/audit'
 import {formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {improvementPath, isLate, isPlanned} from './improvement.ts'
 import type {ImprovementActionTable} from './tables.ts'
 

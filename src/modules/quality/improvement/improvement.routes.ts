@@ -1,9 +1,8 @@
 import {canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {readerOf} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, loadById, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {colleagueOptions, isHisOwn} from '../colleagues.ts'
 import {followUpAction, planAction, verifyAction} from './improvement.actions.ts'
@@ -16,8 +15,8 @@ import type {ImprovementActionTable} from './tables.ts'
 const one = `${improvementsPath}/:id`
 
 export function improvementRoutes(router: Routes, deps: Deps): void {
-  router.get(improvementsPath, (ctx) => showAll(ctx as Ctx, deps))
-  router.get(one, (ctx) => showOne(ctx as Ctx, deps))
+  router.get(improvementsPath, (ctx) => showAll(ctx, deps))
+  router.get(one, (ctx) => showOne(ctx, deps))
   const form = formGroup<ImprovementActionTable>(router, deps, {
     messages: 'improvement',
     keyOf: (name) => `improvement.${name}`,

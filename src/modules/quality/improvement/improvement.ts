@@ -1,3 +1,4 @@
+// What an assessment asks to be improved. It is followed up until somebody other than its owner has verified it.
 import type {Day} from '#thai'
 import type {ImprovementActionTable} from './tables.ts'
 

@@ -1,6 +1,7 @@
 import type {Translate} from '#core'
-import {ageOf, ages, type PageReader} from '#modules/audit'
+import {ageOf, ages} from '#modules/audit'
 import {type Day, daysBetween} from '#thai'
+import type {PageReader} from '#web'
 import {qualityTabs} from '../quality-tabs.ts'
 import type {Grounds} from '../readiness/collector.ts'
 import {measureNames, measures, quarterPath, trainingIn} from './monitoring.ts'

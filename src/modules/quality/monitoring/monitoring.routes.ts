@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type AuditUnit, ownAuditUnit, readerOf, sayingGap} from '#modules/audit'
-import {type Ctx, type Routes, show} from '#web'
+import {type AuditUnit, ownAuditUnit, sayingGap} from '#modules/audit'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {readGrounds} from '../readiness/read-readiness.ts'
 import {monitoringPage, type QuarterRead} from './monitoring.page.ts'
@@ -13,8 +13,8 @@ import {type Quarter, quarterNamed, quartersUntil} from './quarter.ts'
 const quartersShown = 8
 
 export function monitoringRoutes(router: Routes, deps: Deps): void {
-  router.get(monitoringPath, (ctx) => showMonitoring(ctx as Ctx, deps))
-  router.get(`${monitoringPath}/:quarter`, (ctx) => showQuarter(ctx as Ctx, deps))
+  router.get(monitoringPath, (ctx) => showMonitoring(ctx, deps))
+  router.get(`${monitoringPath}/:quarter`, (ctx) => showQuarter(ctx, deps))
 }
 
 async function showMonitoring(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,8 +1,9 @@
 // The records behind one quarter's columns.
 
 import type {Translate} from '#core'
-import {type PageReader, recordLinks} from '#modules/audit'
+import {recordLinks} from '#modules/audit'
 import {daysBetween} from '#thai'
+import type {PageReader} from '#web'
 import {qualityPath} from '../quality-tabs.ts'
 import type {Grounds, Sight} from '../readiness/collector.ts'
 import {linksTo} from '../readiness/sight.page.ts'

@@ -1,4 +1,4 @@
-import type {PageReader} from '#modules/audit'
+import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'

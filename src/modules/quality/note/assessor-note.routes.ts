@@ -1,7 +1,6 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {readerOf} from '#modules/audit'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
@@ -15,7 +14,7 @@ const notes = `${assessmentsPath}/:id/notes`
 
 /** The pages of an assessor's own notes. For the audit unit they do not exist. */
 export function noteRoutes(router: Routes, deps: Deps): void {
-  router.get(notes, (ctx) => showNotes(ctx as Ctx, deps))
+  router.get(notes, (ctx) => showNotes(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'assessor.note',
     flashOf: () => 'assessor.note.said.written',

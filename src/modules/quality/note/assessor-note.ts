@@ -1,3 +1,4 @@
+// Notes that an assessor writes for himself while he assesses.
 import {assessmentPath} from '../assessment/assessment.ts'
 
 export const noteSubject = 'AssessorNote'

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
-import type {PageReader} from '#modules/audit'
 import type {Day, Lang} from '#thai'
+import type {PageReader} from '#web'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {editions, type Standard, standardPath} from '../standard/standard.ts'
 import {type ReadinessParams, readinessPath, yearChoices} from './params.ts'

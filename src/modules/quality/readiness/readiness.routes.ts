@@ -1,9 +1,9 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {ownAuditUnit, readerOf, sayingGap} from '#modules/audit'
+import {ownAuditUnit, sayingGap} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import {addMonths, addYears} from '#thai'
-import {type Ctx, queryOf, type Routes, show} from '#web'
+import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {cyclePanel} from '../cycle/cycle.page.ts'
@@ -21,8 +21,8 @@ import {standardPage} from './standard-readiness.page.ts'
 import {toDo} from './to-do.page.ts'
 
 export function readinessRoutes(router: Routes, deps: Deps): void {
-  router.get(qualityPath, (ctx) => showReadiness(ctx as Ctx, deps))
-  router.get(standardPath(':code'), (ctx) => showStandard(ctx as Ctx, deps))
+  router.get(qualityPath, (ctx) => showReadiness(ctx, deps))
+  router.get(standardPath(':code'), (ctx) => showStandard(ctx, deps))
 }
 
 /** The page compares with the state of three months before. */

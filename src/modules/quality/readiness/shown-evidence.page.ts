@@ -1,9 +1,9 @@
 // What the records show about a standard, and the evidence that people added, for display beside its score.
 
 import {canSome} from '#core'
-import type {PageReader} from '#modules/audit'
 import type {ShownFile} from '#services/files'
 import type {Day} from '#thai'
+import type {PageReader} from '#web'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {type Standard, standardPath} from '../standard/standard.ts'
 import {asksOf, percentText, standardsBehind} from './readiness.page.ts'

@@ -1,9 +1,9 @@
 // How ready the unit is by one standard, with all records that show conformance or the contrary.
 
 import {can, type Translate} from '#core'
-import type {PageReader} from '#modules/audit'
 import type {ShownFile} from '#services/files'
 import type {Day} from '#thai'
+import type {PageReader} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {newEvidencePath, withdrawalPath} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'

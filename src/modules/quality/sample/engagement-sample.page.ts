@@ -1,6 +1,7 @@
 import {type Action, can, type Translate} from '#core'
-import {type CompletedEngagement, engagementPath, type PageReader} from '#modules/audit'
+import {type CompletedEngagement, engagementPath} from '#modules/audit'
 import {formatDay} from '#thai'
+import type {PageReader} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'

@@ -1,8 +1,8 @@
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
-import {completedEngagements, engagementsById, readerOf} from '#modules/audit'
+import {completedEngagements, engagementsById} from '#modules/audit'
 import {addYears, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {externalAssessmentOf, requireUncompleted} from '../assessor/external-assessment-of.ts'
@@ -24,7 +24,7 @@ const wordsOf = (name: string, t: Translate) => ({
 
 /** The pages about the engagements that assessors look into. */
 export function sampleRoutes(router: Routes, deps: Deps): void {
-  router.get(sample, (ctx) => showSample(ctx as Ctx, deps))
+  router.get(sample, (ctx) => showSample(ctx, deps))
   const {db, clock} = deps
   const form = formGroup(router, deps, {
     messages: 'assessor.sample',

@@ -1,3 +1,5 @@
+// Which engagements assessors look into. They are drawn by strata from those completed, so that anybody can repeat the
+// draw.
 import {type CompletedEngagement, drawSample, hashOfLines} from '#modules/audit'
 import {assessmentPath} from '../assessment/assessment.ts'
 

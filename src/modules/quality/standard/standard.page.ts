@@ -1,5 +1,5 @@
 import {canSome} from '#core'
-import type {PageReader} from '#modules/audit'
+import type {PageReader} from '#web'
 import {qualityTabs} from '../quality-tabs.ts'
 import {type Edition, editions, standardPath, standardsPath} from './standard.ts'
 

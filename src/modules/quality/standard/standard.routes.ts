@@ -1,14 +1,13 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {readerOf} from '#modules/audit'
-import {type Ctx, queryOf, type Routes, show} from '#web'
+import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {standardsPage} from './standard.page.ts'
 import {editions, findEdition, standardsOn, standardsPath} from './standard.ts'
 
 export function standardRoutes(router: Routes, deps: Deps): void {
   // read before any page is shown, so that a wrong file is reported with its name and property
   editions()
-  router.get(standardsPath, (ctx) => showStandards(ctx as Ctx, deps))
+  router.get(standardsPath, (ctx) => showStandards(ctx, deps))
 }
 
 /** For everybody who assesses the unit or is assessed. */

@@ -1,7 +1,7 @@
 // Signing in through a provider of OpenID Connect. Its library is loaded when somebody first goes there.
 import {canSome, type Module, signOnProvider} from '#core'
 import {lazy} from '#lib'
-import {type Ctx, formRoute} from '#web'
+import {formRoute} from '#web'
 
 const routes = () => import('./sign-on.routes.ts')
 const actions = () => import('./sign-on.actions.ts')
@@ -10,8 +10,8 @@ const ownLink = () => import('./own-link.routes.ts')
 export const signOn: Module = {
   name: 'sign-on',
   publicRoutes(router, deps) {
-    router.get('/sign-on', async (ctx) => (await routes()).leave(ctx as Ctx, deps))
-    router.get('/sign-on/return', async (ctx) => (await routes()).comeBack(ctx as Ctx, deps))
+    router.get('/sign-on', async (ctx) => (await routes()).leave(ctx, deps))
+    router.get('/sign-on/return', async (ctx) => (await routes()).comeBack(ctx, deps))
     formRoute(router, {
       path: '/sign-on/proof',
       show: async (ctx, formState) => (await routes()).showProof(ctx, deps, formState),

@@ -26,10 +26,10 @@ function administrator(ctx: Ctx): string {
 
 export function trialRoutes(router: Routes, deps: Deps): void {
   router.get(path, async (ctx) => {
-    administrator(ctx as Ctx)
-    await showProvider(ctx as Ctx, deps, [])
+    administrator(ctx)
+    await showProvider(ctx, deps, [])
   })
-  router.get('/sign-on/trial', (ctx) => beginTrial(ctx as Ctx, deps))
+  router.get('/sign-on/trial', (ctx) => beginTrial(ctx, deps))
 }
 
 async function beginTrial(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,3 +1,4 @@
+// Pages to view, change and delete an office's saved answers about imported words and headings.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import {type Choice, ways} from '#lib/tables'
@@ -10,7 +11,7 @@ const forget = 'forget'
 const choicesOf = ({choices}: AnswerTable): Choice[] => [...ways(forget), ...JSON.parse(choices)]
 
 export function answerRoutes(router: Routes, deps: Deps): void {
-  router.get(answersPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(answersPath, (ctx) => showList(ctx, deps))
   formGroup(router, deps, {
     messages: 'table',
     above: (_, t) => [{label: t('table.answer.many'), href: answersPath}],

@@ -12,7 +12,7 @@ import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts
 const mostListed = 50
 
 export function sentRoutes(router: Routes, deps: Deps): void {
-  router.get(sentTablesPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(sentTablesPath, (ctx) => showList(ctx, deps))
   // The questions differ from table to table, so `readingPanel` shows them and `answeredIn` reads them.
   const form = formGroup(router, deps, {messages: 'table', load: (ctx) => sentAt(ctx, deps)})
   form('answer', {

@@ -1,3 +1,4 @@
+// An agency's answer as the auditors and the governor read it, and the auditors' reply.
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
 
 /** The files of an answer: open to its agency, and to the auditors once its head has confirmed the answer. */

@@ -1,9 +1,8 @@
 import type {Deps} from '#core'
 import {forbidden} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, isFetched, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {agencies, agenciesById} from '../../agencies.ts'
-import {readerOf} from '../../reader.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
 import {findingsPath} from '../finding.ts'
 import {countReplies} from '../others/others.store.ts'
@@ -20,8 +19,8 @@ import {exportFindingsJob, readBoardFilter, readCursor} from './board.ts'
  * too.
  */
 export function boardRoutes(router: Routes, deps: Deps): void {
-  router.get(findingsPath, (ctx) => showBoard(ctx as Ctx, deps))
-  router.get(`${findingsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(findingsPath, (ctx) => showBoard(ctx, deps))
+  router.get(`${findingsPath}/filters`, (ctx) => showFilters(ctx, deps))
   exportRoutes(router, deps, {
     list: findingsPath,
     title: 'followUp.board.title',

@@ -1,10 +1,9 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {agencies, agencyOptions} from '../../agencies.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../engagement/engagement.ts'
-import {readerOf} from '../../reader.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {inspectedEngagement} from '../../team/inspected.ts'
 import {checkFinding, findingFields, wordOptions} from '../finding.fields.ts'
@@ -36,7 +35,7 @@ function requireDraft({state}: FindingRow): void {
 
 /** The findings of an engagement, and what its team does with the drafts. */
 export function draftRoutes(router: Routes, deps: Deps): void {
-  router.get(ofEngagement, (ctx) => showFindings(ctx as Ctx, deps))
+  router.get(ofEngagement, (ctx) => showFindings(ctx, deps))
   const findingForm = {fields: findingFields, check: checkFinding, view: 'audit/finding/form', model: withTheirs}
   formGroup(router, deps, {messages: 'finding'})('new', {
     path: `${ofEngagement}/new`,

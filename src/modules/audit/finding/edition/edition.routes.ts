@@ -2,10 +2,9 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {showIssued} from '#services/documents'
 import {readSetting} from '#services/settings'
-import {type Ctx, field, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {engagementById} from '../../engagement/engagement.store.ts'
 import {approvalRefs, auditProposal} from '../../paper-refs.ts'
-import {readerOf} from '../../reader.ts'
 import {wordOptions} from '../finding.fields.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import {inspectedFinding} from '../finding.store.ts'
@@ -103,7 +102,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     flash: 'edition.said.numbered',
   })
   router.get(`${one}/print`, async (ctx) =>
-    showIssued(ctx as Ctx, deps, editionLetter, (await editionOf(ctx as Ctx, deps)).edition.id),
+    showIssued(ctx, deps, editionLetter, (await editionOf(ctx, deps)).edition.id),
   )
 }
 

@@ -1,3 +1,4 @@
+// A further edition of an issued finding: an amendment or its withdrawal, with the reason.
 import type {Message} from '#lib'
 import type {EngagementTable} from '../../tables.ts'
 import {findingsPath, longParts} from '../finding.ts'

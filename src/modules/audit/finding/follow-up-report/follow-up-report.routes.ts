@@ -4,13 +4,12 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, formModel, queryOf, type Routes, show} from '#web'
+import {type Ctx, formModel, queryOf, type Routes, readerOf, show} from '#web'
 import {problemAt, thaiDate, withCrossChecks, zodProblems} from '#web/fields'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath} from '../../engagement/engagement.ts'
-import {readerOf} from '../../reader.ts'
 import {unitsInspected} from '../board/board.store.ts'
 import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
@@ -25,8 +24,8 @@ const period = withCrossChecks(z.object({from: thaiDate(), to: thaiDate()}), ({f
  * would match these addresses too.
  */
 export function followUpReportRoutes(router: Routes, deps: Deps): void {
-  router.get(`${findingsPath}/report`, (ctx) => showPeriod(ctx as Ctx, deps))
-  router.get(`${engagementPath(':id')}/follow-up/print`, (ctx) => showEngagement(ctx as Ctx, deps))
+  router.get(`${findingsPath}/report`, (ctx) => showPeriod(ctx, deps))
+  router.get(`${engagementPath(':id')}/follow-up/print`, (ctx) => showEngagement(ctx, deps))
 }
 
 async function sheetOf(deps: Deps, unitId: string, make: (unitName: string) => {title: string; document: object}) {

@@ -1,3 +1,4 @@
+// The follow-up of an issued finding: its states and what can happen next.
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import type {FindingState, FindingTable} from '../tables.ts'

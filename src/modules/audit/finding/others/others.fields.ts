@@ -1,8 +1,8 @@
 // The fields of a finding of another body, and of the reply to that body.
+
 import {acceptedFiles} from '#lib/file-kinds'
 import {field, type Input, type Versioned} from '#web'
-import {problemAt, requiredText} from '#web/fields'
-import {many} from '../finding.ts'
+import {anyTicked, problemAt, requiredText} from '#web/fields'
 import {otherSources} from './others.ts'
 
 /** `issuedOn`: the date of the letter that reported it. */
@@ -53,7 +53,7 @@ export const checkDays = ({issuedOn = '', ...days}: Partial<OtherFinding>) =>
 export const replyFields = {
   letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
   sentOn: field.date({label: 'finding.field.replySentOn'}),
-  also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, many),
+  also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, anyTicked()),
   words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
   nextDueOn: field.date({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
   files: scanField('others.reply.files'),

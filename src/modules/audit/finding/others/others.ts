@@ -1,3 +1,4 @@
+// Findings of other bodies, registered to be followed up on the same board.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type Day, daysBetween} from '#thai'

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay, type Lang} from '#thai'
-import type {PageReader} from '../../reader.ts'
+import type {PageReader} from '#web'
 import type {FindingRow} from '../finding.store.ts'
 import {findingPath, findingsPath} from '../finding.ts'
 import {severityBadge} from '../severity.ts'

@@ -1,8 +1,7 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {type Ctx, field, type Routes, show, translatorFor} from '#web'
-import {readerOf} from '../../reader.ts'
+import {type Ctx, field, type Routes, readerOf, show, translatorFor} from '#web'
 import {unitsInspected} from '../board/board.store.ts'
 import {editionsIssuedIn} from '../edition/edition.store.ts'
 import {editionNote} from '../edition/edition.text.ts'
@@ -23,8 +22,8 @@ const report = `${findingsPath}/:id/urgent-report`
  * whose `:id` would match the list too.
  */
 export function urgentRoutes(router: Routes, deps: Deps): void {
-  router.get(urgentPath, (ctx) => showUrgent(ctx as Ctx, deps))
-  router.get(`${report}/print`, (ctx) => showLetter(ctx as Ctx, deps))
+  router.get(urgentPath, (ctx) => showUrgent(ctx, deps))
+  router.get(`${report}/print`, (ctx) => showLetter(ctx, deps))
   findingForms(router, deps)('urgent-report', {
     path: report,
     requireOpen({seriousNotedOn}) {

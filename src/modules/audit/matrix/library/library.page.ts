@@ -1,7 +1,7 @@
 import {can, canSome, type Translate} from '#core'
+import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {workTabs} from '../../engagement/work-tabs.ts'
-import type {PageReader} from '../../reader.ts'
 import {pathWith} from '../../universe/auditable.ts'
 import {wordsShown} from '../matrix-text.ts'
 import type {MatrixTemplateTable} from '../tables.ts'

@@ -1,8 +1,7 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, formGroup, loadById, queryOf, type Routes, show} from '#web'
+import {type Ctx, formGroup, loadById, queryOf, type Routes, readerOf, show} from '#web'
 import {ownAuditUnit} from '../../own-unit.ts'
-import {readerOf} from '../../reader.ts'
 import {checkControl, templateFields} from '../matrix.fields.ts'
 import {addTemplate, changeTemplate, withdrawTemplate} from './library.actions.ts'
 import {libraryPage, subjectPath} from './library.page.ts'
@@ -29,7 +28,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, templates, 'edit'),
     redirect: (_: unknown, {id}: {id: string}) => templatePath(id),
   }
-  router.get(libraryPath, (ctx) => showLibrary(ctx as Ctx, deps))
+  router.get(libraryPath, (ctx) => showLibrary(ctx, deps))
   form('newTemplate', {
     path: `${libraryPath}/new`,
     postTo: libraryPath,
@@ -55,7 +54,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
     flash: 'programme.said.templateAdded',
     created: true,
   })
-  router.get(one, (ctx) => showLibrary(ctx as Ctx, deps))
+  router.get(one, (ctx) => showLibrary(ctx, deps))
   form('editTemplate', {
     path: `${one}/edit`,
     postTo: one,

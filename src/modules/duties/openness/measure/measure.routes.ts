@@ -22,7 +22,7 @@ import {
 } from './measure.ts'
 
 export function measureRoutes(router: Routes, deps: Deps): void {
-  router.get(measuresPath, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(measuresPath, (ctx) => showYear(ctx, deps))
   const form = formGroup<{year: number}>(router, deps, {
     messages: 'measure',
     above: ({year}, t) => crumbsOf(year + 1, t),
@@ -78,8 +78,7 @@ function measureForms(router: Routes, deps: Deps): void {
     created: true,
   })
   // the form is a measure's only page, so those who may only read it are led to its year
-  router.get(measurePath(':id'), async (context, next) => {
-    const ctx = context as Ctx
+  router.get(measurePath(':id'), async (ctx, next) => {
     const row = await measureIn(ctx, deps)
     if (can(ctx.state.caller.ability, 'edit', measureSubject, row)) return next()
     ctx.status = 303

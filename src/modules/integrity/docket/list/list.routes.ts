@@ -7,8 +7,7 @@ import {listed} from './list.store.ts'
 import {type ListName, lists, parseQuery} from './list.ts'
 
 export function listRoutes(router: Routes, deps: Deps): void {
-  for (const list of ['complaints', 'cases'] as const)
-    router.get(lists[list], (ctx) => showList(ctx as Ctx, deps, list))
+  for (const list of ['complaints', 'cases'] as const) router.get(lists[list], (ctx) => showList(ctx, deps, list))
 }
 
 async function showList(ctx: Ctx, deps: Deps, list: ListName): Promise<void> {

@@ -16,8 +16,8 @@ import {honoursPaper, percentsOf, publicationPath, publishedGrades} from './hono
 
 /** The published names. Register these routes before those of the rounds, which would take their addresses. */
 export function honoursRoutes(router: Routes, deps: Deps): void {
-  router.get(honoursPath, (ctx) => showHonours(ctx as Ctx, deps))
-  router.get(honoursPaper(':id'), (ctx) => printHonours(ctx as Ctx, deps))
+  router.get(honoursPath, (ctx) => showHonours(ctx, deps))
+  router.get(honoursPaper(':id'), (ctx) => printHonours(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'calibration',
     async load(ctx) {

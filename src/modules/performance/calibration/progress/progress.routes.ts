@@ -13,7 +13,7 @@ import {lastReminders} from './reminder.store.ts'
 
 /** How far a round is. Register these routes before those of the rounds, which would take their addresses. */
 export function progressRoutes(router: Routes, deps: Deps): void {
-  router.get(progressPath, (ctx) => showProgress(ctx as Ctx, deps))
+  router.get(progressPath, (ctx) => showProgress(ctx, deps))
   formGroup(router, deps, {messages: 'calibration'})('remind', {
     postTo: `${roundPath(':id')}/reminders/:step`,
     load({params}) {

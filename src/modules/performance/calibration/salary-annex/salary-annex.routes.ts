@@ -20,7 +20,7 @@ import {toldWithPay} from './salary-annex.store.ts'
 const headings = ['ชื่อและนามสกุล', 'ตำแหน่ง', 'หน่วยงาน', 'คะแนน', 'ระดับผลการประเมิน', 'เงินเดือนปัจจุบัน', 'เงินเดือนใหม่']
 
 export function salaryAnnexRoutes(router: Routes, deps: Deps): void {
-  router.get(salaryAnnexPath(':id'), (ctx) => sendAnnex(ctx as Ctx, deps))
+  router.get(salaryAnnexPath(':id'), (ctx) => sendAnnex(ctx, deps))
 }
 
 /** Sends the workbook with the new pay left empty: how much each official gets is not decided here. */

@@ -12,7 +12,7 @@ import {scoresSheet} from './scores-sheet.ts'
 
 /** The scores of a round. Register these routes before those of the rounds, which would take their addresses. */
 export function scoresRoutes(router: Routes, deps: Deps): void {
-  router.get(scoresPath, (ctx) => showScores(ctx as Ctx, deps))
+  router.get(scoresPath, (ctx) => showScores(ctx, deps))
   exportRoutes(router, deps, {
     list: scoresPath,
     title: 'calibration.scores.title',

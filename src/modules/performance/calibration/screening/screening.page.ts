@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {fullName} from '#thai'
-import type {PageReader} from '../../reader.ts'
+import type {PageReader} from '#web'
 import {roundSubject} from '../../round/round.ts'
 import {type Directory, officeNamed, screeningSubject} from '../calibration.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {committeeNamed} from '#modules/committee'
-import type {PageReader} from '../../reader.ts'
+import type {PageReader} from '#web'
 import type {Directory} from '../calibration.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {screeningShown} from './screening.page.ts'

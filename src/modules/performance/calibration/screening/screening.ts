@@ -1,3 +1,4 @@
+// The screening committee of a round, its opinions, and the decisions on its objections.
 import type {AppraisalState} from '../../appraisal/tables.ts'
 import {roundPath} from '../../round/round.ts'
 

@@ -1,5 +1,5 @@
+import type {PageReader} from '#web'
 import {formatDecimal} from '../../decimal.ts'
-import type {PageReader} from '../../reader.ts'
 import {appraisalsPath, bandsOf, roundName, roundPath, schemeOf} from '../../round/round.ts'
 import type {Band} from '../../round/scheme.ts'
 import {type Directory, type Grouping, groupings, pathWith, scoresPath, spreadPath, tabsOf} from '../calibration.ts'

@@ -13,7 +13,7 @@ import {spreadSheet} from './spread-sheet.ts'
 
 /** How scores are spread. Register these routes before those of the rounds, which would take their addresses. */
 export function spreadRoutes(router: Routes, deps: Deps): void {
-  router.get(spreadPath, (ctx) => showSpread(ctx as Ctx, deps))
+  router.get(spreadPath, (ctx) => showSpread(ctx, deps))
   exportRoutes(router, deps, {
     list: spreadPath,
     title: 'calibration.spread.title',

@@ -14,7 +14,7 @@ import {waitingSheet} from './waiting-sheet.ts'
 
 /** Whom a round waits for. Register these routes before those of the rounds, which would take their addresses. */
 export function waitingRoutes(router: Routes, deps: Deps): void {
-  router.get(waitingPath, (ctx) => showWaiting(ctx as Ctx, deps))
+  router.get(waitingPath, (ctx) => showWaiting(ctx, deps))
   exportRoutes(router, deps, {
     list: waitingPath,
     title: 'calibration.waiting.title',

@@ -52,7 +52,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     flash: 'official.said.created',
     created: true,
   })
-  router.get(one, async (ctx) => showFile(ctx as Ctx, deps, await officialOf(ctx as Ctx, deps)))
+  router.get(one, async (ctx) => showFile(ctx, deps, await officialOf(ctx, deps)))
 
   const form = formGroup<OfficialRow>(router, deps, {
     messages: 'official',

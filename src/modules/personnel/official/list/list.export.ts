@@ -52,7 +52,7 @@ async function officialsOf(
     headings: columns.map(({field}) => headingOf(field)),
     rows: moment ? rowsThen(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
     count: filter.text === '' && moment === null ? await countToExport(deps.db, ability, {filter, directory}) : null,
-    told: exportedBy(ability, filter.unit, directory, {
+    eventOf: exportedBy(ability, filter.unit, directory, {
       day: asOf,
       ...(moment?.knownOn ? {knownOn: moment.knownOn} : {}),
       ...filter.only,
@@ -69,7 +69,7 @@ export function exportedBy(
   unit: string,
   directory: Directory,
   params: Record<string, unknown> = {},
-): Sheet['told'] {
+): Sheet['eventOf'] {
   const unitId = unitOf(ability, unit, directory)
   return (count) => ({
     type: 'personnel.official.exported',

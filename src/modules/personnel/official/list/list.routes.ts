@@ -13,10 +13,10 @@ import {countToExport, readOfficials, readOfficialsOn} from './list.read.ts'
 import {readFilter, scopeOf} from './list.ts'
 
 export function officialRoutes(router: Routes, deps: Deps): void {
-  router.get(officialsPath, (ctx) => showOfficials(ctx as Ctx, deps))
-  router.get(`${officialsPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(officialsPath, (ctx) => showOfficials(ctx, deps))
+  router.get(`${officialsPath}/filters`, (ctx) => showFilters(ctx, deps))
   router.get(ownPath, (ctx) => {
-    const {officialId} = (ctx as Ctx).state.caller.actor
+    const {officialId} = ctx.state.caller.actor
     if (officialId === null) throw notFound()
     ctx.status = 303
     ctx.redirect(officialPath(officialId))

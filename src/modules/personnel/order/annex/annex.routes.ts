@@ -33,9 +33,9 @@ export function annexRoutes(router: Routes, deps: Deps): void {
     },
     ...receiving(deps, 'annex', ({id}: OrderTable) => ({orderId: id})),
   })
-  router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx as Ctx, deps))
-  router.get(`${annexes}/:annex`, (ctx) => showAnnex(ctx as Ctx, deps))
-  router.get(`${annexes}/:annex/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, deps))
+  router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx, deps))
+  router.get(`${annexes}/:annex`, (ctx) => showAnnex(ctx, deps))
+  router.get(`${annexes}/:annex/refused.xlsx`, (ctx) => sendRefused(ctx, deps))
   form('application', {
     postTo: `${annexes}/:annex/application`,
     async load(ctx: Ctx) {

@@ -1,3 +1,4 @@
+// A mistake made in copying a paper is corrected in place. If the paper itself is wrong, another order corrects it.
 import {orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 

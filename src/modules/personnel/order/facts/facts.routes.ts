@@ -13,7 +13,7 @@ const one = linePath(':line')
 
 /** The results of rules link to a line of an order. This address leads on to the page of its order. */
 export function factsRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (ctx) => ctx.redirect(orderPath((await orderWithLine(ctx as Ctx, deps)).id)))
+  router.get(one, async (ctx) => ctx.redirect(orderPath((await orderWithLine(ctx, deps)).id)))
   orderForms(router, deps)('fact', {
     path: `${one}/facts`,
     async load(ctx: Ctx) {

@@ -1,8 +1,8 @@
 // The fields of a line. Orders that give power and orders that renew a contract have their own.
-import {z} from 'zod'
+
 import {offices} from '#core'
 import {field, type Input, type Option} from '#web'
-import {choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
+import {anyTicked, choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
 import {plainOptions} from '../../fields.ts'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFacts, resignationFacts} from '../facts/facts.fields.ts'
@@ -64,11 +64,6 @@ export function lineWidgets(does: OrderAction | null, units: readonly Option[]) 
 
 const mandate = (name: string) => ({label: `mandate.${name}`, help: `mandate.${name}Help`})
 
-const ids = z
-  .union([z.string(), z.array(z.string())])
-  .nullish()
-  .transform((sent) => [sent ?? []].flat().filter(Boolean))
-
 /** Who acts, for which office, with which power and until when. `matters` are all kinds of paper there are. */
 export const actingFields = (matters: readonly string[]) => ({
   officialId,
@@ -78,7 +73,7 @@ export const actingFields = (matters: readonly string[]) => ({
   untilOn: field.date({label: 'order.acting.untilOn', help: 'order.acting.untilHelp', optional: true}),
   matters: field.custom({kind: 'checkboxes', ...mandate('matters'), optional: true}, choices(matters)),
   limit: field.money({}, {...mandate('limit'), optional: true}),
-  agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, ids),
+  agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, anyTicked()),
   consent: appointmentFacts.consent,
 })
 

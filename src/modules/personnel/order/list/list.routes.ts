@@ -15,9 +15,9 @@ import {ordersSheet} from './workbook.ts'
 
 /** The list of orders, its filters, and its export. */
 export function orderListRoutes(router: Routes, deps: Deps): void {
-  router.get(ordersPath, (ctx) => showOrders(ctx as Ctx, deps))
-  router.get(`${ordersPath}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
-  router.get(`${ordersPath}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
+  router.get(ordersPath, (ctx) => showOrders(ctx, deps))
+  router.get(`${ordersPath}/filters`, (ctx) => showFilters(ctx, deps))
+  router.get(`${ordersPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
 
 function readerOf(ctx: Ctx) {
