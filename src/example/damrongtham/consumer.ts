@@ -1,13 +1,14 @@
 // The consumers' disputes of the example province.
+
 import type {Deps, Tx} from '#core'
 import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
 import {notices} from '#modules/damrongtham/consumer/consumer.ts'
-import {type Body, typedDay} from '#modules/damrongtham/counter/step.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {addDays, type Day} from '#thai'
+import type {State} from '#web'
 
 /** Name of the step, days after the matter came, and its form. */
-type Scene = [step: string, days: number, form: (on: string) => Body]
+type Scene = [step: string, days: number, form: (on: string) => State['body']]
 
 const invited = (days: number): Scene => [
   'invitation',
@@ -47,7 +48,7 @@ export async function consumerDemo(
     await takeDisputeStep(tx, deps, id, 'sheet', {
       firmName: firms[at % firms.length] ?? '',
       goods: title,
-      boughtOn: typedDay(addDays(receivedOn, -20)),
+      boughtOn: addDays(receivedOn, -20),
       price: String(4500 + 1500 * at),
       paidBy: 'โอนเงิน',
       damage: 'ชำระเงินแล้วแต่ไม่ได้รับตามที่ตกลง และร้านไม่แก้ไข',
@@ -60,7 +61,7 @@ export async function consumerDemo(
     for (const [step, days, form] of stories[at % stories.length] ?? []) {
       const on: Day = addDays(receivedOn, days)
       if (on > tx.today && step !== 'invitation') break
-      await takeDisputeStep(tx, deps, id, step, form(typedDay(on)))
+      await takeDisputeStep(tx, deps, id, step, form(on))
     }
   }
 }

@@ -1,10 +1,15 @@
 // At the desk of the example province: three letters joined, a matter about a matter, and a neighbour's data hidden.
+
 import {type Caller, type Deps, transact} from '#core'
 import {enterMatter} from '#modules/damrongtham/entry/entry.actions.ts'
+import {entryFields, listedFields} from '#modules/damrongtham/entry/entry.fields.ts'
+import {choicesOf} from '#modules/damrongtham/entry/entry.ts'
 import {hideInMatter} from '#modules/damrongtham/hiding/hiding.actions.ts'
 import {joinMatters} from '#modules/damrongtham/joining/joining.actions.ts'
+import {listsOn} from '#modules/damrongtham/lists.ts'
 import {matterNumber} from '#modules/damrongtham/matter/matter.ts'
 import {revealPetitioner} from '#modules/damrongtham/petitioner/petitioner.actions.ts'
+import {parseFields} from '#web'
 
 const letter = {
   name: 'นายประยงค์ คนซื่อ',
@@ -21,10 +26,12 @@ const letter = {
 /** Registers four matters of its own. */
 export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
   transact(deps, head, async (tx) => {
-    const enter = async (more = {}) => (await enterMatter(tx, deps, unitId, {...letter, ...more})).matter
+    const fields = {...entryFields, ...listedFields(choicesOf(await listsOn(tx.db, tx.today)))}
+    const enter = async (more = {}) =>
+      (await enterMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter
     const [first, ...others] = [await enter(), await enter(), await enter({channel: 'ตู้ราชสีห์'})]
     await joinMatters(tx, first, {ids: others.map(({id}) => id)})
-    await hideInMatter(tx, first.id, {phrases: 'นางทองใบ ศรีเมือง', reason: 'เจ้าของข้อมูลขอให้ปกปิดชื่อ'})
+    await hideInMatter(tx, first.id, {phrases: 'นางทองใบ ศรีเมือง', fileIds: [], reason: 'เจ้าของข้อมูลขอให้ปกปิดชื่อ'})
     await revealPetitioner(tx, deps.keys, first.id, {reason: 'ทำหนังสือแจ้งการรับเรื่อง'})
     await enter({title: '', what: 'ร้องเรื่องโรงสีแล้วยังไม่มีเจ้าหน้าที่มาตรวจ', about: matterNumber(first)})
   })

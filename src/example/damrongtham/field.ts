@@ -10,10 +10,10 @@ import {
   reportOuting,
   tieToOuting,
 } from '#modules/damrongtham/mobile/outing.actions.ts'
-import {serviceField} from '#modules/damrongtham/mobile/outing.ts'
-import {addDays, type Day, formatDay} from '#thai'
+import {serviceKey} from '#modules/damrongtham/mobile/outing.ts'
+import {addDays} from '#thai'
 
-const typed = (day: Day) => formatDay(day, 'th', 'numeric')
+const noPictures = {files: [], remove: []}
 
 const plan = [
   [-140, 'ดงหลวง กกตูม', 'บ้านกกตูม หมู่ 1'],
@@ -26,18 +26,17 @@ const plan = [
 
 async function outingsDemo(tx: Tx, unitId: string): Promise<void> {
   const officers = `${tx.actor.name}\nปลัดอำเภอประจำตำบล\nนิติกรสำนักงานยุติธรรมจังหวัด`
-  const version = '1'
+  const version = 1
   for (const [days, place, villages] of plan) {
-    const onDay = typed(addDays(tx.today, days))
+    const onDay = addDays(tx.today, days)
     const id = await planOuting(tx, unitId, {onDay, place, villages, officers})
     if (days === -35) await cancelOuting(tx, id, {version, why: 'ศาลาประชาคมใช้เป็นที่พักของผู้ประสบภัย'})
     else if (days === 14)
-      await postponeOuting(tx, id, {version, onDay: typed(addDays(tx.today, 21)), why: 'ตรงกับงานบุญของหมู่บ้าน'})
+      await postponeOuting(tx, id, {version, onDay: addDays(tx.today, 21), why: 'ตรงกับงานบุญของหมู่บ้าน'})
     else if (days < 0) {
       const counts = {ให้คำปรึกษากฎหมาย: 12, ทะเบียนและบัตร: 20 - days / 7, สุขภาพ: 45}
-      const served = Object.entries(counts).map(([service, count]) => [serviceField(service), String(count)])
-      const body = {version, people: String(70 - days / 7), ...Object.fromEntries(served)}
-      await reportOuting(tx, id, {body, uploads: []})
+      const served = Object.entries(counts).map(([service, count]) => ({key: serviceKey(service), count}))
+      await reportOuting(tx, id, {version, people: 70 - days / 7, served, remarks: null, ...noPictures})
     }
   }
 }
@@ -47,9 +46,9 @@ async function lastOutingDemo(tx: Tx, unitId: string): Promise<void> {
   const earlier = matters.all(tx.db, tx.ability).where('receivedOn', '<', tx.today)
   const matter = await earlier.where('subdistrict', 'is not', null).orderBy('id', 'desc').executeTakeFirstOrThrow()
   const mobile = await planOuting(tx, unitId, {
-    onDay: typed(matter.receivedOn),
+    onDay: matter.receivedOn,
     place: `${matter.district} ${matter.subdistrict}`,
-    villages: `บ้าน${matter.subdistrict} ${matter.spot ?? ''}`,
+    villages: `บ้าน${matter.subdistrict} ${matter.spot ?? ''}`.trim(),
     officers: tx.actor.name,
   })
   await matters.change(tx, matter, {channel: 'ลงพื้นที่/หน่วยเคลื่อนที่เร็ว'})
@@ -62,12 +61,13 @@ export const fieldDemo = (deps: Deps, officer: Caller, unitId: string): Promise<
     await lastOutingDemo(tx, unitId)
     const open = matters.all(tx.db, tx.ability).where('state', 'in', ['new', 'ours', 'sent'])
     for (const matter of await open.where('topic', '=', 'ที่ทำกิน').orderBy('id', 'desc').limit(2).execute()) {
-      const body = {
-        visitedOn: typed(tx.today),
+      const input = {
+        visitedOn: tx.today,
+        coordinates: null,
         place: placeOf(matter),
         visitors: `${tx.actor.name}\nช่างรังวัดสำนักงานที่ดินจังหวัด\nผู้ใหญ่บ้าน`,
         found: 'ไม่พบหลักเขตด้านทิศเหนือ ผู้เกี่ยวข้องชี้แนวเขตไม่ตรงกัน\nทุกฝ่ายตกลงให้รังวัดสอบเขตก่อน',
       }
-      await recordVisit(tx, deps, matter.id, {body, uploads: []})
+      await recordVisit(tx, deps, matter.id, {...input, ...noPictures})
     }
   })

@@ -1,17 +1,19 @@
 // The manuals and requests of the example province. Their papers, days and fees are examples, not law.
+
 import type {Deps, Tx} from '#core'
-import {typedDay} from '#modules/damrongtham/counter/step.ts'
 import {publishManual} from '#modules/damrongtham/permission/manual.actions.ts'
 import {receiveRequest, takeRequestStep} from '#modules/damrongtham/permission/permission.actions.ts'
+import {manualFields} from '#modules/damrongtham/permission/permission.fields.ts'
 import {addDays} from '#thai'
+import {parseFields} from '#web'
 
 const papers = ['แบบคำขอ', 'บัตรประจำตัวประชาชน', 'แผนที่แสดงที่ตั้ง']
 const steps = 'ยื่นคำขอและตรวจเอกสารที่ศูนย์ดำรงธรรมจังหวัด\nหน่วยงานตรวจสถานที่และพิจารณา\nรับแจ้งผลและชำระค่าธรรมเนียม'
 
 export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
-  const ago = (days: number) => typedDay(addDays(tx.today, -days))
+  const ago = (days: number) => addDays(tx.today, -days)
   const manual = (title: string, agency: string, days: string, fee: string) =>
-    publishManual(tx, {title, agency, steps, papers: papers.join('\n'), days, fee})
+    publishManual(tx, parseFields(manualFields, {title, agency, steps, papers: papers.join('\n'), days, fee}))
   const trade = await manual('ขออนุญาตค้าของเก่า (ตัวอย่าง)', 'ที่ทำการปกครองจังหวัด', '15', '5000')
   const well = await manual('ขออนุญาตเจาะน้ำบาดาล (ตัวอย่าง)', 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัด', '30', '100')
   const request = (manualId: string, applicant: string, days: number, brought = papers) =>

@@ -1,11 +1,11 @@
-import {z} from 'zod'
-import type {Tx} from '#core'
+import type {Reader, Tx} from '#core'
+import {invalid} from '#lib'
 import {renewAbilities} from '#services/accounts'
-import type {State} from '#web'
-import {choices, optionalText, problemAt, readForm} from '#web/fields'
+import type {Day} from '#thai'
+import {problemAt} from '#web/fields'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {readConcern} from './concern.form.ts'
+import {type ConcernCorrection, readConcern} from './concern.form.ts'
 import {bars, barsOf, holdersOn} from './concern.store.ts'
 import {type Bar, type BarTable, isSameBar, leavesNobody} from './concern.ts'
 import {mentionedIn} from './mention.ts'
@@ -63,25 +63,30 @@ export async function answerConcern(tx: Tx, matter: Matter, answer: readonly Bar
   await addBars(tx, matter, answer)
 }
 
-/** Adds bars, and lifts others with a reason. @throws Refusal not-found; forbidden; conflict; invalid */
-export async function correctConcern(tx: Tx, id: string, body: State['body']): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, id, 'edit', Number(body.version))
-  const standing = (await barsOf(tx.db, id)).filter(isSettled)
-  const ticked = standing.filter((bar) => [body.lifted].flat().includes(bar.id))
+/** What a correction lifts and answers, and what is wrong with it. */
+export async function readCorrection(db: Reader, day: Day, matter: Matter, input: Partial<ConcernCorrection>) {
+  const {lifted: ids = [], reason} = input
+  const standing = (await barsOf(db, matter.id)).filter(isSettled)
+  const ticked = standing.filter((bar) => ids.includes(bar.id))
   const lifted = standing.filter((bar) => ticked.some((other) => isSameBar(other, bar)))
   const staying = standing.filter((bar) => !lifted.includes(bar))
-  const answer = await readConcern({db: tx.db, provinceId: matter.unitId, day: tx.today}, body, staying)
+  const answer = await readConcern({db, provinceId: matter.unitId, day}, input, staying)
   const isEmpty = answer.bars === null && standing.length === 0
-  const {reason} = readForm(
-    z.object({lifted: choices(standing.map((bar) => bar.id)), reason: optionalText(500)}),
-    body,
-    [
-      ...answer.problems,
-      ...(isEmpty && answer.problems.length === 0 ? [problemAt('named', 'concern.problem.unanswered')] : []),
-      ...(lifted.length > 0 && !String(body.reason ?? '').trim() ? [problemAt('reason', 'concern.problem.why')] : []),
-    ],
-  )
-  await lift(tx, matter, lifted, reason)
+  const problems = [
+    ...(ids.every((id) => ticked.some((bar) => bar.id === id)) ? [] : [problemAt('lifted', 'form.choiceUnknown')]),
+    ...answer.problems,
+    ...(isEmpty ? [problemAt('named', 'concern.problem.unanswered')] : []),
+    ...(lifted.length > 0 && reason === null ? [problemAt('reason', 'concern.problem.why')] : []),
+  ]
+  return {lifted, answer, problems}
+}
+
+/** Adds bars, and lifts others with a reason. @throws Refusal not-found; forbidden; conflict; invalid */
+export async function correctConcern(tx: Tx, id: string, input: ConcernCorrection, version: number): Promise<void> {
+  const matter = await matters.lockForUpdate(tx, id, 'edit', version)
+  const {lifted, answer, problems} = await readCorrection(tx.db, tx.today, matter, input)
+  if (problems.length > 0) throw invalid(problems)
+  await lift(tx, matter, lifted, input.reason)
   await answerConcern(tx, matter, answer.bars ?? [])
   // one that was joined or closed unsorted is not sorted any more
   const unsorted = matter.state === 'new' ? matter.centreOnly : null

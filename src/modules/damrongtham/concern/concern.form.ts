@@ -1,13 +1,14 @@
 // The question whom a matter concerns, as intake, sorting and its own form ask it.
-import {z} from 'zod'
-import type {Reader, Translate} from '#core'
-import type {Problem} from '#lib'
+
+import type {Deps, Reader} from '#core'
+import {idsOf, type Problem} from '#lib'
 import {conflictsOf} from '#modules/committee'
 import {officialMeant} from '#modules/integrity'
 import {relativesOf} from '#modules/personnel'
 import {cleanText, type Day, isCalled} from '#thai'
-import {type FieldDefinition, fieldsIn, optionsOf, type State} from '#web'
-import {choices, optionalChoice, optionalText, problemAt, zodProblems} from '#web/fields'
+import {field, type Input, optionsOf} from '#web'
+import {optionalChoice, problemAt} from '#web/fields'
+import {tickedIds} from '../desk/matter-form.ts'
 import {agenciesOf} from '../link/letter.ts'
 import {thai} from '../telling/telling.ts'
 import {holdersOn} from './concern.store.ts'
@@ -15,20 +16,46 @@ import {type Bar, barOn, type Holder, leavesNobody, posts} from './concern.ts'
 import {barsOnPost} from './mention.ts'
 
 const mostNames = 30
-const longest = 4000
 
 type Where = {db: Reader; provinceId: string; day: Day}
 
-export async function concernFields({db, provinceId, day}: Where, t: Translate) {
-  const field = fieldsIn('concern')
-  const named = [...optionsOf(posts, 'role', t), {value: 'nobody', label: t('concern.nobody')}]
-  const agencies = (await agenciesOf(db, provinceId, day)).map(({id, name}) => ({value: id, label: name}))
-  return {
-    named: field('named', 'checkboxes', {help: true, options: named}),
-    headOf: field('headOf', 'select', {optional: true, options: agencies}),
-    accused: field('accused', 'textarea', {help: true, optional: true, max: longest, rows: 2}),
-  } satisfies Record<string, FieldDefinition>
+const headOfField = (agencies: readonly {id: string; name: string}[]) =>
+  field.custom(
+    {
+      kind: 'select',
+      label: 'concern.field.headOf',
+      optional: true,
+      options: agencies.map(({id, name}) => ({value: id, label: name})),
+    },
+    optionalChoice(idsOf(agencies)),
+  )
+
+export const concernFields = {
+  named: field.checkboxes([...posts, 'nobody'], 'role', {
+    label: 'concern.field.named',
+    help: 'concern.help.named',
+    options: (t) => [...optionsOf(posts, 'role', t), {value: 'nobody', label: t('concern.nobody')}],
+  }),
+  headOf: headOfField([]),
+  accused: field.textarea(4000, {
+    label: 'concern.field.accused',
+    help: 'concern.help.accused',
+    optional: true,
+    rows: 2,
+  }),
 }
+
+export const concernCorrectionFields = {
+  ...concernFields,
+  lifted: tickedIds('concern.field.lifted'),
+  reason: field.text(500, {optional: true}),
+}
+export type ConcernCorrection = Input<typeof concernCorrectionFields>
+
+/** For `adapt`. */
+export const concernChoices = async ({db, clock}: Deps, provinceId: string) => ({
+  headOf: headOfField(await agenciesOf(db, provinceId, clock.today())),
+})
 
 /** What the text mentions is ticked beforehand, so that only a look at it opens the matter to them. */
 export function concernValues(standing: readonly Bar[]) {
@@ -69,20 +96,16 @@ async function barsOnKin({db, day}: Where, holders: readonly Holder[], accused: 
 /** `bars` is null where the question was not answered, which is not the same as 'nobody'. */
 export type Concern = {bars: Bar[] | null; problems: Problem[]}
 
-/** Reads the answer from a form. `standing`: the bars that stay whatever it says. */
-export async function readConcern(where: Where, body: State['body'], standing: readonly Bar[] = []): Promise<Concern> {
-  const agencies = await agenciesOf(where.db, where.provinceId, where.day)
+/** The bars that an answer asks for. `standing`: those that stay whatever it says. */
+export async function readConcern(
+  where: Where,
+  {named = [], headOf, accused = null}: Partial<Input<typeof concernFields>>,
+  standing: readonly Bar[] = [],
+): Promise<Concern> {
   const problems: Problem[] = []
-  function read<T>(name: string, schema: z.ZodType<T>): T | undefined {
-    const {data, error} = z.object({[name]: schema}).safeParse({[name]: body[name]})
-    if (error) problems.push(...zodProblems(error))
-    return data?.[name]
-  }
-  const named = read('named', choices([...posts, 'nobody'])) ?? []
-  const headOf = read('headOf', optionalChoice(agencies.map(({id}) => id)))
-  const accused = read('accused', optionalText(longest)) ?? null
   if (named.length === 0 && !headOf && !accused) return {bars: null, problems}
 
+  const agencies = await agenciesOf(where.db, where.provinceId, where.day)
   const holders = await holdersOn(where.db, where.day)
   const byName = await barsOnNames(where, holders, accused)
   const bars = [

@@ -1,59 +1,43 @@
 import type {Deps} from '#core'
-import {
-  type Ctx,
-  type Done,
-  type FormState,
-  fieldsIn,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {type Ctx, done, type Routes} from '#web'
+import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
 import {matters} from '../matter/matter.store.ts'
-import {mattersPath} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
-import {placeAt} from '../telling/telling.form.ts'
-import {correctConcern, isSettled} from './concern.actions.ts'
-import {concernFields, concernValues} from './concern.form.ts'
+import {matterPath, mattersPath} from '../matter/matter.ts'
+import {correctConcern, isSettled, readCorrection} from './concern.actions.ts'
+import {concernChoices, concernCorrectionFields, concernValues} from './concern.form.ts'
 import {barLines} from './concern.page.ts'
 import {barsOf} from './concern.store.ts'
 import {concernPath} from './concern.ts'
 
 export function concernRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  matterForms(
+    router,
+    deps,
+    'concern',
+  )('concern', {
     path: concernPath(':id'),
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    async submit(ctx) {
-      const done = await changeMatter(ctx, deps, 'concern.said', (tx, id) => correctConcern(tx, id, ctx.state.body))
-      return unlessShutOut(ctx, deps, done)
+    fields: concernCorrectionFields,
+    adapt: ({unitId}) => concernChoices(deps, unitId),
+    async widgets({id}, t) {
+      const lines = barLines((await barsOf(deps.db, id)).filter(isSettled), t)
+      const options = lines.map(({id, label}) => ({value: id, label}))
+      return options.length > 0
+        ? {named: {optional: true}, lifted: {help: true, options}}
+        : {lifted: null, reason: null}
     },
+    values: async ({id}) => concernValues(await barsOf(deps.db, id)),
+    version: ({version}) => version,
+    page: leadAbout('concern'),
+    check: async (input, matter) =>
+      hasWrongField(input) ? (await readCorrection(deps.db, deps.clock.today(), matter, input)).problems : [],
+    run: (tx, {id}, input, {version}) => correctConcern(tx, id, input, version),
+    respond: (_, {id}, ctx) => leadUnlessShutOut(ctx, deps, matterPath(id), 'concern.said'),
   })
 }
 
 /** Whoever has just shut himself out of the matter of the address is led to the list. */
-export async function unlessShutOut(ctx: Ctx, deps: Deps, done: Done): Promise<Done> {
+export async function leadUnlessShutOut(ctx: Ctx, deps: Deps, location: string, key: string): Promise<void> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   const isOpenToHim = await matters.one(deps.db, ability, String(ctx.params.id))
-  return isOpenToHim ? done : {location: mattersPath, flash: {key: 'concern.shutOut'}}
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  const field = fieldsIn('concern')
-  const bars = await barsOf(deps.db, matter.id)
-  const {named, ...others} = await concernFields({db: deps.db, provinceId: matter.unitId, day: deps.clock.today()}, t)
-  const options = barLines(bars.filter(isSettled), t).map(({id, label}) => ({value: id, label}))
-  const lifting = [
-    field('lifted', 'checkboxes', {help: true, optional: true, options}),
-    field('reason', 'text', {optional: true, max: 500}),
-  ]
-  const fields = [
-    {...named, optional: options.length > 0},
-    ...Object.values(others),
-    ...(options.length > 0 ? lifting : []),
-  ]
-  const place = placeAt(matter, 'concern', concernPath(matter.id), t)
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, concernValues(bars)), formState.status)
+  await (isOpenToHim ? done(ctx, location, {key}) : done(ctx, mattersPath, {key: 'concern.shutOut'}))
 }

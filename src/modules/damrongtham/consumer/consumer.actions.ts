@@ -1,6 +1,7 @@
 import type {Deps, Reader, Tx} from '#core'
+import type {State} from '#web'
 import {lawOf} from '../counter/law.ts'
-import {type Body, named, type Steps, takeStep} from '../counter/step.ts'
+import {named, type Steps, takeStep} from '../counter/step.ts'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {disputeOf, meetingsOf} from './consumer.store.ts'
@@ -31,7 +32,7 @@ export async function caseOf(deps: Deps, db: Reader, matter: MatterTable): Promi
 }
 
 /** The matter's lock guards its dispute. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: Body) {
+export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: State['body']) {
   const it = await caseOf(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
   await takeStep(tx, deps, named(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
 }

@@ -1,43 +1,34 @@
 import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {filledIn, showDocument, showIssued} from '#services/documents'
-import {type Ctx, formRoute, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, queryOf, type Routes} from '#web'
 import {blank, paperView} from '../counter/paper.ts'
-import {named, stepPage} from '../counter/step.ts'
+import {named, stepForm} from '../counter/step.ts'
+import {matterForms} from '../desk/matter-form.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
-import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
+import {openMatter} from '../matter/opened.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import {caseOf, disputeSteps, takeDisputeStep} from './consumer.actions.ts'
 import {disputePapers, noticesPaper} from './consumer.papers.ts'
 import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
-import {disputePath, paperPath} from './consumer.ts'
+import {type Case, disputePath, paperPath} from './consumer.ts'
 
 export function consumerRoutes(router: Routes, deps: Deps): void {
   router.get(paperPath(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, deps))
-  formRoute(router, {
+  matterForms(
+    router,
+    deps,
+    'consumer',
+  )('step', {
     path: `${disputePath(':id')}/:step`,
-    async show(ctx, formState) {
+    async load(ctx: Ctx) {
       const matter = await openMatter(ctx, deps, 'edit')
       const name = String(ctx.params.step)
-      const t = translatorFor(ctx)
-      const it = await caseOf(deps, deps.db, matter)
-      const place = {
-        words: 'consumer',
-        name,
-        above: matterCrumbs(matter, t),
-        action: `${disputePath(matter.id)}/${name}`,
-        back: matterPath(matter.id),
-        version: it.dispute?.version ?? 0,
-      }
-      show(ctx, deps, 'form', stepPage(named(disputeSteps, name), it, place, formState, t), formState.status)
+      return {...matter, name, step: named(disputeSteps, name), it: await caseOf(deps, deps.db, matter)}
     },
-    submit(ctx) {
-      const name = String(ctx.params.step)
-      return changeMatter(ctx, deps, `consumer.step.${name}.said`, (tx, id) =>
-        takeDisputeStep(tx, deps, id, name, ctx.state.body),
-      )
-    },
+    ...stepForm<Case>(deps, 'consumer'),
+    version: ({it}) => it.dispute?.version ?? 0,
+    run: (tx, {id, name}, _, {ctx}) => takeDisputeStep(tx, deps, id, name, ctx.state.body),
   })
 }
 

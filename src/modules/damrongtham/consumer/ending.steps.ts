@@ -1,12 +1,10 @@
 // How a dispute ends: by an agreement, or before the provincial sub-committee.
 
-import {z} from 'zod'
 import type {Deps, Tx} from '#core'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
-import {optionsOf} from '#web'
-import {choice, optionalText, readForm, requiredText} from '#web/fields'
-import {dayWithin, letterField, type Step, typedDay} from '../counter/step.ts'
+import {field} from '#web'
+import {dayWithin, letter, longText} from '../counter/step.ts'
 import {takeFromCommittees} from '../field/taking-back.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -14,7 +12,7 @@ import {disputePapers} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {awaited, type Case, disputeSubject} from './consumer.ts'
 import {lastDay, mayMeet} from './mediation.steps.ts'
-import {field, inHand, long, sheetOf} from './sheet.steps.ts'
+import {inHand, sheetOf, step} from './sheet.steps.ts'
 
 /** The matter now waits to be told and closed. */
 async function finish(tx: Tx, deps: Deps, {matter}: Case, text: string, onDay: Day): Promise<void> {
@@ -32,45 +30,42 @@ function isNegotiated(it: Case): boolean {
 }
 
 /** Until the matter is closed, a slip in it is put right by a further edition. */
-export const agreement: Step<Case> = {
+export const agreement = step({
   offered(it) {
     if (inHand(it) === 'agreement') return 'next'
     return (isAgreed(it) || (isNegotiated(it) && inHand(it) !== 'record')) && 'also'
   },
-  fields: () => [field('settledOn', 'date'), field('terms', 'textarea', {max: 8000, rows: 6, help: true})],
+  fields: (it) => ({settledOn: dayWithin(lastDay(it), it.today), terms: field.textarea(8000, {rows: 6, help: true})}),
   values: ({dispute, meetings, today}) => ({
-    settledOn: typedDay(dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today),
+    settledOn: dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today,
     terms: dispute?.terms,
   }),
-  async take(tx, deps, it, body) {
-    const input = readForm(z.object({settledOn: dayWithin(lastDay(it), tx.today), terms: requiredText(8000)}), body)
+  async take(tx, deps, it, input) {
     await disputes.change(tx, sheetOf(it), input, 'settled')
     await archiveIssued(tx, deps, disputePapers.agreement, it.matter.id, {on: input.settledOn})
     await finish(tx, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', input.settledOn)
   },
-}
+})
 
 const reasonsOf = ({dispute}: Case) =>
   dispute?.settledOn ? ['broken'] : ['failed', 'unwilling', 'unreached', 'expired']
 
-export const unsettled: Step<Case> = {
+export const unsettled = step({
   offered(it) {
     if (inHand(it) === 'invitation' && !mayMeet(it)) return 'next'
     return (isNegotiated(it) || isAgreed(it)) && 'also'
   },
-  fields: (it, t) => [
-    field('unsettledWhy', 'radios', {options: optionsOf(reasonsOf(it), 'consumer.unsettledWhy', t)}),
-    field('unsettledKnownOn', 'date'),
-  ],
-  values: ({today}) => ({unsettledKnownOn: typedDay(today)}),
-  async take(tx, _parts, it, body) {
+  fields: (it) => ({
+    unsettledWhy: field.radios(reasonsOf(it), 'consumer.unsettledWhy'),
+    unsettledKnownOn: dayWithin(it.dispute?.settledOn ?? lastDay(it), it.today),
+  }),
+  values: ({today}) => ({unsettledKnownOn: today}),
+  async take(tx, _deps, it, input) {
     const dispute = sheetOf(it)
-    const unsettledKnownOn = dayWithin(dispute.settledOn ?? lastDay(it), tx.today)
-    const input = readForm(z.object({unsettledWhy: choice(reasonsOf(it)), unsettledKnownOn}), body)
     await disputes.change(tx, dispute, input, 'unsettled')
     if (it.matter.state === 'checked') await matters.change(tx, it.matter, {state: 'ours'})
   },
-}
+})
 
 /** The duty stays when the matter was closed as referred or as not solved before the letter was written. */
 function stillOwed(it: Case) {
@@ -78,33 +73,33 @@ function stillOwed(it: Case) {
   return state === 'closed' ? (outcome === 'referred' || outcome === 'not-solved') && awaited(it) : inHand(it)
 }
 
-export const referral: Step<Case> = {
+export const referral = step({
   offered: (it) => (stillOwed(it) === 'referral' ? 'next' : stillOwed(it) === 'outcome' && 'also'),
-  fields: () => [field('opinion', 'textarea', {...long, help: true}), field('referredOn', 'date'), letterField],
+  fields: ({dispute, today}) => ({
+    opinion: longText({help: true}),
+    referredOn: dayWithin(dispute?.unsettledKnownOn ?? null, today),
+    letter,
+  }),
   values: ({dispute, today}) => ({
     opinion: dispute?.opinion,
-    referredOn: typedDay(dispute?.referredOn ?? today),
+    referredOn: dispute?.referredOn ?? today,
     letter: dispute?.letter,
   }),
-  async take(tx, deps, it, body) {
+  async take(tx, deps, it, input) {
     const dispute = sheetOf(it)
-    const referredOn = dayWithin(dispute.unsettledKnownOn, tx.today)
-    const input = readForm(z.object({opinion: requiredText(long.max), referredOn, letter: optionalText(120)}), body)
     await disputes.change(tx, dispute, input, 'referred')
     await archiveIssued(tx, deps, disputePapers.referral, dispute.id, {on: input.referredOn})
   },
-}
+})
 
-export const outcome: Step<Case> = {
+export const outcome = step({
   offered: (it) => stillOwed(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
-  fields: () => [field('decidedOn', 'date'), field('decision', 'textarea', long)],
-  values: ({today}) => ({decidedOn: typedDay(today)}),
-  async take(tx, deps, it, body) {
+  fields: ({dispute, today}) => ({decidedOn: dayWithin(dispute?.referredOn ?? null, today), decision: longText({})}),
+  values: ({today}) => ({decidedOn: today}),
+  async take(tx, deps, it, input) {
     const dispute = sheetOf(it)
-    const decidedOn = dayWithin(dispute.referredOn, tx.today)
-    const input = readForm(z.object({decidedOn, decision: requiredText(long.max)}), body)
     await disputes.change(tx, dispute, input, 'decided')
     await takeFromCommittees(tx, dispute.id, [disputeSubject])
     await finish(tx, deps, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', input.decidedOn)
   },
-}
+})

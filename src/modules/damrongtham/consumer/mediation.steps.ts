@@ -1,16 +1,15 @@
 // The meetings of a mediation: each is invited to, and recorded.
 
-import {z} from 'zod'
 import {notFound} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {readClockTime} from '#thai'
-import {optionsOf} from '#web'
-import {choice, flag, optionalText, problemAt, readForm, requiredText} from '#web/fields'
-import {dayWithin, letterField, type Step, typedDay} from '../counter/step.ts'
+import {field} from '#web'
+import {problemAt, requiredText} from '#web/fields'
+import {dayWithin, letter, longText} from '../counter/step.ts'
 import {disputePapers} from './consumer.papers.ts'
 import {disputes, mediations} from './consumer.store.ts'
 import {type Case, mediationEndsOn, mostMeetings} from './consumer.ts'
-import {field, inHand, long, sheetOf} from './sheet.steps.ts'
+import {inHand, sheetOf, step} from './sheet.steps.ts'
 
 const planned = ({meetings}: Case) => meetings.find(({heldOn}) => heldOn === null)
 const held = ({meetings}: Case) => meetings.filter(({heldOn}) => heldOn !== null)
@@ -26,30 +25,23 @@ const clockTime = requiredText(20)
   .refine((time) => time !== '', 'consumer.problem.time')
 
 /** Also moves a meeting that was not held yet; its invitation gets a further edition. */
-export const invitation: Step<Case> = {
+export const invitation = step({
   offered(it) {
-    const step = mayMeet(it) && inHand(it)
-    if (step === 'invitation') return 'next'
-    return (step === 'evidence' || step === 'evidence-came' || step === 'record' || step === 'agreement') && 'also'
+    const due = mayMeet(it) && inHand(it)
+    if (due === 'invitation') return 'next'
+    return (due === 'evidence' || due === 'evidence-came' || due === 'record' || due === 'agreement') && 'also'
   },
-  fields: () => [
-    field('plannedOn', 'date'),
-    field('beginsAt', 'text', {max: 20, width: 'short', help: true}),
-    field('venue', 'text', {max: 240}),
-    letterField,
-  ],
+  fields: (it) => ({
+    plannedOn: dayWithin(lastDay(it), mediationEndsOn(it)),
+    beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
+    venue: field.text(240),
+    letter,
+  }),
   values(it) {
     const {beginsAt, venue} = it.meetings.at(-1) ?? {}
-    return {plannedOn: typedDay(planned(it)?.plannedOn), beginsAt, venue, letter: planned(it)?.letter}
+    return {plannedOn: planned(it)?.plannedOn, beginsAt, venue, letter: planned(it)?.letter}
   },
-  async take(tx, deps, it, body) {
-    const form = z.object({
-      plannedOn: dayWithin(lastDay(it), mediationEndsOn(it)),
-      beginsAt: clockTime,
-      venue: requiredText(240),
-      letter: optionalText(120),
-    })
-    const input = readForm(form, body)
+  async take(tx, deps, it, input) {
     const dispute = sheetOf(it)
     const there = planned(it)
     // one that is written down afterwards was not invited to later than it met
@@ -59,30 +51,23 @@ export const invitation: Step<Case> = {
     await disputes.update(tx, dispute, {})
     await archiveIssued(tx, deps, disputePapers.invitation, id, {on: invitedOn})
   },
-}
+})
 
 const resultsOf = (it: Case) =>
   held(it).length + 1 < mostMeetings(it) ? (['agreed', 'again', 'failed'] as const) : (['agreed', 'failed'] as const)
 
-export const record: Step<Case> = {
+export const record = step({
   offered: (it) => inHand(it) === 'record' && 'next',
-  fields: (it, t) => [
-    field('heldOn', 'date'),
-    field('present', 'textarea', {...long, help: true}),
-    field('offer', 'textarea', {...long, optional: true, help: true}),
-    field('mayRecord', 'checkbox'),
-    field('result', 'radios', {options: optionsOf(resultsOf(it), 'consumer.result', t)}),
-  ],
-  values: (it) => ({heldOn: typedDay(planned(it)?.plannedOn)}),
-  async take(tx, deps, it, body) {
-    const form = z.object({
-      heldOn: dayWithin(lastDay(it), tx.today),
-      present: requiredText(long.max),
-      offer: optionalText(long.max),
-      result: choice(resultsOf(it)),
-    })
-    const unagreed = form.shape.offer.safeParse(body.offer).data && !flag().safeParse(body.mayRecord).data
-    const input = readForm(form, body, unagreed ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : [])
+  fields: (it) => ({
+    heldOn: dayWithin(lastDay(it), it.today),
+    present: longText({help: true}),
+    offer: longText({optional: true, help: true}),
+    mayRecord: field.checkbox(),
+    result: field.radios(resultsOf(it), 'consumer.result'),
+  }),
+  values: (it) => ({heldOn: planned(it)?.plannedOn}),
+  check: ({offer, mayRecord}) => (offer && !mayRecord ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : []),
+  async take(tx, deps, it, {mayRecord: _, ...input}) {
     const dispute = sheetOf(it)
     const meeting = planned(it)
     if (!meeting) throw notFound()
@@ -92,4 +77,4 @@ export const record: Step<Case> = {
     else await disputes.update(tx, dispute, {})
     await archiveIssued(tx, deps, disputePapers.record, meeting.id, {on: input.heldOn})
   },
-}
+})

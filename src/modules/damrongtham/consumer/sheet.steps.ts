@@ -1,12 +1,11 @@
 // The consumer sheet, with the four notices and the evidence.
 
-import {z} from 'zod'
 import {notFound} from '#lib'
 import {archiveIssued} from '#services/documents'
-import {arabicDigits, formatBaht, isNationalId} from '#thai'
-import {fieldsIn} from '#web'
-import {choices, flag, optionalBaht, optionalText, readForm, requiredText} from '#web/fields'
-import {dayWithin, letterField, optionalDayWithin, type Step, typedDay} from '../counter/step.ts'
+import {arabicDigits, isNationalId} from '#thai'
+import {field} from '#web'
+import {flag, optionalText} from '#web/fields'
+import {dayWithin, letter, longText, optionalDayWithin, stepOf} from '../counter/step.ts'
 import {isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {namingProblems} from '../petitioner/naming.ts'
@@ -15,8 +14,7 @@ import {disputePapers} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {awaited, type Case, notices, noticesMissing} from './consumer.ts'
 
-export const field = fieldsIn('consumer')
-export const long = {max: 4000, rows: 3}
+export const step = stepOf<Case>()
 
 /** For steps that are offered only once there is a sheet. */
 export function sheetOf({dispute}: Case) {
@@ -34,112 +32,71 @@ const taxNumber = optionalText(40)
   .transform((typed) => typed && arabicDigits(typed).replace(/[\s-]/g, ''))
   .refine((number) => number === null || isNationalId(number), 'consumer.problem.taxNumber')
 
-export const sheet: Step<Case> = {
+export const sheet = step({
   offered({matter, dispute}) {
     if (!isOpen(matter)) return false
     if (!dispute) return matter.nature === 'consumer' && (matter.state === 'ours' ? 'next' : 'also')
     return noticesMissing(dispute).length > 0 ? 'next' : 'also'
   },
-  fields: (it, t) => [
-    field('firmName', 'text', {max: 240}),
-    field('firmTaxNumber', 'text', {optional: true, max: 40, width: 'medium'}),
-    field('firmAddress', 'textarea', {optional: true, max: 500, rows: 2}),
-    field('goods', 'text', {max: 240}),
-    field('boughtOn', 'date', {optional: true}),
-    field('price', 'money', {optional: true}),
-    field('paidBy', 'text', {
-      optional: true,
-      max: 60,
-      suggestions: ['เงินสด', 'โอนเงิน', 'บัตรเครดิต', 'ผ่อนชำระ', 'เก็บเงินปลายทาง'],
-    }),
-    field('damage', 'textarea', {...long, help: true}),
-    field('wish', 'textarea', long),
-    field('evidence', 'textarea', {...long, optional: true, help: true}),
-    field('evidenceComplete', 'checkbox'),
-    field('notices', 'checkboxes', {
+  fields: (it) => ({
+    firmName: field.text(240),
+    firmTaxNumber: field.custom({kind: 'text', optional: true, max: 40, width: 'medium'}, taxNumber),
+    firmAddress: field.textarea(500, {optional: true, rows: 2}),
+    goods: field.text(240),
+    boughtOn: optionalDayWithin(null, it.today),
+    price: field.money({zero: true}, {optional: true}),
+    paidBy: field.text(60, {optional: true, suggestions: ['เงินสด', 'โอนเงิน', 'บัตรเครดิต', 'ผ่อนชำระ', 'เก็บเงินปลายทาง']}),
+    damage: longText({help: true}),
+    wish: longText({}),
+    evidence: longText({optional: true, help: true}),
+    evidenceComplete: field.checkbox(),
+    notices: field.checkboxes(notices, 'consumer.notices', {
       optional: true,
       help: true,
-      options: notices.map((value) => ({
-        value,
-        label: t(`consumer.notices.${value}`),
-        help: t(`consumer.notice.${value}`),
-      })),
+      options: (t) =>
+        notices.map((value) => ({value, label: t(`consumer.notices.${value}`), help: t(`consumer.notice.${value}`)})),
     }),
-    ...(hasName(it) ? [field('mayName', 'checkbox', {help: true})] : []),
-  ],
-  values({dispute}) {
-    if (!dispute) return {}
-    const {firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence} = dispute
-    return {
-      ...{firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence},
-      boughtOn: typedDay(dispute.boughtOn),
-      price: dispute.price === null ? '' : formatBaht(dispute.price),
-      evidenceComplete: dispute.evidenceComplete ? 'yes' : '',
-      notices: JSON.parse(dispute.notices),
-      mayName: dispute.mayName ? 'yes' : '',
+    mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(flag().transform(() => false)),
+  }),
+  values: ({dispute}) =>
+    dispute && {...dispute, notices: JSON.parse(dispute.notices), mayName: dispute.mayName || null},
+  // the firm and the sub-committee read these
+  check: async ({goods, damage, wish}, {matter}, {db, keys}) =>
+    namingProblems({goods, damage, wish}, (await petitionersWith(db, keys, matter)).filter(isUnknown)),
+  async take(tx, _deps, it, typed) {
+    const input = {
+      ...typed,
+      evidenceComplete: Number(typed.evidenceComplete),
+      notices: JSON.stringify(notices.filter((each) => typed.notices.includes(each))),
+      mayName: Number(typed.mayName),
     }
-  },
-  async take(tx, deps, it, body) {
-    // the firm and the sub-committee read these
-    const texts = Object.fromEntries(['goods', 'damage', 'wish'].map((name) => [name, String(body[name] ?? '')]))
-    const unknown = (await petitionersWith(tx.db, deps.keys, it.matter)).filter(isUnknown)
-    const input = readForm(
-      z.object({
-        firmName: requiredText(240),
-        firmTaxNumber: taxNumber,
-        firmAddress: optionalText(500),
-        goods: requiredText(240),
-        boughtOn: optionalDayWithin(null, tx.today),
-        price: optionalBaht({zero: true}),
-        paidBy: optionalText(60),
-        damage: requiredText(long.max),
-        wish: requiredText(long.max),
-        evidence: optionalText(long.max),
-        evidenceComplete: flag().transform(Number),
-        notices: choices(notices).transform((ticked) =>
-          JSON.stringify(notices.filter((each) => ticked.includes(each))),
-        ),
-        mayName: flag().transform((is) => Number(is && hasName(it))),
-      }),
-      body,
-      namingProblems(texts, unknown),
-    )
     if (it.dispute) await disputes.change(tx, it.dispute, input)
     else await disputes.add(tx, {...input, unitId: it.matter.unitId}, 'added', {}, it.matter.id)
   },
-}
+})
 
-export const evidence: Step<Case> = {
+export const evidence = step({
   offered(it) {
     const step = inHand(it)
     return step === 'evidence' ? 'next' : (step === 'evidence-came' || step === 'invitation') && 'also'
   },
-  fields: () => [
-    field('evidenceWanted', 'textarea', {...long, help: true}),
-    field('evidenceAskedOn', 'date'),
-    letterField,
-  ],
-  values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: typedDay(today)}),
-  async take(tx, deps, it, body) {
-    const {letter, ...input} = readForm(
-      z.object({
-        evidenceWanted: requiredText(long.max),
-        evidenceAskedOn: dayWithin(it.matter.receivedOn, tx.today),
-        letter: optionalText(120),
-      }),
-      body,
-    )
+  fields: ({matter, today}) => ({
+    evidenceWanted: longText({help: true}),
+    evidenceAskedOn: dayWithin(matter.receivedOn, today),
+    letter,
+  }),
+  values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: today}),
+  async take(tx, deps, it, {letter, ...input}) {
     await disputes.change(tx, sheetOf(it), {...input, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
     await archiveIssued(tx, deps, disputePapers.evidence, it.matter.id, {on: input.evidenceAskedOn})
   },
-}
+})
 
-export const evidenceCame: Step<Case> = {
+export const evidenceCame = step({
   offered: (it) => inHand(it) === 'evidence-came' && 'next',
-  fields: () => [field('evidence', 'textarea', {...long, help: true})],
+  fields: () => ({evidence: longText({help: true})}),
   values: ({dispute}) => ({evidence: [dispute?.evidence, dispute?.evidenceWanted].filter(Boolean).join('\n')}),
-  async take(tx, _parts, it, body) {
-    const input = readForm(z.object({evidence: requiredText(long.max)}), body)
+  async take(tx, _deps, it, input) {
     await disputes.change(tx, sheetOf(it), {...input, evidenceComplete: 1}, 'evidence-came')
   },
-}
+})

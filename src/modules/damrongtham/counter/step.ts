@@ -1,21 +1,26 @@
 // Disputes and requests go on step by step. A step is one form: when it is offered, what it asks, and what it does.
 import type {z} from 'zod'
 import type {Deps, Translate, Tx} from '#core'
-import {conflict, notFound} from '#lib'
-import {type Day, formatDay} from '#thai'
-import {type Crumb, type Ctx, type FieldDefinition, type FormState, type FormValues, formPage} from '#web'
+import {conflict, notFound, type Problem} from '#lib'
+import type {Day} from '#thai'
+import {type Fields, field, type Input, parseFields, type State} from '#web'
 import {optionalThaiDate, problemAt, thaiDate} from '#web/fields'
 
-export type Body = Ctx['state']['body']
-
-export type Step<Case> = {
+export type Step<Case, F extends Fields = Fields> = {
   /** `next`: the case waits for it. */
   offered(it: Case): 'next' | 'also' | false
-  fields(it: Case, t: Translate): FieldDefinition[]
-  values(it: Case): FormValues
-  /** @throws Refusal invalid */
-  take(tx: Tx, deps: Deps, it: Case, body: Body): Promise<void>
+  fields(it: Case): F
+  values?(it: Case): object | null
+  /** Rules over several fields. */
+  check?(input: Partial<Input<F>>, it: Case, deps: Deps): Problem[] | Promise<Problem[]>
+  take(tx: Tx, deps: Deps, it: Case, input: Input<F>): Promise<void>
 }
+
+/** Infers the input of a step from its fields. */
+export const stepOf =
+  <Case>() =>
+  <F extends Fields>(step: Step<Case, F>): Step<Case> =>
+    step
 
 export type Steps<Case> = Readonly<Record<string, Step<Case>>>
 
@@ -26,11 +31,25 @@ export function named<T>(all: Readonly<Record<string, T>>, name: unknown): T {
   return found
 }
 
-/** @param version of the locked record, 0 while there is none @throws Refusal conflict, invalid */
-export async function takeStep<Case>(tx: Tx, deps: Deps, step: Step<Case>, it: Case, version: number, body: Body) {
+export function requireOffered<Case>(step: Step<Case>, it: Case): void {
   if (!step.offered(it)) throw conflict('counter.notNow')
+}
+
+/**
+ * The fields are read again under the lock: their limits follow from the case, and a program need not send a version.
+ * @param version of the locked record, 0 while there is none @throws Refusal conflict, invalid
+ */
+export async function takeStep<Case>(
+  tx: Tx,
+  deps: Deps,
+  step: Step<Case>,
+  it: Case,
+  version: number,
+  body: State['body'],
+) {
+  requireOffered(step, it)
   if (body.version !== undefined && Number(body.version) !== version) throw conflict('refusal.changed')
-  await step.take(tx, deps, it, body)
+  await step.take(tx, deps, it, parseFields(step.fields(it), body))
 }
 
 /** The steps that can be taken now. Their words are `<words>.step.<name>`. */
@@ -41,23 +60,24 @@ export const linksOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, u
     return offered ? [{name: `${keyPrefix}-${name}`, label, href: `${under}/${name}`, next: offered === 'next'}] : []
   })
 
-type Place = {words: string; name: string; above: Crumb[]; action: string; back: string; version: number}
+type Loaded<Case> = {name: string; step: Step<Case>; it: Case}
 
-/** A step that is not offered any more is shown only to give back what was typed. @throws Refusal conflict */
-export function stepPage<Case>(
-  step: Step<Case>,
-  it: Case,
-  {words: keyPrefix, name, ...place}: Place,
-  formState: FormState,
-  t: Translate,
-) {
-  if (formState.values === null && !step.offered(it)) throw conflict('counter.notNow')
-  const say = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
-  const payload = {title: say('title'), lead: say('lead'), verb: say('submit')}
-  return formPage({...place, ...payload}, step.fields(it, t), formState, t, step.values(it))
+/** The parts of a form that come from the step of its address. Its words are `<words>.step.<name>`. */
+export function stepForm<Case>(deps: Deps, keyPrefix: string) {
+  const fields: Fields = {}
+  return {
+    fields,
+    requireOpen: ({step, it}: Loaded<Case>) => requireOffered(step, it),
+    adapt: ({step, it}: Loaded<Case>) => step.fields(it),
+    values: ({step, it}: Loaded<Case>) => step.values?.(it),
+    page({name}: Loaded<Case>, t: Translate) {
+      const say = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
+      return {title: say('title'), lead: say('lead'), verb: say('submit')}
+    },
+    check: (input: Partial<Input<Fields>>, {step, it}: Loaded<Case>) => step.check?.(input, it, deps) ?? [],
+    flash: (_: unknown, {name}: Loaded<Case>) => `${keyPrefix}.step.${name}.said`,
+  }
 }
-
-export const typedDay = (day: Day | null | undefined): string => (day ? formatDay(day, 'th', 'numeric') : '')
 
 const within = (from: Day | null, to: Day | null) => (day: Day | null, context: z.RefinementCtx) => {
   const early = day && from && day < from && problemAt('', 'counter.notBefore', {day: from})
@@ -66,15 +86,13 @@ const within = (from: Day | null, to: Day | null) => (day: Day | null, context: 
 }
 
 /** A day between two others; null leaves that side open. */
-export const dayWithin = (from: Day | null, to: Day | null) => thaiDate().superRefine(within(from, to))
-export const optionalDayWithin = (from: Day | null, to: Day | null) => optionalThaiDate().superRefine(within(from, to))
+export const dayWithin = (from: Day | null, to: Day | null) =>
+  field.parsedBy(field.date(), thaiDate().superRefine(within(from, to)))
+export const optionalDayWithin = (from: Day | null, to: Day | null) =>
+  field.parsedBy(field.date({optional: true}), optionalThaiDate().superRefine(within(from, to)))
 
 /** The number that the office's registry gave a letter. */
-export const letterField: FieldDefinition = {
-  name: 'letter',
-  kind: 'text',
-  label: 'counter.letter',
-  help: 'counter.letterHelp',
-  optional: true,
-  max: 120,
-}
+export const letter = field.text(120, {label: 'counter.letter', help: 'counter.letterHelp', optional: true})
+
+export const longText = <const E extends {optional?: true; help?: true}>(extras: E) =>
+  field.textarea(4000, {rows: 3, ...extras})

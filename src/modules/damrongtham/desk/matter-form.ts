@@ -1,34 +1,41 @@
-// A form about one matter, at an address below its page.
-
-import type {Deps} from '#core'
-import {type Ctx, type FieldDefinition, type FormState, type FormValues, formPage, show, translatorFor} from '#web'
+// What the forms below the page of a matter share.
+import {z} from 'zod'
+import type {Deps, Translate} from '#core'
+import {field, formGroup, type Routes} from '#web'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
+import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
 export const below = (id: string, name: string): string => `${matterPath(id)}/${name}`
 
-export const reasonField: FieldDefinition = {
-  name: 'reason',
-  kind: 'text',
-  label: 'desk.field.reason',
-  help: 'desk.help.reason',
-  max: 500,
-}
+/** A form's name is the prefix of its messages `title`, `lead`, `submit` and `said`. */
+export const matterForms = (router: Routes, deps: Deps, messages: string) =>
+  formGroup<MatterTable>(router, deps, {
+    messages,
+    keyOf: (name) => name,
+    load: (ctx) => openMatter(ctx, deps, 'edit'),
+    above: matterCrumbs,
+    back: ({id}) => matterPath(id),
+  })
 
-type Form = {name: string; fields: FieldDefinition[]; values?: FormValues; version?: number; grave?: true}
+/** For a form whose button repeats its title. */
+export const titled = (key: string, t: Translate) => ({title: t(key), verb: t(key)})
 
-/** Its words are `desk.<name>.title` and `.lead`. */
-export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, formState: FormState, form: Form): void {
-  const t = translatorFor(ctx)
-  const {name, fields, values = {}, ...more} = form
-  const place = {
-    title: t(`desk.${name}.title`),
-    above: matterCrumbs(matter, t),
-    lead: t(`desk.${name}.lead`),
-    verb: t(`desk.${name}.title`),
-    action: below(matter.id, name),
-    back: matterPath(matter.id),
-    ...more,
-  }
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values as FormState['values']), formState.status)
-}
+/** For a form that names its matter before its own lead. */
+export const leadAbout = (key: string) => (matter: MatterTable, t: Translate) => ({
+  lead: `${matter.title} · ${t(`${key}.lead`)}`,
+})
+
+export const reasonField = field.text(500, {label: 'desk.field.reason', help: 'desk.help.reason'})
+
+/** Ticked ids. The form's `widgets` gives the options, and its action checks them. */
+export const tickedIds = (label: string) =>
+  field.custom(
+    {kind: 'checkboxes', label, optional: true},
+    z.custom<string | string[] | undefined>().transform((ids) => [ids ?? []].flat()),
+  )
+
+export const plainOptions = (values: readonly string[]) => values.map((value) => ({value, label: value}))
+
+/** An action finds its own problems. A form asks for them only when a wrong field keeps the action from running. */
+export const hasWrongField = (input: object): boolean => Object.values(input).includes(undefined)

@@ -1,64 +1,115 @@
+import {z} from 'zod'
 import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
 import {provinceUnit} from '#modules/compliance'
-import {uploadsOf} from '#services/files'
 import {receiptHash} from '#services/portal'
-import {formatDay} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {concernFields} from '../concern/concern.form.ts'
-import {below, showMatterForm} from '../desk/matter-form.ts'
+import {type Ctx, callerOf, field, formGroup, queryOf, type Routes} from '#web'
+import {concernChoices} from '../concern/concern.form.ts'
+import {below, hasWrongField, matterForms, titled} from '../desk/matter-form.ts'
 import {foundByPerson, similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
 import {listsOn} from '../lists.ts'
 import {matters} from '../matter/matter.store.ts'
 import {deskPath, matterSubject} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
-import {correctMatter, enterMatter} from './entry.actions.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {correctMatter, enterMatter, readCorrection, readEntry} from './entry.actions.ts'
+import {entryFields, listedFields, matterFields, usualFields} from './entry.fields.ts'
 import {openedBy} from './entry.store.ts'
-import {alikePath, choicesOf, entryPath, matterFields, petitionerFields, placeIn, placeKey} from './entry.ts'
+import {alikePath, type Choices, choicesOf, entryPath, placeIn, placeKey} from './entry.ts'
 import {followAt, showReceipt} from './receipt.page.ts'
 
 export function entryRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const {db, clock} = deps
+  const choices = async (matter?: MatterTable) => choicesOf(await listsOn(db, clock.today()), matter)
+  const reading = ({state}: Ctx) => ({db, ability: state.caller.ability, today: clock.today()})
+  const mobileChannelIn = ({channel}: Choices) => channel.find((name) => name.includes('เคลื่อนที่')) ?? channel[0]
+  const deskForm = formGroup(router, deps, {
+    messages: 'matter',
+    keyOf: (name) => `desk.${name}`,
+    load: (ctx) => ownProvince(ctx, deps),
+    above: (_, t) => [{label: t('desk.title'), href: deskPath}],
+  })
+  deskForm('entry', {
     path: entryPath,
-    show: (ctx, formState) => showEntry(ctx, deps, formState),
-    async submit(ctx) {
-      const unitId = await ownProvince(ctx, deps)
-      const {caller, body, uploads} = ctx.state
-      const {matter, code} = await transact(deps, caller, (tx) =>
-        enterMatter(tx, deps, unitId, body, uploadsOf(uploads)),
-      )
-      await showReceipt(ctx, deps, matter, code)
-      return null
+    fields: entryFields,
+    adapt: async (unitId) => ({...listedFields(await choices()), ...(await concernChoices(deps, unitId))}),
+    widgets: () => ({named: {optional: true}}),
+    async values(_, ctx) {
+      const lists = await choices()
+      const channel = outingOf(ctx) ? mobileChannelIn(lists) : lists.channel[0]
+      return {petitionerKind: 'person', nature: 'complaint', channel, about: queryOf(ctx).about}
+    },
+    page: (_, __, ctx) => ({hidden: [{name: 'mobile', value: outingOf(ctx)}]}),
+    view: 'damrongtham/entry/form',
+    async model(_, shown, ctx) {
+      const page = await shown.page()
+      return {
+        ...page,
+        usual: page.form.list.filter(({name}) => name in usualFields),
+        seldom: page.form.list.filter(({name}) => !(name in usualFields)),
+        unfolded: shown.state.values !== null || Boolean(queryOf(ctx).about),
+        alikeAddress: alikePath,
+        mobileChannel: mobileChannelIn(await choices()) ?? '',
+        outbox: {entry: entryPath, follow: await followAt(ctx, deps)},
+      }
+    },
+    check: async (input, unitId, ctx) =>
+      hasWrongField(input) ? (await readEntry(reading(ctx), deps, unitId, input)).problems : [],
+    // not `run`: a phone that sends a matter again is answered with its receipt, not led elsewhere
+    handle: (unitId, input, {ctx}) =>
+      transact(deps, ctx.state.caller, (tx) =>
+        enterMatter(tx, deps, unitId, input, callerOf(ctx).submission ?? undefined),
+      ),
+    respond: ({matter, code}, _, ctx) => showReceipt(ctx, deps, matter, code),
+  })
+  const begun = field.hidden(z.unknown().transform((typed) => (typeof typed === 'string' ? typed.slice(0, 500) : '')))
+  // earlier matters of the person, or like the text, that is being typed
+  deskForm('alike', {
+    postTo: alikePath,
+    fields: {name: begun, phone: begun, title: begun, what: begun, topic: begun, place: begun},
+    async handle(_, {name, phone, place, ...text}, {ctx: {state}}) {
+      const same = await foundByPerson(deps, state.caller, {name, phone}, 10)
+      const similar = await similarTo(db, state.caller.ability, {...text, ...placeIn(place)}, 5)
+      return {same: same.map(briefly(state.lang)), similar: similar.map(briefly(state.lang))}
+    },
+    respond(found, _, ctx) {
+      ctx.body = found
     },
   })
-  router.post(alikePath, (ctx) => sendAlike(ctx as Ctx, deps))
+
+  const form = matterForms(router, deps, 'matter')
   // prints the slip for whoever has the code at hand
-  actionRoute(router, below(':id', 'receipt'), async (ctx) => {
-    const matter = await openMatter(ctx, deps, 'edit')
-    const code = String(ctx.state.body.code)
-    if ((await openedBy(deps.db, receiptHash(deps.keys, code))) !== matter.id) throw notFound()
-    await showReceipt(ctx, deps, matter, code)
-    return null
+  form('desk.receipt', {
+    postTo: below(':id', 'receipt'),
+    fields: {code: field.hidden(z.unknown().transform(String))},
+    async handle({id}, {code}) {
+      if ((await openedBy(db, receiptHash(deps.keys, code))) !== id) throw notFound()
+      return code
+    },
+    respond: (code, matter, ctx) => showReceipt(ctx, deps, matter, code),
   })
-  formRoute(router, {
+  form('desk.correction', {
     path: below(':id', 'correction'),
-    show: (ctx, formState) => showCorrection(ctx, deps, formState),
-    submit: (ctx) =>
-      changeMatter(ctx, deps, 'desk.said.corrected', (tx, id) => correctMatter(tx, deps, id, ctx.state.body)),
+    fields: matterFields,
+    adapt: async (matter) => listedFields(await choices(matter)),
+    widgets: () => ({receivedOn: {optional: false, help: 'form.dateHelp'}}),
+    values: async ({aboutId, ...matter}) => ({
+      ...matter,
+      place: placeKey(matter),
+      about: aboutId && (await matters.names(db, [aboutId], 'th')).get(aboutId),
+    }),
+    version: ({version}) => version,
+    page: (_, t) => titled('desk.correction.title', t),
+    check: async (input, matter, ctx) =>
+      hasWrongField(input) ? (await readCorrection(reading(ctx), matter, input)).problems : [],
+    run: (tx, {id}, input, {version}) => correctMatter(tx, deps, id, input, version),
+    flash: 'desk.said.corrected',
   })
+}
+
+function outingOf(ctx: Ctx): string {
+  const {mobile} = ctx.method === 'POST' ? ctx.state.body : queryOf(ctx)
+  return typeof mobile === 'string' && idPattern.test(mobile) ? mobile : ''
 }
 
 /** @throws Refusal not-found */
@@ -66,81 +117,4 @@ async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
   if (unitId === null || !can(ctx.state.caller.ability, 'edit', matterSubject, {unitId, state: 'new'})) throw notFound()
   return unitId
-}
-
-const files: FieldDefinition = {
-  name: 'files',
-  kind: 'file',
-  label: 'desk.field.files',
-  optional: true,
-  multiple: true,
-  accept: acceptedFiles(),
-}
-
-async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const provinceId = await ownProvince(ctx, deps)
-  const t = translatorFor(ctx)
-  const choices = choicesOf(await listsOn(deps.db, deps.clock.today()))
-  const params = formState.values ?? queryOf(ctx)
-  const mobile = typeof params.mobile === 'string' && idPattern.test(params.mobile) ? params.mobile : ''
-  const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
-  const {name, phone, petitionerKind, mayShare, ...contact} = petitionerFields(t)
-  const {what, place, topic, channel, urgent, ...rest} = matterFields(choices, t)
-  const {named, ...concerned} = await concernFields({db: deps.db, provinceId, day: deps.clock.today()}, t)
-  const usual = [name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, {...named, optional: true}]
-  const seldom = [...Object.values(concerned), ...Object.values(contact), ...Object.values(rest), files]
-  const at = {
-    title: t('desk.entry.title'),
-    above: [{label: t('desk.title'), href: deskPath}],
-    lead: t('desk.entry.lead'),
-    verb: t('desk.entry.submit'),
-    action: entryPath,
-    back: deskPath,
-    hidden: [{name: 'mobile', value: mobile}],
-  }
-  const first = {
-    petitionerKind: 'person',
-    nature: 'complaint',
-    channel: (mobile ? mobileChannel : choices.channel[0]) ?? '',
-    about: String(params.about ?? ''),
-  }
-  const page = formPage(at, [...usual, ...seldom], formState, t, first)
-  const model = {
-    ...page,
-    usual: page.form.list.slice(0, usual.length),
-    seldom: page.form.list.slice(usual.length),
-    unfolded: formState.values !== null || first.about !== '',
-    alikeAddress: alikePath,
-    mobileChannel: mobileChannel ?? '',
-    outbox: {entry: entryPath, follow: await followAt(ctx, deps)},
-  }
-  show(ctx, deps, 'damrongtham/entry/form', model, formState.status)
-}
-
-/** Earlier matters of the person, or like the text, that is being typed. */
-async function sendAlike(ctx: Ctx, deps: Deps): Promise<void> {
-  await ownProvince(ctx, deps)
-  const {caller, body, lang} = ctx.state
-  const typed = (name: string) => (typeof body[name] === 'string' ? body[name].slice(0, 500) : '')
-  const text = {title: typed('title'), what: typed('what'), topic: typed('topic'), ...placeIn(typed('place'))}
-  const same = await foundByPerson(deps, caller, {name: typed('name'), phone: typed('phone')}, 10)
-  const similar = await similarTo(deps.db, caller.ability, text, 5)
-  const shown = briefly(lang)
-  ctx.body = {same: same.map(shown), similar: similar.map(shown)}
-}
-
-async function showCorrection(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  const fields = matterFields(choicesOf(await listsOn(deps.db, deps.clock.today()), matter), t)
-  const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
-  const values = {
-    ...{what, title, channel, nature, spot: spot ?? '', topic: topic ?? '', importance: importance ?? ''},
-    place: placeKey(matter),
-    urgent: matter.urgent ? 'yes' : '',
-    receivedOn: formatDay(matter.receivedOn, 'th', 'numeric'),
-    about: aboutId ? ((await matters.names(deps.db, [aboutId], 'th')).get(aboutId) ?? '') : '',
-  }
-  const all = {...fields, receivedOn: {...fields.receivedOn, optional: false, help: 'form.dateHelp'}}
-  showMatterForm(ctx, deps, matter, formState, {name: 'correction', fields: Object.values(all), values, version})
 }

@@ -1,18 +1,18 @@
 // The form with which the centre takes a matter: what is asked, and what follows where nothing was typed.
-import {z} from 'zod'
-import type {Translate} from '#core'
+
 import type {Problem} from '#lib'
-import {addDays, arabicDigits, bangkokDay, cleanText, type Day, daysBetween} from '#thai'
-import type {FieldDefinition} from '#web'
-import {choice, flag, optionalChoice, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
+import {addDays, bangkokDay, cleanText, type Day, daysBetween} from '#thai'
+import {problemAt} from '#web/fields'
 import type {Lists} from '../lists.ts'
-import {placeOf} from '../matter/matter.page.ts'
-import {mattersPath, natures, type PetitionerKind, petitionerKinds, type ReplyWay, replyWays} from '../matter/matter.ts'
+import {mattersPath, type PetitionerKind, type ReplyWay} from '../matter/matter.ts'
 import type {Identity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import type {MatterInput} from './entry.fields.ts'
 
 export const entryPath = `${mattersPath}/new`
 export const alikePath = `${mattersPath}/alike`
+
+export const identityParts = ['name', 'phone', 'address', 'email'] as const
 
 type Place = Pick<MatterTable, 'district' | 'subdistrict'>
 
@@ -37,36 +37,6 @@ export function choicesOf({channels, topics, importances, places}: Lists, matter
   }
 }
 export type Choices = ReturnType<typeof choicesOf>
-
-const longest = {title: 240, what: 16_000, spot: 240, name: 240, phone: 60, address: 500, email: 240}
-
-export const matterInput = (choices: Choices) =>
-  z.object({
-    what: requiredText(longest.what),
-    title: optionalText(longest.title),
-    place: optionalChoice(choices.place),
-    spot: optionalText(longest.spot),
-    topic: optionalChoice(choices.topic),
-    urgent: flag(),
-    channel: choice(choices.channel),
-    nature: choice(natures),
-    importance: optionalChoice(choices.importance),
-    receivedOn: optionalThaiDate(),
-    about: optionalText(30),
-  })
-export type MatterInput = z.output<ReturnType<typeof matterInput>>
-
-export const petitionerInput = z.object({
-  name: optionalText(longest.name),
-  phone: optionalText(longest.phone).refine((text) => !text || /\d{3}/.test(digitsIn(text)), 'desk.problem.phone'),
-  address: optionalText(longest.address),
-  email: optionalText(longest.email).refine((text) => !text || /^\S+@\S+$/.test(text), 'desk.problem.email'),
-  petitionerKind: choice(petitionerKinds),
-  replyWay: optionalChoice(replyWays),
-  mayShare: flag(),
-})
-
-const digitsIn = (text: string) => arabicDigits(text).replace(/\D/g, '')
 
 type Petitioner = Identity & {petitionerKind: PetitionerKind; replyWay: ReplyWay | null; mayShare: boolean}
 
@@ -103,8 +73,8 @@ function titleFrom(what: string): string {
 }
 
 export function columnsFrom({what, title, place, spot, topic, urgent, channel, nature, importance}: MatterInput) {
-  const told = {title: title ? cleanText(title) : titleFrom(what), what, spot, ...placeIn(place)}
-  return {...told, topic, urgent: Number(urgent), channel, nature, importance}
+  const texts = {title: title ? cleanText(title) : titleFrom(what), what, spot, ...placeIn(place)}
+  return {...texts, topic, urgent: Number(urgent), channel, nature, importance}
 }
 
 /** The day of a matter that has waited on a phone. Only the difference of its clock is used, which may be set wrongly. */
@@ -112,46 +82,3 @@ export function takenOn({now, today}: {now: string; today: Day}, waitedSeconds: 
   const then = new Date(Date.parse(now) - waitedSeconds * 1000).toISOString()
   return addDays(today, -daysBetween(bangkokDay(then), bangkokDay(now)))
 }
-
-type More = Partial<FieldDefinition>
-const field = (name: string, kind: FieldDefinition['kind'], more: More = {}): FieldDefinition => ({
-  name,
-  kind,
-  label: `matter.field.${name}`,
-  optional: true,
-  ...(name in longest && {max: longest[name as keyof typeof longest]}),
-  ...more,
-})
-const own = (name: string) => ({label: `desk.field.${name}`})
-const helped = (name: string) => ({help: `desk.help.${name}`})
-const plain = (words: readonly string[]) => words.map((value) => ({value, label: value}))
-const worded = (name: string, values: readonly string[], t: Translate) =>
-  values.map((value) => ({value, label: t(`matter.${name}.${value}`)}))
-const always = {optional: false, blank: null}
-
-export function matterFields(choices: Choices, t: Translate) {
-  const places = choices.place.map((value) => ({value, label: placeOf({...placeIn(value), spot: null})}))
-  return {
-    what: field('what', 'textarea', {optional: false, rows: 5, ...helped('what')}),
-    title: field('title', 'text', helped('title')),
-    place: field('place', 'select', {...own('place'), options: places, blank: 'desk.unknown'}),
-    topic: field('topic', 'select', {options: plain(choices.topic)}),
-    urgent: field('urgent', 'checkbox'),
-    spot: field('spot', 'text', helped('spot')),
-    channel: field('channel', 'select', {options: plain(choices.channel), ...always}),
-    nature: field('nature', 'select', {options: worded('nature', natures, t), ...always}),
-    importance: field('importance', 'select', {options: plain(choices.importance)}),
-    receivedOn: field('receivedOn', 'date', helped('receivedOn')),
-    about: field('about', 'text', {...own('about'), ...helped('about'), width: 'medium', max: 30}),
-  }
-}
-
-export const petitionerFields = (t: Translate) => ({
-  name: field('name', 'text', {...own('name'), autocomplete: 'off'}),
-  phone: field('phone', 'tel', {...own('phone'), width: 'medium', autocomplete: 'off'}),
-  petitionerKind: field('petitionerKind', 'radios', {options: worded('petitionerKind', petitionerKinds, t), ...always}),
-  mayShare: field('mayShare', 'checkbox'),
-  address: field('address', 'text', {...own('address'), autocomplete: 'off'}),
-  email: field('email', 'email', {...own('email'), autocomplete: 'off'}),
-  replyWay: field('replyWay', 'select', {options: worded('replyWay', replyWays, t), blank: 'desk.bestWay'}),
-})

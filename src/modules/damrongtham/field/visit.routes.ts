@@ -2,28 +2,64 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
-import {type Ctx, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
+import type {Day} from '#thai'
+import {type Ctx, type Routes, type ShownForm, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {matterForms} from '../desk/matter-form.ts'
+import {placeOf} from '../matter/matter.page.ts'
 import {isOpen} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
+import {openMatter} from '../matter/opened.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {pictureProblems, pictureWidgets} from './pictures.ts'
 import {correctVisit, recordVisit} from './visit.actions.ts'
-import {minutesSheet, visitForm} from './visit.page.ts'
+import {longestPlace, type VisitInput, visitFields} from './visit.fields.ts'
+import {minutesSheet} from './visit.page.ts'
 import {visitsOf} from './visit.store.ts'
 import {visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const form = matterForms(router, deps, 'siteVisit')
+  const shared = {
+    fields: visitFields,
+    view: 'damrongtham/field/form',
+    async model(_: MatterTable, shown: ShownForm) {
+      const page = await shown.page()
+      return {...page, rest: page.form.list.slice(page.form.list.findIndex(({name}) => name === 'coordinates') + 1)}
+    },
+    check: async (input: Partial<VisitInput>, {receivedOn}: MatterTable) => [
+      ...dayProblems(input, receivedOn, deps.clock.today()),
+      ...(await pictureProblems(deps, input)),
+    ],
+  }
+  form('siteVisit', {
     path: visitPath(':id', 'new'),
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      changeMatter(ctx, deps, 'siteVisit.said.recorded', (tx, id) => recordVisit(tx, deps, id, ctx.state)),
+    ...shared,
+    requireOpen(matter) {
+      if (!isOpen(matter)) throw conflict('siteVisit.problem.ended')
+    },
+    widgets: () => pictureWidgets([]),
+    values: (matter, {state}) => ({
+      visitedOn: deps.clock.today(),
+      place: placeOf(matter).slice(0, longestPlace),
+      visitors: state.caller.actor.name,
+    }),
+    page: ({title}, t) => ({title: t('siteVisit.add'), lead: title, verb: t('siteVisit.save')}),
+    run: (tx, {id}, input) => recordVisit(tx, deps, id, input),
+    flash: 'siteVisit.said.recorded',
   })
-  formRoute(router, {
+  form('siteVisit', {
     path: `${visitPath(':id', ':visit')}/edit`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      changeMatter(ctx, deps, 'siteVisit.said.corrected', (tx, id) =>
-        correctVisit(tx, deps, id, String(ctx.params.visit), ctx.state),
-      ),
+    async load(ctx: Ctx) {
+      const matter = await openMatter(ctx, deps, 'edit')
+      return {...matter, ...(await visitOf(ctx, deps, matter.id))}
+    },
+    ...shared,
+    widgets: ({files}) => pictureWidgets(files),
+    values: ({visit}) => visit,
+    version: ({visit}) => visit.version,
+    page: ({title}, t) => ({title: t('siteVisit.correct'), lead: title, verb: t('siteVisit.save')}),
+    run: (tx, {visit}, input, {version}) => correctVisit(tx, deps, visit, input, version),
+    flash: 'siteVisit.said.corrected',
   })
   router.get(`${visitPath(':id', ':visit')}/print`, async (ctx) => {
     const matter = await openMatter(ctx as Ctx, deps)
@@ -39,10 +75,9 @@ async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
   return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, translatorFor(ctx))}
 }
 
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'edit')
-  const there = ctx.params.visit === undefined ? null : await visitOf(ctx, deps, matter.id)
-  if (!there && !isOpen(matter) && formState.values === null) throw conflict('siteVisit.problem.ended')
-  const reader = {today: deps.clock.today(), name: ctx.state.caller.actor.name, t: translatorFor(ctx)}
-  show(ctx, deps, 'damrongtham/field/form', visitForm(matter, there, formState, reader), formState.status)
+/** A visit lies between the day on which its matter came and today. */
+function dayProblems({visitedOn}: Partial<VisitInput>, receivedOn: Day, today: Day) {
+  const day = visitedOn ?? today
+  if (day > today) return [problemAt('visitedOn', 'siteVisit.problem.future')]
+  return day < receivedOn ? [problemAt('visitedOn', 'siteVisit.problem.early', {receivedOn})] : []
 }

@@ -1,7 +1,4 @@
-// A site visit (การลงพื้นที่): officers go to the place of a matter and write down what they found.
-import {z} from 'zod'
 import {arabicDigits, type Day, formatDay} from '#thai'
-import {optionalText, problemAt, requiredText, thaiDate, withCrossChecks} from '#web/fields'
 import {matterPath} from '../matter/matter.ts'
 
 declare module '#core' {
@@ -42,23 +39,3 @@ export function readCoordinates(typed: string): string | null {
   if (north === undefined || east === undefined || Math.abs(north) > 90 || Math.abs(east) > 180) return null
   return `${north.toFixed(6)}, ${east.toFixed(6)}`
 }
-
-export const longest = {place: 240, coordinates: 60, visitors: 2000, found: 16_000}
-
-/** A visit lies between the day on which its matter came and today. */
-export const visitInput = (receivedOn: Day, today: Day) =>
-  withCrossChecks(
-    z.object({
-      visitedOn: thaiDate(),
-      place: requiredText(longest.place),
-      coordinates: optionalText(longest.coordinates)
-        .refine((typed) => typed === null || readCoordinates(typed) !== null, 'siteVisit.problem.coordinates')
-        .transform((typed) => typed && readCoordinates(typed)),
-      visitors: requiredText(longest.visitors),
-      found: requiredText(longest.found),
-    }),
-    ({visitedOn = today}) => {
-      if (visitedOn > today) return [problemAt('visitedOn', 'siteVisit.problem.future')]
-      return visitedOn < receivedOn ? [problemAt('visitedOn', 'siteVisit.problem.early', {receivedOn})] : []
-    },
-  )

@@ -18,8 +18,9 @@ import type {MatterTable} from '../matter/tables.ts'
 import {taken, takenAt} from '../mobile/outing.store.ts'
 import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
 import {thai} from '../telling/telling.ts'
+import type {Handover} from './handover.fields.ts'
 import {handovers} from './handover.store.ts'
-import {type Handover, mayHandOver} from './handover.ts'
+import {mayHandOver} from './handover.ts'
 
 const emptied = {
   state: 'handed-over',

@@ -1,63 +1,31 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {categories, desks} from '#modules/integrity'
 import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
-import {
-  type Ctx,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {barsOf} from '../concern/concern.store.ts'
+import {leadAbout, matterForms} from '../desk/matter-form.ts'
 import {matterCrumbs, matterNumber, matterPath, matterSubject, stateBadge} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
-import {placeAt, worded} from '../telling/telling.form.ts'
 import {thai} from '../telling/telling.ts'
 import {handOver} from './handover.actions.ts'
+import {handoverFields} from './handover.fields.ts'
 import {handedOver} from './handover.store.ts'
-import {handoverInput, handoverPath} from './handover.ts'
+import {handoverPath} from './handover.ts'
 
 export function handoverRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  matterForms(
+    router,
+    deps,
+    'handover',
+  )('handover', {
     path: handoverPath(':id'),
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    submit: (ctx) =>
-      changeMatter(ctx, deps, 'handover.said', (tx, id) =>
-        handOver(tx, deps, id, readForm(handoverInput, ctx.state.body)),
-      ),
+    fields: handoverFields,
+    values: async ({id}) => ({named: (await barsOf(deps.db, id)).flatMap(({post}) => post ?? [])}),
+    version: ({version}) => version,
+    page: (matter, t) => ({...leadAbout('handover')(matter, t), grave: true}),
+    run: (tx, {id}, input, {version}) => handOver(tx, deps, id, {...input, version}),
   })
   router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx as Ctx, deps))
-}
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  const fields: FieldDefinition[] = [
-    {name: 'against', kind: 'textarea', label: 'handover.against', help: 'handover.againstHelp', max: 1000, rows: 2},
-    {
-      name: 'category',
-      kind: 'radios',
-      label: 'docket.field.category',
-      options: worded('docket.category', categories, t),
-    },
-    {
-      name: 'named',
-      kind: 'checkboxes',
-      label: 'intake.field.named',
-      help: 'intake.help.named',
-      optional: true,
-      options: worded('docket.desk', desks, t),
-    },
-  ]
-  const place = {...placeAt(matter, 'handover', handoverPath(matter.id), t), grave: true} as const
-  const named = (await barsOf(deps.db, matter.id)).flatMap(({post}) => post ?? [])
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {named}), formState.status)
 }
 
 /** For the centre's own people: one who only reads matters may be the one it is against. */

@@ -1,8 +1,4 @@
-// A matter against an official goes to the HR group, and a complaint about a service comes from there.
-import {z} from 'zod'
-import {categories, desks} from '#modules/integrity'
 import type {Day} from '#thai'
-import {choice, choices, requiredText} from '#web/fields'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
@@ -32,12 +28,3 @@ export const handoverPath = (matterId: string): string => `${matterPath(matterId
 
 /** While an agency has it, or its answer is unchecked, the letter has to come to its end first. */
 export const mayHandOver = ({state}: Pick<MatterTable, 'state'>): boolean => ['new', 'ours', 'checked'].includes(state)
-
-export const handoverInput = z.object({
-  category: choice(categories),
-  against: requiredText(1000),
-  named: choices(desks),
-  version: z.coerce.number().int().catch(0),
-})
-
-export type Handover = z.output<typeof handoverInput>

@@ -1,9 +1,8 @@
-import {z} from 'zod'
-import {differs, type Reader, type Tx} from '#core'
+import {type Ability, differs, type Reader, type Tx} from '#core'
+import {idsOf, invalid} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
-import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
-import type {State} from '#web'
-import {choices, optionalText, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
+import {hiderOf, linesOf, phraseProblems} from '#thai'
+import {problemAt} from '#web/fields'
 import {joinedTo} from '../joining/joining.store.ts'
 import {hideInLinks} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
@@ -27,11 +26,35 @@ export async function filesIn(db: Reader, id: string) {
   return all
 }
 
+type Hiding = {phrases: string | null; fileIds: string[]; reason: string}
+
+/** Phrases must stand in the matter or in one joined to it, and files must be its own. */
+export async function hidingProblems(
+  db: Reader,
+  ability: Ability,
+  id: string,
+  {phrases, fileIds = []}: Partial<Hiding>,
+) {
+  if (phrases === null && fileIds.length === 0) return [problemAt('phrases', 'desk.problem.nothingToHide')]
+  const joined = (await joinedTo(db, ability, id)).filter(({state}) => state === 'joined')
+  const texts: string[] = []
+  for (const each of [id, ...idsOf(joined)]) {
+    const {title, what, spot} = await matters.require(db, ability, each, 'settle')
+    const written = (await writtenAbout(db, each)).flatMap((row) => row.texts.map(([, text]) => text))
+    texts.push(title, what, spot ?? '', ...written)
+  }
+  const ownIds = idsOf(await filesIn(db, id))
+  return [
+    ...(fileIds.every((each) => ownIds.includes(each)) ? [] : [problemAt('fileIds', 'form.choiceUnknown')]),
+    ...phraseProblems(linesOf(phrases), texts).slice(0, 1),
+  ]
+}
+
 /**
  * Replaces phrases for good in a matter, the letters joined to it and what was written about them, and removes files. The trail says who
  * did it and why, never what stood there. @throws Refusal forbidden; invalid
  */
-export async function hideInMatter(tx: Tx, id: string, body: State['body']): Promise<void> {
+export async function hideInMatter(tx: Tx, id: string, input: Hiding): Promise<void> {
   const main = await matters.lockForUpdate(tx, id, 'settle', null)
   const all = [{matter: main, own: await writtenAbout(tx.db, id)}]
   for (const joined of await joinedTo(tx.db, tx.ability, id))
@@ -40,28 +63,14 @@ export async function hideInMatter(tx: Tx, id: string, body: State['body']): Pro
         matter: await matters.lockForUpdate(tx, joined.id, 'settle', null),
         own: await writtenAbout(tx.db, joined.id),
       })
-  const texts = all.flatMap(({matter, own}) => [
-    matter.title,
-    matter.what,
-    matter.spot ?? '',
-    ...own.flatMap(({texts}) => texts.map(([, text]) => text)),
-  ])
-  const input = z.object({
-    phrases: optionalText(longestPhrases),
-    fileIds: choices((await filesIn(tx.db, id)).map((file) => file.id)),
-    reason: requiredText(500),
-  })
-  const between = ({phrases, fileIds}: Partial<z.output<typeof input>>) =>
-    phrases === null && fileIds?.length === 0
-      ? [problemAt('phrases', 'desk.problem.nothingToHide')]
-      : phraseProblems(linesOf(phrases), texts)
-  const values = readForm(withCrossChecks(input, between), body)
-  const hide = hiderOf(linesOf(values.phrases))
-  const reason = hide(values.reason)
+  const problems = await hidingProblems(tx.db, tx.ability, id, input)
+  if (problems.length > 0) throw invalid(problems)
+  const hide = hiderOf(linesOf(input.phrases))
+  const reason = hide(input.reason)
   // first, while it can still be seen that a letter which awaits its signature changes
   await hideInLinks(tx, id, hide)
   for (const {matter, own} of all) await hideIn(tx, matter, own, hide, reason)
-  for (const fileId of new Set(values.fileIds)) await removeFile(tx, fileId, reason)
+  for (const fileId of new Set(input.fileIds)) await removeFile(tx, fileId, reason)
 }
 
 async function hideIn(tx: Tx, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {

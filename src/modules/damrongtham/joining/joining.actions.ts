@@ -1,12 +1,8 @@
-// Many letters, one matter: the others are joined to it and have no course of their own. A matter that is joined has
-// none joined to it, so there are neither chains nor circles.
-import {z} from 'zod'
 import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {cleanText} from '#thai'
-import type {State} from '#web'
-import {problemAt, readForm, requiredText} from '#web/fields'
+import {problemAt} from '#web/fields'
 import {addBars} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {disputeIds} from '../consumer/consumer.store.ts'
@@ -19,7 +15,8 @@ import {lapseResultsOf} from '../telling/telling.actions.ts'
 import {resultOf} from '../telling/telling.store.ts'
 import {joinedTo, knownAs} from './joining.store.ts'
 
-type Body = State['body']
+/** `numbers`: those of further matters, as they were typed. */
+type Chosen = {ids: string[]; numbers?: string}
 
 export const mostJoined = 200
 
@@ -31,13 +28,9 @@ export const takesOthers = async (db: Reader, matter: MatterTable): Promise<bool
   isOpen(matter) && (await resultOf(db, matter.id)) === undefined
 
 /** The matters that were ticked or typed. @throws Refusal invalid */
-async function chosenIn({db, ability}: Tx, main: MatterTable, body: Body): Promise<string[]> {
-  const ticked = [body.ids ?? []].flat()
-  const typed = cleanText(
-    String(body.numbers ?? '')
-      .replace(/\s*\/\s*/g, '/')
-      .replace(/[\s,;]+/g, ' '),
-  )
+async function chosenIn({db, ability}: Tx, main: MatterTable, chosen: Chosen): Promise<string[]> {
+  const ticked = chosen.ids
+  const typed = cleanText((chosen.numbers ?? '').replace(/\s*\/\s*/g, '/').replace(/[\s,;]+/g, ' '))
     .split(' ')
     .filter(Boolean)
   if (ticked.length + typed.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
@@ -49,7 +42,7 @@ async function chosenIn({db, ability}: Tx, main: MatterTable, body: Body): Promi
   const fresh = all.filter(({id}) => id !== main.id && !there.has(id))
   const isFound = (number: ReturnType<typeof readNumber>) =>
     number && byNumber.some((row) => matterNumber(row) === matterNumber(number))
-  const said = (key: string, wrong: string[]): Problem[] =>
+  const problemsOf = (key: string, wrong: string[]): Problem[] =>
     wrong.length > 0 ? [problemAt('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})] : []
   // a dispute has clocks of its own, which would stop unseen
   const disputes = new Set(
@@ -61,12 +54,12 @@ async function chosenIn({db, ability}: Tx, main: MatterTable, body: Body): Promi
     ).map(({id}) => id),
   )
   const problems = [
-    ...said(
+    ...problemsOf(
       'noSuchNumber',
       typed.filter((text) => !isFound(readNumber(text))),
     ),
-    ...said('notJoinable', fresh.filter((row) => !mayBeJoined(row)).map(matterNumber)),
-    ...said('hasDispute', fresh.filter((row) => mayBeJoined(row) && disputes.has(row.id)).map(matterNumber)),
+    ...problemsOf('notJoinable', fresh.filter((row) => !mayBeJoined(row)).map(matterNumber)),
+    ...problemsOf('hasDispute', fresh.filter((row) => mayBeJoined(row) && disputes.has(row.id)).map(matterNumber)),
   ]
   if (problems.length > 0) throw invalid(problems)
   if (fresh.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
@@ -74,12 +67,12 @@ async function chosenIn({db, ability}: Tx, main: MatterTable, body: Body): Promi
 }
 
 /** Joins all or none. @throws Refusal forbidden; invalid; conflict */
-export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, body: Body) {
+export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, chosen: Chosen) {
   await lockProvince(tx.db, unitId)
   const main = await matters.lockForUpdate(tx, id, 'edit', null)
   if (main.state === 'joined') throw conflict('desk.problem.isJoined')
   if (!(await takesOthers(tx.db, main))) throw conflict('desk.problem.hasEnded')
-  const ids = await chosenIn(tx, main, body)
+  const ids = await chosenIn(tx, main, chosen)
   let {urgent} = main
   for (const each of ids) {
     const other = await matters.lockForUpdate(tx, each, 'edit', null)
@@ -95,10 +88,9 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
 }
 
 /** @throws Refusal forbidden; invalid; conflict */
-export async function partMatter(tx: Tx, id: string, body: Body): Promise<void> {
+export async function partMatter(tx: Tx, id: string, reason: string): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
-  const {reason} = readForm(z.object({reason: requiredText(500)}), body)
   await standAlone(tx, matter, {reason})
 }
 

@@ -1,11 +1,10 @@
 // What people can enter on a link: who, when, and with which fields.
-import {z} from 'zod'
+
 import {type Ability, can} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {optionalText, optionalThaiDate} from '#web/fields'
 import type {MatterTable} from '../matter/tables.ts'
-import {bodyInput} from './letter.ts'
+import type {Entered} from './link.fields.ts'
 import {isLive, isWithAgency, linkSubject, mayBeNamed, namesInformant} from './link.ts'
 import type {ActName, LinkTable} from './tables.ts'
 
@@ -49,16 +48,6 @@ export const mayEnter = (ability: Ability, {by}: Act, link: LinkTable): boolean 
 
 export const isOnPaper = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
   by === 'answer' && can(ability, 'edit', linkSubject, link)
-
-export const mostEntered = 8000
-
-export const entryInput = z.object({
-  ...bodyInput,
-  onDay: optionalThaiDate(),
-  dueOn: optionalThaiDate(),
-  words: optionalText(mostEntered),
-})
-export type Entered = z.output<typeof entryInput>
 
 export function entryProblems(
   name: ActName,

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type Tx} from '#core'
+import {assertUnchanged, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, type Problem, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {renewAbilities} from '#services/accounts'
@@ -11,7 +11,8 @@ import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {linkClock} from './clock.ts'
 import {followAgencies} from './follow.ts'
-import {agenciesOf, bodyOf, headOf, isExempt, type Letter} from './letter.ts'
+import {agenciesOf, bodyOf, headOf, isExempt} from './letter.ts'
+import type {Letter} from './link.fields.ts'
 import {links, linksOf, nextNumber, originOf} from './link.store.ts'
 import {isDraft, isLive, isSameBody, isSendable, linkPaper, linkSubject, mayBeNamed} from './link.ts'
 import {enter, lockLink, restand} from './lock.ts'
@@ -22,7 +23,7 @@ type Place = {origin: MatterTable; others: LinkTable[]}
 
 /** What is wrong with a letter beside what its schema finds, and the body that it goes to. */
 export async function examine(
-  {db, today}: Pick<Tx, 'db' | 'today'>,
+  {db, today}: {db: Reader; today: Day},
   {keys}: Pick<Deps, 'keys'>,
   {origin, others}: Place,
   input: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,

@@ -1,31 +1,11 @@
 // What the officer writes in a letter, and to whom it can go.
-import {z} from 'zod'
+
 import type {Deps, Reader} from '#core'
 import type {Problem} from '#lib'
 import {directoryOn} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import type {Day} from '#thai'
-import type {FieldDefinition} from '#web'
-import {choice, flag, optionalText, requiredText} from '#web/fields'
-
-export const soFars = ['not-yet', 'told', 'advised'] as const
-export const maxTextLength = 20_000
-
-export const bodyInput = {agencyId: optionalText(26), outside: optionalText(200)}
-
-export const letterInput = z.object({
-  ...bodyInput,
-  addressee: optionalText(240),
-  asked: flag(),
-  title: requiredText(240),
-  what: requiredText(maxTextLength),
-  spot: optionalText(500),
-  /** A part of a petitioner's name in the text means somebody else, or is an everyday word. */
-  namesake: flag().optional(),
-  soFar: choice(soFars),
-  needed: optionalText(2000),
-})
-export type Letter = z.output<typeof letterInput>
+import type {Letter} from './link.fields.ts'
 
 export const agencyKinds = ['provincial-office', 'agency', 'district-office']
 
@@ -44,16 +24,6 @@ export async function headOf(deps: Deps, db: Reader, agencyId: string): Promise<
   const district = /^ที่(?:ทำการปกครอง|ว่าการ)(อำเภอ.+)$/.exec(names.unit)?.[1]
   return district ? `นาย${district}` : postOf('unit-head', names)
 }
-
-export const bodyFields = (agencies: readonly Agency[], keyPrefix: string): FieldDefinition[] => [
-  {
-    name: 'agencyId',
-    kind: 'select',
-    label: `${keyPrefix}.agencyId`,
-    options: agencies.map(({id, name}) => ({value: id, label: name})),
-  },
-  {name: 'outside', kind: 'text', label: 'link.form.outside', help: 'link.form.outsideHelp', max: 200, optional: true},
-]
 
 /** The chosen agency, or the body that was named; a name that stands in the register is that agency. */
 export function bodyOf(agencies: readonly Agency[], {agencyId, outside}: Pick<Letter, 'agencyId' | 'outside'>) {

@@ -18,5 +18,3 @@ export const linkCrumbs = ({id, letter}: LinkTable, t: Translate) => [
   {label: t('link.many'), href: linksPath},
   {label: letter ?? t('link.draft'), href: linkPath(id)},
 ]
-
-export const versionOf = (ctx: Ctx): number => Number(ctx.state.body.version)

@@ -1,7 +1,8 @@
+import {z} from 'zod'
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {cleanText, fiscalYearOf} from '#thai'
-import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
 import {entryPath} from '../entry/entry.ts'
 import {listsOn} from '../lists.ts'
@@ -14,9 +15,12 @@ import {parseQuery} from './list.ts'
 export function listRoutes(router: Routes, deps: Deps): void {
   router.get(mattersPath, (ctx) => showList(ctx as Ctx, deps, null))
   // by POST, so that no name stands in an address
-  router.post(mattersPath, (ctx) =>
-    showList(ctx as Ctx, deps, cleanText(String(ctx.state.body.person ?? '')).slice(0, 240)),
-  )
+  formGroup(router, deps, {messages: 'desk'})('search', {
+    postTo: mattersPath,
+    fields: {person: field.hidden(z.unknown().transform((typed) => cleanText(String(typed ?? '')).slice(0, 240)))},
+    handle: async (_, {person}) => person,
+    respond: (person, _, ctx) => showList(ctx, deps, person),
+  })
 }
 
 const mostOfPerson = 200

@@ -1,8 +1,8 @@
 import {type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, changing} from '#web'
+import type {Ctx} from '#web'
 import {matters} from './matter.store.ts'
-import {matterPath, matterSubject} from './matter.ts'
+import {matterSubject} from './matter.ts'
 import type {MatterTable} from './tables.ts'
 
 /** The matter of the address. @throws Refusal not-found; forbidden */
@@ -13,6 +13,3 @@ export async function openMatter(ctx: Ctx, {db}: Deps, action: Action<'Matter'> 
   if (!can(ability, action, matterSubject, matter)) throw forbidden()
   return matter
 }
-
-/** The `submit` of forms that change the matter of their address and lead back to it. */
-export const changeMatter = changing(openMatter, matterPath)

@@ -1,27 +1,23 @@
-import {type Action, can, type Deps, type Tx, transact} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {filesFor} from '#services/files'
 import {readSetting} from '#services/settings'
-import {addDays, formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  changing,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {pictureFields} from '../field/pictures.ts'
+import {addDays} from '#thai'
+import {type Ctx, field, formGroup, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {below, hasWrongField, matterForms, titled} from '../desk/matter-form.ts'
+import {pictureProblems, pictureWidgets} from '../field/pictures.ts'
 import {listsOn} from '../lists.ts'
-import {placeOf} from '../matter/matter.page.ts'
-import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
 import * as act from './outing.actions.ts'
+import {
+  cancellationFields,
+  placeField,
+  planFields,
+  postponementFields,
+  resultFields,
+  servedRows,
+} from './outing.fields.ts'
 import {outingCrumbs, outingName} from './outing.page.ts'
 import {outings, outingsBetween, takenAt} from './outing.store.ts'
 import {mobilePath, type OutingTable, outingPath, outingSubject, servedIn, serviceField, servicesFor} from './outing.ts'
@@ -41,122 +37,101 @@ async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   return unitId
 }
 
-type Shown = {fields: FieldDefinition[]; values: Record<string, string>}
-type Form = {
-  shown(outing: OutingTable, ctx: Ctx, deps: Deps): Promise<Shown>
-  act(tx: Tx, id: string, sent: Ctx['state']): Promise<void>
-}
-
-const worded = (name: keyof typeof act.longest) => ({name, label: `outing.field.${name}`, max: act.longest[name]})
-const onDay: FieldDefinition = {name: 'onDay', kind: 'date', label: 'outing.field.onDay'}
-const why: FieldDefinition = {...worded('why'), kind: 'textarea', rows: 3}
-
-async function planShown(outing: OutingTable | null, _: Ctx, {db, clock}: Deps): Promise<Shown> {
-  const options = act.placesFor(await listsOn(db, clock.today()), outing).map((value) => {
-    const [district = null, subdistrict = null] = value.split(' ')
-    return {value, label: placeOf({district, subdistrict, spot: null})}
-  })
-  const fields: FieldDefinition[] = [
-    onDay,
-    {name: 'place', kind: 'select', label: 'outing.field.subdistrict', options},
-    {...worded('villages'), kind: 'text', help: 'outing.help.villages'},
-    {...worded('officers'), kind: 'textarea', help: 'outing.help.officers'},
-  ]
-  if (!outing) return {fields, values: {}}
-  const {villages, officers, district, subdistrict} = outing
-  const day = formatDay(outing.onDay, 'th', 'numeric')
-  return {fields, values: {onDay: day, place: `${district} ${subdistrict}`, villages, officers}}
-}
-
-async function reportShown(outing: OutingTable, ctx: Ctx, deps: Deps): Promise<Shown> {
-  const today = deps.clock.today()
-  if (ctx.method === 'GET') act.assertReportable(outing, today)
-  const services = servicesFor(await readSetting(deps.db, 'centre.services', today), outing)
-  const count = {kind: 'number', label: 'outing.count', optional: true} as const
-  const counted = servedIn(outing).map(([service, people]) => [serviceField(service), String(people)])
-  return {
-    fields: [
-      {name: 'people', kind: 'number', label: 'outing.field.people', help: 'outing.help.people'},
-      ...services.map((service) => ({...count, name: serviceField(service), values: {service}})),
-      {...worded('remarks'), kind: 'textarea', help: 'outing.help.remarks', optional: true},
-      ...pictureFields(await filesFor(deps, outingSubject, outing.id, translatorFor(ctx))),
-    ],
-    values: {...Object.fromEntries(counted), people: String(outing.people ?? ''), remarks: outing.remarks ?? ''},
-  }
-}
-
-const only = (fields: FieldDefinition[]) => async () => ({fields, values: {}})
-
-const forms: Record<string, Form> = {
-  edit: {shown: planShown, act: (tx, id, {body}) => act.correctOuting(tx, id, body)},
-  postponement: {shown: only([onDay, why]), act: (tx, id, {body}) => act.postponeOuting(tx, id, body)},
-  cancellation: {shown: only([why]), act: (tx, id, {body}) => act.cancelOuting(tx, id, body)},
-  result: {shown: reportShown, act: act.reportOuting},
-}
-
-const changeOuting = changing(openOuting, outingPath, 'outing.said.')
-
 export function outingFormRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const {db, clock} = deps
+  const group = {messages: 'outing', flashOf: (name: string) => `outing.said.${name}`}
+  const places = async (own?: OutingTable) => ({place: placeField((await listsOn(db, clock.today())).places, own)})
+  formGroup(router, deps, {...group, above: (_, t) => [{label: t('outing.many'), href: mobilePath}]})('new', {
     path: outingPath('new'),
-    show: (ctx, formState) => showPlanning(ctx, deps, formState),
-    submit: async (ctx) => {
-      const unitId = await ownProvince(ctx, deps)
-      const plan = async (tx: Tx) => outingPath(await act.planOuting(tx, unitId, ctx.state.body))
-      return {location: await transact(deps, callerOf(ctx), plan), flash: {key: 'outing.said.new'}, created: true}
-    },
+    load: (ctx) => ownProvince(ctx, deps),
+    fields: planFields,
+    adapt: () => places(),
+    page: (_, t) => ({...titled('outing.way.new', t), lead: t('outing.planLead')}),
+    check: ({onDay}) => act.dayProblems(onDay, clock.today()),
+    run: act.planOuting,
+    redirect: outingPath,
+    created: true,
   })
-  for (const [name, form] of Object.entries(forms))
-    formRoute(router, {
-      path: `${outingPath(':id')}/${name}`,
-      async show(ctx, formState) {
-        const outing = await openOuting(ctx, deps)
-        const t = translatorFor(ctx)
-        const {fields, values} = await form.shown(outing, ctx, deps)
-        const title = t(`outing.way.${name}`)
-        const back = outingPath(outing.id)
-        const {version} = outing
-        const above = [...outingCrumbs(outing, t), {label: outing.villages, href: back}]
-        const lead = outingName(outing, ctx.state.lang)
-        const at = {title, above, lead, verb: title, action: `${back}/${name}`, back, version}
-        show(ctx, deps, 'form', formPage(at, fields, formState, t, values), formState.status)
-      },
-      submit: (ctx) => changeOuting(ctx, deps, name, (tx, id) => form.act(tx, id, ctx.state)),
-    })
-  formRoute(router, {
-    path: `${matterPath(':id')}/outing`,
-    show: (ctx, formState) => showTie(ctx, deps, formState),
-    submit: (ctx) => changeMatter(ctx, deps, 'outing.said.tie', (tx, id) => act.retie(tx, id, ctx.state.body)),
-  })
-}
 
-async function showPlanning(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  await ownProvince(ctx, deps)
-  const t = translatorFor(ctx)
-  const title = t('outing.way.new')
-  const above = [{label: t('outing.many'), href: mobilePath}]
-  const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingPath('new'), back: mobilePath}
-  show(ctx, deps, 'form', formPage(at, (await planShown(null, ctx, deps)).fields, formState, t), formState.status)
+  const form = formGroup(router, deps, {
+    ...group,
+    load: (ctx) => openOuting(ctx, deps),
+    above: (outing, t) => [...outingCrumbs(outing, t), {label: outing.villages, href: outingPath(outing.id)}],
+  })
+  const at = (name: string) => ({
+    path: `${outingPath(':id')}/${name}`,
+    version: ({version}: OutingTable) => version,
+    page: (outing: OutingTable, t: Translate, {state}: Ctx) => ({
+      ...titled(`outing.way.${name}`, t),
+      lead: outingName(outing, state.lang),
+    }),
+  })
+  form('edit', {
+    ...at('edit'),
+    fields: planFields,
+    adapt: places,
+    values: (outing) => ({...outing, place: `${outing.district} ${outing.subdistrict}`}),
+    check: ({onDay}, outing) => act.dayProblems(onDay, clock.today(), outing),
+    run: (tx, {id}, input, {version}) => act.correctOuting(tx, id, input, version),
+  })
+  form('postponement', {
+    ...at('postponement'),
+    fields: postponementFields,
+    check: (input, outing) =>
+      hasWrongField(input) ? act.postponementProblems(input.onDay, clock.today(), outing) : [],
+    run: (tx, {id}, input, {version}) => act.postponeOuting(tx, id, {...input, version}),
+  })
+  form('cancellation', {
+    ...at('cancellation'),
+    fields: cancellationFields,
+    run: (tx, {id}, input, {version}) => act.cancelOuting(tx, id, {...input, version}),
+  })
+  form('result', {
+    ...at('result'),
+    requireOpen: (outing) => act.assertReportable(outing, clock.today()),
+    fields: resultFields,
+    adapt: async (outing) => ({
+      served: servedRows(servicesFor(await readSetting(db, 'centre.services', clock.today()), outing)),
+    }),
+    widgets: async ({id}, t) => pictureWidgets(await filesFor(deps, outingSubject, id, t)),
+    values: (outing) => ({
+      ...outing,
+      ...Object.fromEntries(servedIn(outing).map(([service, people]) => [serviceField(service), people])),
+    }),
+    check: async ({people = Infinity, served = [], ...input}) => [
+      ...served
+        .filter(({count}) => (count ?? 0) > people)
+        .map(({key}) => problemAt(`served-${key}`, 'outing.problem.moreThanAll', {people})),
+      ...(await pictureProblems(deps, input)),
+    ],
+    run: (tx, {id}, input, {version}) => act.reportOuting(tx, id, {...input, version}),
+  })
+
+  matterForms(
+    router,
+    deps,
+    'outing',
+  )('outing', {
+    path: below(':id', 'outing'),
+    fields: {mobile: field.reference({label: 'outing.takenAt', blank: 'outing.atNone', optional: true})},
+    async widgets({id, receivedOn}, _, {state}) {
+      const own = await takenAt(db, id)
+      const near = await outingsBetween(
+        db,
+        state.caller.ability,
+        addDays(receivedOn, -daysAround),
+        addDays(receivedOn, daysAround),
+      )
+      const offered = [...(own ? [{...own, id: own.outingId}] : []), ...near.filter((it) => it.id !== own?.outingId)]
+      return {
+        mobile: {optional: false, options: offered.map((it) => ({value: it.id, label: outingName(it, state.lang)}))},
+      }
+    },
+    values: async ({id}) => ({mobile: (await takenAt(db, id))?.outingId}),
+    page: ({title}, t) => ({...titled('outing.way.tie', t), lead: title}),
+    run: (tx, {id}, {mobile}) => act.retie(tx, id, mobile),
+    flash: 'outing.said.tie',
+  })
 }
 
 const daysAround = 90
-
-async function showTie(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {id, receivedOn, ...matter} = await openMatter(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  const from = addDays(receivedOn, -daysAround)
-  const to = addDays(receivedOn, daysAround)
-  const there = await takenAt(deps.db, id)
-  const near = await outingsBetween(deps.db, ctx.state.caller.ability, from, to)
-  const offered = [
-    ...(there ? [{...there, id: there.outingId}] : []),
-    ...near.filter((it) => it.id !== there?.outingId),
-  ]
-  const options = offered.map((outing) => ({value: outing.id, label: outingName(outing, ctx.state.lang)}))
-  const field = {name: 'mobile', kind: 'select', label: 'outing.takenAt', blank: 'outing.atNone', options} as const
-  const title = t('outing.way.tie')
-  const above = matterCrumbs({...matter, id}, t)
-  const back = matterPath(id)
-  const at = {title, above, lead: matter.title, verb: title, action: `${back}/outing`, back}
-  show(ctx, deps, 'form', formPage(at, [field], formState, t, {mobile: there?.outingId ?? ''}), formState.status)
-}

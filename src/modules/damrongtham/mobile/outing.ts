@@ -49,8 +49,8 @@ export const servicesFor = (listed: readonly string[], outing: OutingTable): str
 ]
 
 /** Not by its place in the list, which may change while the form is open. */
-export const serviceField = (service: string): string =>
-  `served-${createHash('sha256').update(service).digest('hex').slice(0, 8)}`
+export const serviceKey = (service: string): string => createHash('sha256').update(service).digest('hex').slice(0, 8)
+export const serviceField = (service: string): string => `served-${serviceKey(service)}`
 
 export function servedInAll(outings: readonly Pick<OutingTable, 'served'>[]): Served {
   const sums = new Map<string, number>()

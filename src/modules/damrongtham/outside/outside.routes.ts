@@ -1,29 +1,15 @@
-import {z} from 'zod'
-import {type Deps, transact, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {conflict, idPattern, idsOf, invalidField, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {mostDirect, takeSheet} from '#services/exports'
-import {receiveTable, tableField} from '#services/imports'
+import {receiveTable, tableUpload} from '#services/imports'
 import {readSetting} from '#services/settings'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  queryOf,
-  type Routes,
-  sendWorkbook,
-  show,
-  translatorFor,
-} from '#web'
-import {flag, readForm} from '#web/fields'
+import {type Ctx, done, field, formGroup, queryOf, type Routes, type State, sendWorkbook, translatorFor} from '#web'
+import {problemAt, wholeNumber} from '#web/fields'
 import {barredAmong} from '../concern/concern.store.ts'
+import {matterForms, tickedIds} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
+import {openMatter} from '../matter/opened.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {withoutUnknown} from '../petitioner/naming.ts'
 import {petitionersOf} from '../petitioner/petitioner.store.ts'
@@ -31,12 +17,12 @@ import {chooseColumns, keepNumbers} from './outside.actions.ts'
 import {cellsOf, numberField, outsideCrumbs, pageSize, waitingPage} from './outside.page.ts'
 import {countWaiting, headingsIn, layoutOf, listWaiting, numberIn} from './outside.store.ts'
 import {
-  layoutInput,
   longestReference,
   numberPath,
   outsidePath,
   referenceField,
   requireEditableProvince,
+  type SheetField,
   sheetFields,
   systemPath,
   usualHeadings,
@@ -44,20 +30,114 @@ import {
 import {mostRows} from './outside-form.ts'
 
 export function outsideRoutes(router: Routes, deps: Deps): void {
-  const form = (path: string, showIt: typeof showList, submit: typeof submitTicks) =>
-    formRoute(router, {
-      path,
-      show: (ctx, formState) => showIt(ctx, deps, formState),
-      submit: (ctx) => submit(ctx, deps),
-    })
-  form(outsidePath, showList, submitTicks)
-  form(`${outsidePath}/columns`, showColumns, submitColumns)
-  form(`${outsidePath}/import`, showImport, async (ctx) =>
-    receiveTable(ctx, deps, 'outside', {system: (await readRequest(ctx, deps)).system}),
-  )
-  form(numberPath(':id'), showNumber, submitNumber)
+  const {db} = deps
+  const form = formGroup(router, deps, {
+    messages: 'outside',
+    keyOf: (name) => `outside.${name}`,
+    load: (ctx) => readRequest(ctx, deps),
+    above: ({system}, t) => outsideCrumbs(system, t),
+  })
+  form('ticks', {
+    path: outsidePath,
+    fields: {keyed: field.hidden(tickedIds('').schema), numbers: numberRows([])},
+    adapt: (_, {state}) => ({numbers: numberRows(changedNumbers(state.body))}),
+    view: 'damrongtham/outside/list',
+    async model({outside, ...names}, {state}, ctx) {
+      const {ability} = ctx.state.caller
+      const t = translatorFor(ctx)
+      const after = idPattern.exec(queryOf(ctx).after ?? '')?.[0] ?? null
+      const [rows, total] = await Promise.all([
+        listWaiting(db, ability, outside, after, pageSize + 1),
+        countWaiting(db, ability, outside),
+      ])
+      return {...waitingPage({...names, rows, total, after}, state, t), tabs: centreTabs(ability, outsidePath, t)}
+    },
+    async run(tx, {outside}, {keyed, numbers}) {
+      // a tick is the id of a matter with the version that was shown
+      const ticks = keyed.filter((tick) => /^\w{26}\.\d{1,9}$/.test(tick))
+      const seen = new Map(ticks.map((tick) => [tick.slice(0, 26), Number(tick.slice(27))]))
+      const typed = new Map(numbers.map(({key, number}) => [key, number]))
+      const ids = [...new Set([...seen.keys(), ...typed.keys()])]
+      if (ids.length === 0 || ids.length > pageSize)
+        throw invalidField('keyed', 'outside.problem.tick', {most: pageSize})
+      const all = ids.map((id) => ({id, seen: seen.get(id) ?? null, field: numberField(id), reference: typed.get(id)}))
+      await keepNumbers(tx, outside, all)
+      return ids.length
+    },
+    flash: (count) => ({key: 'outside.said', values: {count}}),
+  })
+  form('layout', {
+    path: `${outsidePath}/columns`,
+    fields: headingFields,
+    values: async ({outside}) => headingsIn(await layoutOf(db, outside)) ?? usualHeadings(translator('th')),
+    version: async ({outside}) => (await layoutOf(db, outside))?.version ?? 0,
+    lead: ({system}) => ({system}),
+    page: ({system}, t) => ({verb: t('outside.save'), action: systemPath(system, '/columns')}),
+    check: (input) => [
+      ...(input.ours === null && input.reference === null ? [problemAt('ours', 'outside.problem.noNumberColumn')] : []),
+      ...sheetFields
+        .filter((name, at) => input[name] && sheetFields.slice(0, at).some((other) => input[other] === input[name]))
+        .map((name) => problemAt(name, 'outside.problem.sameHeading')),
+    ],
+    run: (tx, {outside}, headings, {version}) => chooseColumns(tx, outside, headings, version),
+  })
+  form('import', {
+    path: `${outsidePath}/import`,
+    fields: {file: tableUpload('outside.import.file', mostRows)},
+    lead: ({system}) => ({system}),
+    page: ({system}) => ({action: systemPath(system, '/import')}),
+    handle: ({system}, _, {ctx}) => receiveTable(ctx, deps, 'outside', {system}),
+    respond: ({location, flash, created}, _, ctx) => done(ctx, location, flash, created),
+  })
+  matterForms(
+    router,
+    deps,
+    'outside',
+  )('outside', {
+    path: numberPath(':id'),
+    async load(ctx) {
+      const matter = await openMatter(ctx, deps, 'edit')
+      const {system, outside} = await readRequest(ctx, deps)
+      return {...matter, system, outside, stored: await numberIn(db, matter.id, system)}
+    },
+    fields: {
+      seen: field.hidden(wholeNumber(0, Number.MAX_SAFE_INTEGER).catch(0)),
+      reference: field.custom(
+        {kind: 'text', label: 'outside.column.reference', optional: true, max: longestReference},
+        referenceField,
+      ),
+      keyed: field.checkbox({label: 'outside.isKeyed'}),
+    },
+    widgets: ({system}) => ({keyed: {values: {system}}}),
+    values: ({version, stored}) => ({seen: version, reference: stored?.reference}),
+    version: ({stored}) => stored?.version ?? 0,
+    page: ({id, system}, t) => ({
+      title: t('outside.one', {system}),
+      lead: t('outside.numberLead', {system}),
+      verb: t('outside.save'),
+      action: `${numberPath(id)}?system=${encodeURIComponent(system)}`,
+    }),
+    run: (tx, {id, outside}, {reference, keyed, seen}, {version}) =>
+      keepNumbers(tx, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was: version}]),
+    flash: 'outside.saidOne',
+  })
   router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, deps))
 }
+
+const headingField = (name: string) => field.text(60, {label: `outside.column.${name}`, optional: true})
+const headingFields = Object.fromEntries(sheetFields.map((name) => [name, headingField(name)])) as Record<
+  SheetField,
+  ReturnType<typeof headingField>
+>
+
+const numberRows = (keys: string[]) =>
+  field.rows({keys, fieldsOf: () => ({number: field.hidden(referenceField)}), nameOf: (_, id) => numberField(id)})
+
+/** Only numbers that he changed are written. */
+const changedNumbers = (body: State['body']) =>
+  Object.keys(body)
+    .flatMap((name) => /^number-(\w{26})$/.exec(name)?.[1] ?? [])
+    .filter((id) => body[numberField(id)] !== (body[`was-${id}`] ?? ''))
 
 /** The system of the address, or the first. @throws Refusal not-found */
 async function readRequest(ctx: Ctx, {db, clock}: Deps) {
@@ -68,135 +148,12 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   return {system, systems, outside: {unitId, systemName: system}}
 }
 
-async function showList(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {outside, ...names} = await readRequest(ctx, deps)
-  const {ability} = ctx.state.caller
-  const after = idPattern.exec(queryOf(ctx).after ?? '')?.[0] ?? null
-  const [rows, total] = await Promise.all([
-    listWaiting(deps.db, ability, outside, after, pageSize + 1),
-    countWaiting(deps.db, ability, outside),
-  ])
-  const page = waitingPage({...names, rows, total, after}, formState, translatorFor(ctx))
-  const tabs = centreTabs(ability, outsidePath, translatorFor(ctx))
-  show(ctx, deps, 'damrongtham/outside/list', {...page, tabs}, formState.status)
-}
-
-/** A tick is the id of a matter with the version that was shown. Only numbers that he changed are written. */
-async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {system, outside} = await readRequest(ctx, deps)
-  const {body} = ctx.state
-  const ticks = [body.keyed ?? []].flat().flatMap((tick) => /^\w{26}\.\d{1,9}$/.exec(String(tick))?.[0] ?? [])
-  const seen = new Map(ticks.map((tick) => [tick.slice(0, 26), Number(tick.slice(27))]))
-  const typed = Object.keys(body)
-    .flatMap((name) => /^number-(\w{26})$/.exec(name)?.[1] ?? [])
-    .filter((id) => body[numberField(id)] !== (body[`was-${id}`] ?? ''))
-  const ids = [...new Set([...seen.keys(), ...typed])]
-  if (ids.length === 0 || ids.length > pageSize) throw invalidField('keyed', 'outside.problem.tick', {most: pageSize})
-  const numbers = readForm(z.object(Object.fromEntries(typed.map((id) => [numberField(id), referenceField]))), body)
-  const all = ids.map((id) => ({
-    id,
-    seen: seen.get(id) ?? null,
-    field: numberField(id),
-    reference: numbers[numberField(id)],
-  }))
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await keepNumbers(tx, outside, all)
-    return systemPath(system)
-  })
-  return {location, flash: {key: 'outside.said', values: {count: ids.length}}}
-}
-
-const version = z.coerce.number().int().min(0).catch(0)
-const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
-
-async function showNumber(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'edit')
-  const {system} = await readRequest(ctx, deps)
-  const t = translatorFor(ctx)
-  const there = await numberIn(deps.db, matter.id, system)
-  const place = {
-    title: t('outside.one', {system}),
-    above: matterCrumbs(matter, t),
-    lead: t('outside.numberLead', {system}),
-    verb: t('outside.save'),
-    action: `${numberPath(matter.id)}?system=${encodeURIComponent(system)}`,
-    back: matterPath(matter.id),
-    version: there?.version ?? 0,
-    hidden: [{name: 'seen', value: String(formState.values?.seen ?? matter.version)}],
-  }
-  const fields: FieldDefinition[] = [
-    {name: 'reference', kind: 'text', label: 'outside.column.reference', optional: true, max: longestReference},
-    {name: 'keyed', kind: 'checkbox', label: 'outside.isKeyed', values: {system}},
-  ]
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {reference: there?.reference ?? ''}), formState.status)
-}
-
-async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
-  await openMatter(ctx, deps, 'edit')
-  const {outside} = await readRequest(ctx, deps)
-  const {reference, keyed, seen, version: was} = readForm(numberInput, ctx.state.body)
-  return changeMatter(ctx, deps, 'outside.saidOne', async (tx, id) => {
-    await keepNumbers(tx, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was}])
-  })
-}
-
-async function showColumns(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {system, outside} = await readRequest(ctx, deps)
-  const t = translatorFor(ctx)
-  const layout = await layoutOf(deps.db, outside)
-  const place = {
-    title: t('outside.layout.title'),
-    above: outsideCrumbs(system, t),
-    lead: t('outside.layout.lead', {system}),
-    verb: t('outside.save'),
-    action: systemPath(system, '/columns'),
-    back: systemPath(system),
-    version: layout?.version ?? 0,
-  }
-  const fields = sheetFields.map(
-    (name): FieldDefinition => ({name, kind: 'text', label: `outside.column.${name}`, optional: true, max: 60}),
-  )
-  const headings = headingsIn(layout) ?? usualHeadings(translator('th'))
-  const values = Object.fromEntries(sheetFields.map((name) => [name, headings[name] ?? '']))
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
-}
-
-async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
-  const {system, outside} = await readRequest(ctx, deps)
-  const {version: was, ...headings} = readForm(layoutInput, ctx.state.body)
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    await chooseColumns(tx, outside, headings, was)
-    return systemPath(system)
-  })
-  return {location, flash: {key: 'outside.layout.said'}}
-}
-
-async function showImport(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {system} = await readRequest(ctx, deps)
-  const t = translatorFor(ctx)
-  const place = {
-    title: t('outside.import.title'),
-    above: outsideCrumbs(system, t),
-    lead: t('outside.import.lead', {system}),
-    verb: t('outside.import.submit'),
-    action: systemPath(system, '/import'),
-    back: systemPath(system),
-  }
-  show(
-    ctx,
-    deps,
-    'form',
-    formPage(place, [tableField('outside.import.file', mostRows)], formState, t),
-    formState.status,
-  )
-}
-
 async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
   const {system, outside} = await readRequest(ctx, deps)
   const {caller} = ctx.state
   const t = translator('th')
   const headings = headingsIn(await layoutOf(deps.db, outside)) ?? usualHeadings(t)
-  const columns = sheetFields.filter((field) => headings[field])
+  const columns = sheetFields.filter((name) => headings[name])
   async function* rows(after: string | null = null): AsyncGenerator<WrittenCell[]> {
     const some = await listWaiting(deps.db, caller.ability, outside, after, mostRows)
     const unknown = await petitionersOf(deps.db, deps.keys, idsOf(some.filter(isUnknown)))
@@ -208,7 +165,7 @@ async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
       const hide = (text: string) =>
         isWithheld ? t('outside.withheld') : withoutUnknown(text, byMatter.get(row.id) ?? [])
       const cells = cellsOf({...row, title: hide(row.title), what: hide(row.what), spot: row.spot && hide(row.spot)}, t)
-      yield columns.map((field) => cells[field])
+      yield columns.map((name) => cells[name])
     }
     if (some.length === mostRows) yield* rows(some.at(-1)?.id)
   }
@@ -216,8 +173,8 @@ async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
   const sheet = {
     name: t('outside.file', {system}),
     sheet: t('centreReport.centre'),
-    headings: columns.map((field) => headings[field] ?? ''),
-    widths: columns.map((field) => (field === 'title' || field === 'what' ? 50 : 20)),
+    headings: columns.map((name) => headings[name] ?? ''),
+    widths: columns.map((name) => (name === 'title' || name === 'what' ? 50 : 20)),
     rows: rows(),
     count: await countWaiting(deps.db, caller.ability, outside),
     told: (count: number) => ({

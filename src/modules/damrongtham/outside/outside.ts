@@ -1,9 +1,7 @@
-// What other systems, such as 1567, know of a matter. Nothing reaches them by itself: people key it there.
-import {z} from 'zod'
 import {type Ability, branches, can, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
-import {optionalNumberText, optionalText} from '#web/fields'
+import {optionalNumberText} from '#web/fields'
 import {deskPath, matterPath, matterSubject} from '../matter/matter.ts'
 
 declare module '#core' {
@@ -85,19 +83,3 @@ export const headingOf = (field: string, t: Translate): string => t(`outside.col
 /** What people wrote may name others, so it goes out only when the office chooses so. */
 export const usualHeadings = (t: Translate) =>
   Object.fromEntries(sheetFields.map((field) => [field, field === 'what' ? null : headingOf(field, t)])) as Headings
-
-export const layoutInput = z
-  .object({
-    ...(Object.fromEntries(sheetFields.map((field) => [field, optionalText(60)])) as Record<
-      SheetField,
-      ReturnType<typeof optionalText>
-    >),
-    version: z.coerce.number().int().catch(0),
-  })
-  .superRefine((input, context) => {
-    const wrong = (field: string, message: string) => context.addIssue({code: 'custom', path: [field], message})
-    if (!input.ours && !input.reference) wrong('ours', 'outside.problem.noNumberColumn')
-    for (const [at, field] of sheetFields.entries())
-      if (input[field] && sheetFields.slice(0, at).some((other) => input[other] === input[field]))
-        wrong(field, 'outside.problem.sameHeading')
-  })

@@ -1,29 +1,15 @@
-import {type Action, can, canSome, type Deps, type Translate, transact} from '#core'
-import {forbidden, notFound} from '#lib'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {formatBaht, inThaiOrder} from '#thai'
-import {
-  actionRoute,
-  type Ctx,
-  callerOf,
-  changing,
-  confirmButton,
-  type FormState,
-  fieldsIn,
-  formPage,
-  formRoute,
-  listPage,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
+import {inThaiOrder} from '#thai'
+import {type Ctx, confirmButton, formGroup, listPage, loadById, type Routes, show, translatorFor} from '#web'
 import {publishManual, reviseManual, withdrawManual} from './manual.actions.ts'
+import {manualFields} from './permission.fields.ts'
 import {feeOf, manualModel, tabsOf, topCrumb} from './permission.page.ts'
 import {currentManuals, editionsOf, manuals} from './permission.store.ts'
 import {listIn, manualPath, manualSubject, manualsPath, publicManualsPath} from './permission.ts'
 import type {ManualTable} from './tables.ts'
 
-const field = fieldsIn('manual')
 const above = (t: Translate) => [topCrumb(t), {label: t('manual.many'), href: manualsPath}]
 const byTitle = (one: ManualTable, other: ManualTable) => inThaiOrder(one.title, other.title)
 const badgeOf = ({state}: ManualTable, t: Translate) => ({
@@ -31,38 +17,56 @@ const badgeOf = ({state}: ManualTable, t: Translate) => ({
   label: t(`manual.state.${state}`),
 })
 
-export async function openManual(
-  ctx: Ctx,
-  {db}: Deps,
-  action: Action<'PermissionManual'> = 'read',
-): Promise<ManualTable> {
-  const {ability} = ctx.state.caller
-  const manual = await manuals.one(db, ability, String(ctx.params.id))
-  if (!manual) throw notFound()
-  if (!can(ability, action, manualSubject, manual)) throw forbidden()
-  return manual
-}
-
 export function manualRoutes(router: Routes, deps: Deps): void {
   router.get(manualsPath, (ctx) => showList(ctx as Ctx, deps))
-  for (const path of [`${manualsPath}/new`, `${manualPath(':id')}/edition`])
-    formRoute(router, {
-      path,
-      show: (ctx, formState) => showForm(ctx, deps, formState),
-      async submit(ctx) {
-        const {id} = ctx.params
-        const {body, caller} = ctx.state
-        if (!canSome(caller.ability, 'edit', manualSubject)) throw notFound()
-        const location = await transact(deps, callerOf(ctx), async (tx) =>
-          manualPath(await (id === undefined ? publishManual(tx, body) : reviseManual(tx, id, body))),
-        )
-        return {location, flash: {key: 'manual.said.published'}, created: true}
-      },
-    })
+  const form = formGroup(router, deps, {
+    messages: 'manual',
+    above: (_, t) => above(t),
+    flashOf: () => 'manual.said.published',
+  })
+  const editable = loadById(deps, manuals, 'edit')
+  function requireKeeper({state}: Ctx): void {
+    if (!canSome(state.caller.ability, 'edit', manualSubject)) throw notFound()
+  }
+  const shared = {
+    fields: manualFields,
+    widgets: async (_: unknown, __: Translate, {state}: Ctx) => ({
+      agency: {suggestions: [...(await directoryFor(deps.db, state.caller.ability)).values()].map(({label}) => label)},
+    }),
+    redirect: manualPath,
+    created: true,
+  } as const
+  const words = (title: string, t: Translate) => ({
+    title: t(title),
+    lead: t('manual.formLead'),
+    verb: t('manual.publish'),
+  })
+  form('new', {
+    path: `${manualsPath}/new`,
+    load: requireKeeper,
+    ...shared,
+    page: (_, t) => words('manual.add', t),
+    run: (tx, _, input) => publishManual(tx, input),
+  })
+  form('edition', {
+    path: `${manualPath(':id')}/edition`,
+    load(ctx) {
+      requireKeeper(ctx)
+      return editable(ctx)
+    },
+    ...shared,
+    values: (old) => ({...old, steps: listIn(old.steps).join('\n'), papers: listIn(old.papers).join('\n')}),
+    page: ({id}, t) => ({...words('manual.revise', t), back: manualPath(id)}),
+    run: (tx, {id}, input) => reviseManual(tx, id, input),
+  })
   router.get(manualPath(':id'), (ctx) => showManual(ctx as Ctx, deps))
-  actionRoute(router, `${manualPath(':id')}/withdrawal`, (ctx) =>
-    changing(openManual, manualPath)(ctx, deps, 'manual.said.withdrawn', withdrawManual),
-  )
+  form('withdrawal', {
+    postTo: `${manualPath(':id')}/withdrawal`,
+    load: editable,
+    run: (tx, {id}) => withdrawManual(tx, id),
+    redirect: (_, {id}) => manualPath(id),
+    flash: 'manual.said.withdrawn',
+  })
 }
 
 /** In the centre's public portal. */
@@ -109,41 +113,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', page)
 }
 
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability} = ctx.state.caller
-  const t = translatorFor(ctx)
-  if (!canSome(ability, 'edit', manualSubject)) throw notFound()
-  const old = ctx.params.id === undefined ? null : await openManual(ctx, deps, 'edit')
-  const agencies = [...(await directoryFor(deps.db, ability)).values()].map(({label}) => label)
-  const fields = [
-    field('title', 'text', {max: 240}),
-    field('agency', 'text', {max: 240, suggestions: agencies}),
-    field('steps', 'textarea', {rows: 5, help: true}),
-    field('papers', 'textarea', {rows: 5, help: true}),
-    field('days', 'number', {help: true}),
-    field('fee', 'money', {help: true}),
-  ]
-  const place = {
-    title: t(old ? 'manual.revise' : 'manual.add'),
-    above: above(t),
-    lead: t('manual.formLead'),
-    verb: t('manual.publish'),
-    action: old ? `${manualPath(old.id)}/edition` : `${manualsPath}/new`,
-    back: old ? manualPath(old.id) : manualsPath,
-  }
-  const values = old && {
-    title: old.title,
-    agency: old.agency,
-    steps: listIn(old.steps).join('\n'),
-    papers: listIn(old.papers).join('\n'),
-    days: String(old.days),
-    fee: formatBaht(old.fee),
-  }
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
-}
-
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
-  const manual = await openManual(ctx, deps)
+  const manual = await loadById(deps, manuals, 'read')(ctx)
   const t = translatorFor(ctx)
   const path = manualPath(manual.id)
   const keeps = can(ctx.state.caller.ability, 'edit', manualSubject, manual)

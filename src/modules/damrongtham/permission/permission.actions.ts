@@ -1,12 +1,12 @@
-import {z} from 'zod'
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, newId, seal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {addDays, fiscalYearOf} from '#thai'
-import {choices, problemAt, readForm, requiredText, withCrossChecks} from '#web/fields'
+import type {State} from '#web'
 import {lawOf} from '../counter/law.ts'
-import {type Body, dayWithin, named, optionalDayWithin, takeStep} from '../counter/step.ts'
+import {named, takeStep} from '../counter/step.ts'
+import type {RequestInput} from './permission.fields.ts'
 import {requestPapers} from './permission.papers.ts'
 import {requestSteps} from './permission.steps.ts'
 import {delaysOf, manualOf, manuals, nextRequestNumber, requests} from './permission.store.ts'
@@ -14,25 +14,11 @@ import {type Case, contactPurpose, listIn} from './permission.ts'
 import type {RequestTable} from './tables.ts'
 
 /** Takes a request, and notes at once that it is complete or what it lacks. @returns its id */
-export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, body: Body): Promise<string> {
+export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, input: RequestInput): Promise<string> {
   const manual = await manuals.lockForUpdate(tx, manualId, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
-  const papers = listIn(manual.papers)
-  const form = z.object({
-    applicant: requiredText(240),
-    contact: requiredText(500),
-    receivedOn: dayWithin(null, tx.today),
-    papers: choices(papers).transform((brought) => papers.filter((paper) => !brought.includes(paper))),
-    supplyBy: optionalDayWithin(null, null),
-  })
-  const checked = withCrossChecks(form, ({papers: gaps, supplyBy, receivedOn}) => {
-    if (!gaps?.length) return []
-    if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
-    return supplyBy && receivedOn && supplyBy < receivedOn
-      ? [problemAt('supplyBy', 'counter.notBefore', {day: receivedOn})]
-      : []
-  })
-  const {applicant, contact, receivedOn, papers: gaps, supplyBy} = readForm(checked, body)
+  const {applicant, contact, receivedOn, supplyBy} = input
+  const gaps = listIn(manual.papers).filter((paper) => !input.papers.includes(paper))
   const id = newId()
   const {unitId} = manual
   const fiscalYear = fiscalYearOf(receivedOn)
@@ -62,7 +48,13 @@ export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Pro
 }
 
 /** @throws Refusal not-found, forbidden, conflict, invalid */
-export async function takeRequestStep(tx: Tx, deps: Deps, id: string, name: string, body: Body): Promise<void> {
+export async function takeRequestStep(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  name: string,
+  body: State['body'],
+): Promise<void> {
   const it = await caseOf(deps, tx.db, await requests.lockForUpdate(tx, id, 'edit', null))
   await takeStep(tx, deps, named(requestSteps, name), {...it, today: tx.today}, it.request.version, body)
 }

@@ -1,79 +1,78 @@
-import {type Action, can, canSome, type Deps, transact} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {can, canSome, type Deps} from '#core'
+import {conflict, idPattern, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  changing,
-  type FormState,
-  formPage,
-  formRoute,
-  listPage,
-  panelsOf,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {named, stepPage, typedDay} from '../counter/step.ts'
+import {type Ctx, formGroup, listPage, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {named, stepForm} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {manualRoutes, openManual} from './manual.routes.ts'
+import {manualRoutes} from './manual.routes.ts'
 import {caseOf, receiveRequest, takeRequestStep} from './permission.actions.ts'
+import {requestFields} from './permission.fields.ts'
 import {requestPage, tabsOf, topCrumb} from './permission.page.ts'
 import {requestPapers} from './permission.papers.ts'
-import {asOptions, field, requestSteps} from './permission.steps.ts'
-import {delaysOf, requests, requestsListed} from './permission.store.ts'
-import {manualPath, manualsPath, requestBadge, requestPath, requestSubject, requestsPath} from './permission.ts'
+import {requestSteps} from './permission.steps.ts'
+import {delaysOf, manuals, requests, requestsListed} from './permission.store.ts'
+import {
+  type Case,
+  listIn,
+  manualPath,
+  manualsPath,
+  requestBadge,
+  requestPath,
+  requestSubject,
+  requestsPath,
+} from './permission.ts'
+import type {ManualTable, RequestTable} from './tables.ts'
 
 const one = requestPath(':id')
 const pageSize = 50
-
-async function openRequest(ctx: Ctx, {db}: Deps, action: Action<'PermissionRequest'> = 'read') {
-  const {ability} = ctx.state.caller
-  const request = await requests.one(db, ability, String(ctx.params.id))
-  if (!request) throw notFound()
-  if (!can(ability, action, requestSubject, request)) throw forbidden()
-  return request
-}
-
-const changeRequest = changing(openRequest, requestPath)
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
   router.get(requestsPath, (ctx) => showList(ctx as Ctx, deps))
   router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
   router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, deps))
-  formRoute(router, {
+  formGroup<ManualTable>(router, deps, {
+    messages: 'permission',
+    keyOf: () => 'permission.receive',
+    above: ({id, title}, t) => [topCrumb(t), {label: title, href: manualPath(id)}],
+  })('receive', {
     path: `${manualPath(':id')}/request`,
-    show: (ctx, formState) => showCounter(ctx, deps, formState),
-    async submit(ctx) {
-      const location = await transact(deps, callerOf(ctx), async (tx) =>
-        requestPath(await receiveRequest(tx, deps, String(ctx.params.id), ctx.state.body)),
-      )
-      return {location, flash: {key: 'permission.receive.said'}, created: true}
+    load: loadById(deps, manuals, 'edit'),
+    requireOpen({state}) {
+      if (state !== 'current') throw conflict('manual.notCurrent')
     },
+    fields: requestFields([], null),
+    adapt: ({papers}) => requestFields(listIn(papers), deps.clock.today()),
+    values: () => ({receivedOn: deps.clock.today()}),
+    lead: ({title}) => ({title}),
+    check({papers, supplyBy, receivedOn}, manual) {
+      if (!papers || listIn(manual.papers).every((paper) => papers.includes(paper))) return []
+      if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
+      return supplyBy && receivedOn && supplyBy < receivedOn
+        ? [problemAt('supplyBy', 'counter.notBefore', {day: receivedOn})]
+        : []
+    },
+    run: (tx, {id}, input) => receiveRequest(tx, deps, id, input),
+    redirect: requestPath,
+    created: true,
   })
-  formRoute(router, {
+  formGroup<RequestTable>(router, deps, {
+    messages: 'permission',
+    above: (request, t) => [topCrumb(t), {label: matterNumber(request), href: requestPath(request.id)}],
+  })('step', {
     path: `${one}/:step`,
-    async show(ctx, formState) {
-      const request = await openRequest(ctx, deps, 'edit')
+    async load(ctx: Ctx) {
+      const request = await loadById(deps, requests, 'edit')(ctx)
       const name = String(ctx.params.step)
-      const t = translatorFor(ctx)
-      const back = requestPath(request.id)
-      const above = [topCrumb(t), {label: matterNumber(request), href: back}]
-      const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
-      const it = await caseOf(deps, deps.db, request)
-      show(ctx, deps, 'form', stepPage(named(requestSteps, name), it, place, formState, t), formState.status)
+      return {...request, name, step: named(requestSteps, name), it: await caseOf(deps, deps.db, request)}
     },
-    submit(ctx) {
-      const name = String(ctx.params.step)
-      return changeRequest(ctx, deps, `permission.step.${name}.said`, (tx, id) =>
-        takeRequestStep(tx, deps, id, name, ctx.state.body),
-      )
-    },
+    ...stepForm<Case>(deps, 'permission'),
+    version: ({version}) => version,
+    run: (tx, {id, name}, _, {ctx}) => takeRequestStep(tx, deps, id, name, ctx.state.body),
   })
 }
 
@@ -120,37 +119,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'list', page)
 }
 
-async function showCounter(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const manual = await openManual(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  if (manual.state !== 'current' && formState.values === null) throw conflict('manual.notCurrent')
-  const back = manualPath(manual.id)
-  const place = {
-    title: t('permission.receive.title'),
-    above: [topCrumb(t), {label: manual.title, href: back}],
-    lead: t('permission.receive.lead', {title: manual.title}),
-    verb: t('permission.receive.submit'),
-    action: `${back}/request`,
-    back,
-  }
-  const fields = [
-    field('applicant', 'text', {max: 240}),
-    field('contact', 'textarea', {max: 500, rows: 2, help: true}),
-    field('receivedOn', 'date'),
-    field('papers', 'checkboxes', {options: asOptions(manual.papers), help: true}),
-    field('supplyBy', 'date', {optional: true, help: true}),
-  ]
-  show(
-    ctx,
-    deps,
-    'form',
-    formPage(place, fields, formState, t, {receivedOn: typedDay(deps.clock.today())}),
-    formState.status,
-  )
-}
-
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const request = await openRequest(ctx, deps)
+  const request = await loadById(deps, requests, 'read')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = request
   if (destroyedOn) {
@@ -169,7 +139,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, destroyedOn} = await openRequest(ctx, deps)
+  const {id, destroyedOn} = await loadById(deps, requests, 'read')(ctx)
   if (destroyedOn) throw notFound()
   const form = named(requestPapers, ctx.params.paper)
   const subjectId =

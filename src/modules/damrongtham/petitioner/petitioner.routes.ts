@@ -1,19 +1,20 @@
 import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, filesFor, sendFile} from '#services/files'
-import {type Ctx, callerOf, type FormState, formRoute, type Routes, show, translatorFor} from '#web'
-import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
-import {petitionerFields} from '../entry/entry.ts'
+import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {below, matterForms, reasonField, titled} from '../desk/matter-form.ts'
+import {contactFields} from '../entry/entry.fields.ts'
+import {identityParts} from '../entry/entry.ts'
 import {showReceipt} from '../entry/receipt.page.ts'
-import {matters} from '../matter/matter.store.ts'
+import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
-import {petitionerSubject} from '../matter/petitioner.ts'
+import {openMatter} from '../matter/opened.ts'
+import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {hasRevealed} from '../telling/telling.store.ts'
 import {
+  contactProblems,
   correctPetitioner,
-  identityParts,
   replaceCode,
   revealedSince,
   revealMinutes,
@@ -21,36 +22,37 @@ import {
 } from './petitioner.actions.ts'
 
 export function petitionerRoutes(router: Routes, deps: Deps): void {
-  /** A form with a reason, whose answer is shown once: sent again, it leads to the matter. */
-  function shownOnce<T>(
-    name: string,
-    act: (...args: Parameters<typeof replaceCode>) => Promise<T>,
-    answer: (ctx: Ctx, deps: Deps, matter: MatterTable, result: T) => unknown,
-  ) {
-    formRoute(router, {
-      path: below(':id', name),
-      show: async (ctx, formState) =>
-        showMatterForm(ctx, deps, await openMatter(ctx, deps, 'edit'), formState, {name, fields: [reasonField]}),
-      async submit(ctx) {
-        const matter = await openMatter(ctx, deps, 'edit')
-        let result!: T
-        await transact(deps, callerOf(ctx), async (tx) => {
-          result = await act(tx, deps.keys, matter.id, ctx.state.body)
-          return matterPath(matter.id)
-        })
-        await answer(ctx, deps, matter, result)
-        return null
-      },
-    })
-  }
-  shownOnce('reveal', revealPetitioner, showIdentity)
+  const form = matterForms(router, deps, 'matter')
+  form('desk.reveal', {
+    path: below(':id', 'reveal'),
+    fields: {reason: reasonField},
+    page: (_, t) => titled('desk.reveal.title', t),
+    run: (tx, {id}, input) => revealPetitioner(tx, deps.keys, id, input),
+    respond: (revealed, matter, ctx) => showIdentity(ctx, deps, matter, revealed),
+  })
   router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx as Ctx, deps))
-  shownOnce('code', replaceCode, showReceipt)
-  formRoute(router, {
+  form('desk.code', {
+    path: below(':id', 'code'),
+    fields: {reason: reasonField},
+    page: (_, t) => titled('desk.code.title', t),
+    run: (tx, {id}, input) => replaceCode(tx, deps.keys, id, input),
+    respond: (code, matter, ctx) => showReceipt(ctx, deps, matter, code),
+  })
+  form('desk.contact', {
     path: below(':id', 'contact'),
-    show: (ctx, formState) => showContact(ctx, deps, formState),
-    submit: (ctx) =>
-      changeMatter(ctx, deps, 'desk.said.contact', (tx, id) => correctPetitioner(tx, deps.keys, id, ctx.state.body)),
+    fields: contactFields,
+    values: ({petitionerKind, replyWay, mayShare}) => ({petitionerKind, replyWay, mayShare}),
+    version: ({version}) => version,
+    page: (_, t) => titled('desk.contact.title', t),
+    check: async (input, matter, {state}) =>
+      contactProblems(
+        state.caller.ability,
+        matter,
+        identityOf(deps.keys, await petitionerOf(deps.db, matter.id)),
+        input,
+      ),
+    run: (tx, {id}, input, {version}) => correctPetitioner(tx, deps.keys, id, input, version),
+    flash: 'desk.said.contact',
   })
 }
 
@@ -86,20 +88,5 @@ async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity
     files: files.map((file) => ({...file, href: below(matter.id, `reveal/files/${file.id}`)})),
     minutes: revealMinutes,
     back: matterPath(matter.id),
-  })
-}
-
-async function showContact(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  const {name, phone, address, email, ...rest} = petitionerFields(t)
-  const options = identityParts.map((value) => ({value, label: t(`desk.field.${value}`)}))
-  const erase = {name: 'erase', kind: 'checkboxes', label: 'desk.field.erase', optional: true, options} as const
-  const {petitionerKind, replyWay, mayShare, version} = matter
-  showMatterForm(ctx, deps, matter, formState, {
-    name: 'contact',
-    fields: [name, phone, address, email, erase, ...Object.values(rest), reasonField],
-    values: {petitionerKind, replyWay, mayShare: mayShare ? 'yes' : ''},
-    version,
   })
 }

@@ -8,7 +8,8 @@ import {matters} from '../matter/matter.store.ts'
 import {endingProblems, end as endMatter} from '../telling/closing.actions.ts'
 import {problemIf, waysTo} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
-import {maySort, type Sorting} from './sorting.ts'
+import type {Sorting} from './sorting.fields.ts'
+import {maySort} from './sorting.ts'
 
 const unanswered: Concern = {bars: null, problems: []}
 

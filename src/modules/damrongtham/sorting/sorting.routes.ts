@@ -1,121 +1,96 @@
-import {type Deps, transact} from '#core'
+import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
-import {
-  type Ctx,
-  callerOf,
-  type FieldDefinition,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {problemAt, readForm} from '#web/fields'
+import type {Day} from '#thai'
+import type {Ctx, Routes} from '#web'
+import {problemAt} from '#web/fields'
 import {isSettled} from '../concern/concern.actions.ts'
-import {type Concern, concernFields, concernValues, readConcern} from '../concern/concern.form.ts'
+import {type Concern, concernChoices, concernValues, readConcern} from '../concern/concern.form.ts'
 import {barLines} from '../concern/concern.page.ts'
-import {unlessShutOut} from '../concern/concern.routes.ts'
+import {leadUnlessShutOut} from '../concern/concern.routes.ts'
 import {barsOf} from '../concern/concern.store.ts'
+import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
+import {listedField} from '../entry/entry.fields.ts'
+import {choicesOf} from '../entry/entry.ts'
 import {handoverPath} from '../handover/handover.ts'
 import {listsOn} from '../lists.ts'
-import {matterPath, natures} from '../matter/matter.ts'
+import {matterPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {waysTo} from '../telling/telling.actions.ts'
-import {elsewhereField, placeAt, textField, wayOptions, worded} from '../telling/telling.form.ts'
+import {wayOptions} from '../telling/telling.fields.ts'
 import {sortMatter} from './sorting.actions.ts'
-import {endsFor, maySort, sortingInput, sortingPath, withOwn} from './sorting.ts'
+import {type SortingInput, sortingFields} from './sorting.fields.ts'
+import {endsFor, maySort, sortingPath} from './sorting.ts'
 
 export function sortingRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
+  const {db, clock} = deps
+  const topicsForHr = () => readSetting(db, 'centre.hrTopics', clock.today())
+  router.get(sortingPath(':id'), async (ctx, next) => {
+    const matter = await openMatter(ctx as Ctx, deps, 'edit')
+    return maySort(matter) ? next() : ctx.redirect(matterPath(matter.id))
+  })
+  matterForms(
+    router,
+    deps,
+    'matter',
+  )('sorting', {
     path: sortingPath(':id'),
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    async submit(ctx) {
-      const matter = await openMatter(ctx, deps, 'edit')
-      const concern = await concernIn(ctx, deps, matter)
-      const input = sortingInput(await listsOn(deps.db, deps.clock.today()), matter)
-      const values = readForm(
-        input,
-        ctx.state.body,
-        input.safeParse({...ctx.state.body}).success ? [] : concern.problems,
-      )
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await sortMatter(tx, deps, matter.id, values, concern)
-        return (values.end === 'hr' ? handoverPath : matterPath)(matter.id)
-      })
-      return unlessShutOut(ctx, deps, {location, flash: {key: `sorting.said.${values.end}`}})
+    fields: sortingFields,
+    async adapt(matter) {
+      const {topic, importance} = choicesOf(await listsOn(db, clock.today()), matter)
+      return {
+        ...(await concernChoices(deps, matter.unitId)),
+        topic: listedField(topic),
+        importance: listedField(importance),
+      }
     },
+    async widgets(matter, t, {state}) {
+      const topics = (await topicsForHr()).join(', ')
+      const ends = endsFor(matter).map((value) => ({
+        value,
+        label: t(`sorting.end.${value}`),
+        help: t(`sorting.endHelp.${value}`, {topics}),
+      }))
+      const names = barLines((await barsOf(db, matter.id)).filter(isSettled), t).map(({label}) => label)
+      const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
+      const ways = wayOptions(matter, await waysTo(deps, db, matter), t)
+      return {
+        end: {options: ends},
+        named: {...closedTo, optional: names.length > 0 || matter.concernAskedOn !== null},
+        topic: {optional: false},
+        way: {options: [...ways, {value: 'later', label: t('sorting.later')}]},
+        ...(matter.state === 'ours' && !state.body.elsewhere && {elsewhere: null, way: null}),
+      }
+    },
+    async values(matter) {
+      const {nature, topic, importance, urgent, state, replyWay} = matter
+      const isAdvice = state === 'new' && (nature === 'advice' || nature === 'information')
+      const end = (await topicsForHr()).includes(topic ?? '') ? 'hr' : isAdvice ? 'advised' : 'ours'
+      const way = (await waysTo(deps, db, matter)).find((each) => each === replyWay) ?? 'later'
+      return {end, nature, topic, importance, urgent, way, ...concernValues(await barsOf(db, matter.id))}
+    },
+    version: ({version}) => version,
+    page: (matter, t) => ({...leadAbout('sorting')(matter, t), hidden: [{name: 'asksConcern', value: 'yes'}]}),
+    check: async (input, matter) =>
+      hasWrongField(input) ? (await concernIn(db, clock.today(), matter, input)).problems : [],
+    async run(tx, matter, input, {version}) {
+      await sortMatter(tx, deps, matter.id, {...input, version}, await concernIn(tx.db, tx.today, matter, input))
+      return input.end
+    },
+    redirect: locationAfter,
+    respond: (end, matter, ctx) => leadUnlessShutOut(ctx, deps, locationAfter(end, matter), `sorting.said.${end}`),
   })
 }
 
+const locationAfter = (end: string, {id}: MatterTable) => (end === 'hr' ? handoverPath : matterPath)(id)
+
 /** The page insists on an answer where there is none yet. A program that does not know the question may leave it open. */
-async function concernIn({state: {body}}: Ctx, {db, clock}: Deps, matter: MatterTable): Promise<Concern> {
+async function concernIn(db: Reader, day: Day, matter: MatterTable, input: Partial<SortingInput>): Promise<Concern> {
   const standing = (await barsOf(db, matter.id)).filter(isSettled)
-  const concern = await readConcern({db, provinceId: matter.unitId, day: clock.today()}, body, standing)
-  if (concern.bars || concern.problems.length > 0 || !body.asksConcern || body.end === 'hr') return concern
+  const concern = await readConcern({db, provinceId: matter.unitId, day}, input, standing)
+  if (concern.bars || !input.asksConcern || input.end === 'hr') return concern
   const isAnswered = matter.concernAskedOn !== null || standing.length > 0
   return isAnswered
     ? {bars: [], problems: []}
     : {bars: null, problems: [problemAt('named', 'concern.problem.unanswered')]}
-}
-
-const asTheyAre = (values: string[]) => values.map((value) => ({value, label: value}))
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'edit')
-  const t = translatorFor(ctx)
-  const {db} = deps
-  const today = deps.clock.today()
-  if (!maySort(matter) && !formState.values) return ctx.redirect(matterPath(matter.id))
-  const [lists, forHr, ways] = await Promise.all([
-    listsOn(db, today),
-    readSetting(db, 'centre.hrTopics', today),
-    waysTo(deps, db, matter),
-  ])
-  const {nature, topic, importance, state} = matter
-  const isAdvice = state === 'new' && (nature === 'advice' || nature === 'information')
-  const end = forHr.includes(topic ?? '') ? 'hr' : isAdvice ? 'advised' : 'ours'
-  const ends = endsFor(matter).map((value) => ({
-    value,
-    label: t(`sorting.end.${value}`),
-    help: t(`sorting.endHelp.${value}`, {topics: forHr.join(', ')}),
-  }))
-  const select = (name: string, options: FieldDefinition['options'] & {}, optional = false) =>
-    ({name, kind: 'select', label: `matter.field.${name}`, options, optional}) as const
-  const told = [...wayOptions(matter, ways, t), {value: 'later', label: t('sorting.later')}]
-  const atOnce: FieldDefinition[] = [
-    elsewhereField,
-    {name: 'way', kind: 'radios', label: 'sorting.way', help: 'sorting.wayHelp', options: told},
-  ]
-  const bars = await barsOf(db, matter.id)
-  const {named, ...concerned} = await concernFields({db, provinceId: matter.unitId, day: today}, t)
-  const names = barLines(bars.filter(isSettled), t).map(({label}) => label)
-  const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
-  const fields: FieldDefinition[] = [
-    {name: 'end', kind: 'radios', label: 'sorting.whose', options: ends},
-    {...named, ...closedTo, optional: names.length > 0 || matter.concernAskedOn !== null},
-    ...Object.values(concerned),
-    select('topic', asTheyAre(withOwn(lists.topics, topic))),
-    select('nature', worded('matter.nature', natures, t)),
-    select('importance', asTheyAre(withOwn(lists.importances, importance)), true),
-    {name: 'urgent', kind: 'checkbox', label: 'matter.field.urgent', optional: true},
-    textField('sorting', {optional: true}),
-    ...(state === 'ours' && !formState.values?.elsewhere ? [] : atOnce),
-  ]
-  const way = ways.find((each) => each === matter.replyWay) ?? 'later'
-  const values = {
-    end,
-    nature,
-    topic: topic ?? '',
-    importance: importance ?? '',
-    urgent: matter.urgent === 1 ? 'yes' : '',
-    way,
-    ...concernValues(bars),
-  }
-  const place = {
-    ...placeAt(matter, 'sorting', sortingPath(matter.id), t),
-    hidden: [{name: 'asksConcern', value: 'yes'}],
-  }
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
 }

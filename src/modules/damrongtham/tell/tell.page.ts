@@ -15,14 +15,13 @@ import {
 } from '#services/portal'
 import {readSettings} from '#services/settings'
 import {addDays} from '#thai'
-import type {FieldDefinition, FormState} from '#web'
+import {type FieldDefinition, type FormState, optionsOf} from '#web'
 import {listsOn} from '../lists.ts'
 import {answerClock, isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {wordsForEach} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
-import {worded} from '../telling/telling.form.ts'
 import {closingText} from '../telling/telling.page.ts'
 import {notesOfKind, resultOf} from '../telling/telling.store.ts'
 import {helpedAnswers, longest, tellingRule} from '../telling/telling.ts'
@@ -77,7 +76,7 @@ export async function progressPage(deps: Deps, following: Following<MatterTable 
   const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
   const words: FieldDefinition[] = [{name: 'words', kind: 'textarea', label: 'tell.field.words', max: longest}]
   const helped: FieldDefinition[] = [
-    {name: 'helped', kind: 'radios', label: 'tell.field.helped', options: worded('matter.helped', helpedAnswers, t)},
+    {name: 'helped', kind: 'radios', label: 'tell.field.helped', options: optionsOf(helpedAnswers, 'matter.helped', t)},
     {name: 'comment', kind: 'textarea', label: 'tell.field.comment', max: longest, rows: 3, optional: true},
   ]
   // what he typed comes back even when it can no longer be kept

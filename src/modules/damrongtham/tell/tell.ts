@@ -3,11 +3,10 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {cleanText} from '#thai'
-import type {FieldDefinition, State} from '#web'
+import {type FieldDefinition, optionsOf, type State} from '#web'
 import {choice, flag, optionalChoice, optionalText, requiredText} from '#web/fields'
 import type {Lists} from '../lists.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {worded} from '../telling/telling.form.ts'
 import {helpedAnswers, longest} from '../telling/telling.ts'
 
 const kinds = ['person', 'secret', 'unnamed'] as const
@@ -82,7 +81,7 @@ export function tellFields(lists: Lists, t: Translate): FieldDefinition[] {
     field('name', 'text', {max: 200, autocomplete: 'off'}),
     field('phone', 'tel', {max: 60, autocomplete: 'off', width: 'medium'}),
     field('address', 'text', {max: 400, autocomplete: 'off'}),
-    field('replyWay', 'radios', {options: worded('tell.way', replyWays, t), optional: false}),
+    field('replyWay', 'radios', {options: optionsOf(replyWays, 'tell.way', t), optional: false}),
     field('mayShare', 'checkbox'),
   ]
 }

@@ -1,4 +1,3 @@
-import type {z} from 'zod'
 import type {Deps, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {addBars} from '../concern/concern.actions.ts'
@@ -12,8 +11,9 @@ import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {lapseResultsOf, problemIf, wasTold, waysTo, wordsTo, writeTelling} from './telling.actions.ts'
+import type {Closing} from './telling.fields.ts'
 import {resultOf} from './telling.store.ts'
-import {closedBy, type closingInput, endsOf, type reopeningInput, thai, type Way, whyOnlyWithdrawn} from './telling.ts'
+import {closedBy, endsOf, thai, type Way, whyOnlyWithdrawn} from './telling.ts'
 
 export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null}
 
@@ -30,7 +30,7 @@ export const endingProblems = ({outcome, words: text, elsewhere}: Ending, hasRes
 ]
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
-export async function closeMatter(tx: Tx, deps: Deps, id: string, input: z.output<typeof closingInput>) {
+export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing) {
   const matter = await matters.lockForUpdate(tx, id, 'edit', input.version)
   tx.require(closedBy(matter), matterSubject, matter)
   const ends = endsOf(matter)
@@ -69,7 +69,7 @@ export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Endin
 }
 
 /** @throws Refusal not-found; forbidden; conflict */
-export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: z.output<typeof reopeningInput>) {
+export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: {words: string; version: number}) {
   const matter = await matters.lockForUpdate(tx, id, 'settle', input.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
   await lapseResultsOf(tx, id)

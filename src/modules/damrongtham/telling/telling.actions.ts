@@ -1,4 +1,3 @@
-import type {z} from 'zod'
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {archiveIssued} from '#services/documents'
@@ -12,8 +11,9 @@ import {wordsForEach} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {tellPortal} from '../tell/tell.portal.ts'
 import {tellingLetter} from './letter.ts'
+import type {Telling} from './telling.fields.ts'
 import {joinedTo, notesOfKind, overtakenResults, resultOf, resultsWith, tellings} from './telling.store.ts'
-import {type Helped, type TellingTable, tellable, type tellingInput, thai, type Way, ways} from './telling.ts'
+import {type Helped, type TellingTable, tellable, thai, type Way, ways} from './telling.ts'
 
 /** The ways by which he can be reached. The page counts only for one who said that he would look there. */
 export async function waysTo({keys, clock}: Deps, db: Reader, matter: MatterTable): Promise<Way[]> {
@@ -39,7 +39,7 @@ export const problemIf = (field: string, key: string, isSo: boolean): Problem[] 
   isSo ? [{field, message: {key}}] : []
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
-export async function tell(tx: Tx, deps: Deps, id: string, input: z.output<typeof tellingInput>): Promise<void> {
+export async function tell(tx: Tx, deps: Deps, id: string, input: Telling): Promise<void> {
   const {what, way, letter, alone = false, version} = input
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const hasResult = (await resultOf(tx.db, id)) !== undefined

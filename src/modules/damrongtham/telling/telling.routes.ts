@@ -1,154 +1,98 @@
-import {type Action, can, type Deps, type Translate, type Tx} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {uploadsOf} from '#services/files'
-import {formatDay} from '#thai'
-import {type Ctx, type FieldDefinition, formPage, formRoute, type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
-import {below} from '../desk/matter-form.ts'
-import {matterSubject} from '../matter/matter.ts'
-import {changeMatter, openMatter} from '../matter/opened.ts'
+import {type Ctx, field, optionsOf, type Routes} from '#web'
+import {below, leadAbout, matterForms} from '../desk/matter-form.ts'
+import {matterPath, matterSubject} from '../matter/matter.ts'
+import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {note, noteHelped, tell, waysTo} from './telling.actions.ts'
-import {elsewhereField, placeAt, textField, wayOptions, worded} from './telling.form.ts'
+import {askingFields, closingFields, tellingFields, wayOptions, wordsIn} from './telling.fields.ts'
 import {usualText} from './telling.page.ts'
 import {joinedTo, resultOf} from './telling.store.ts'
-import {
-  closedBy,
-  closingInput,
-  endsOf,
-  helpedAnswers,
-  helpedInput,
-  noteInput,
-  reopeningInput,
-  tellable,
-  tellingInput,
-  whyOnlyWithdrawn,
-} from './telling.ts'
-
-type TellingQuery = {fields: FieldDefinition[]; values?: Record<string, string>}
-
-/** A form below a matter. `area`: its messages, and the last word of its address. */
-type Form = {
-  area: string
-  by?(matter: MatterTable): Action<'Matter'>
-  /** Null: there is nothing to do now. */
-  asks(matter: MatterTable, t: Translate): Promise<TellingQuery | null> | TellingQuery | null
-  act(tx: Tx, id: string, state: Ctx['state']): Promise<unknown>
-}
-
-function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): void {
-  formRoute(router, {
-    path: below(':id', area),
-    async show(ctx, formState) {
-      const matter = await openMatter(ctx, deps, 'edit')
-      const t = translatorFor(ctx)
-      if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
-      const place = placeAt(matter, area, below(matter.id, area), t)
-      const params = await asks(matter, t)
-      if (!params && !formState.values) return ctx.redirect(place.back)
-      // what he typed comes back even when somebody else has done it meanwhile
-      const {fields, values} = params ?? {fields: [textField(area)]}
-      show(ctx, deps, 'form', formPage(place, fields, formState, t, values), formState.status)
-    },
-    submit: (ctx) => changeMatter(ctx, deps, `${area}.said`, (tx, id) => act(tx, id, ctx.state)),
-  })
-}
+import {closedBy, endsOf, longest, tellable, whyOnlyWithdrawn} from './telling.ts'
 
 export function tellingRoutes(router: Routes, deps: Deps): void {
-  const forms: Form[] = [
-    {
-      area: 'telling',
-      asks: (matter, t) => tellingFields(deps, matter, t),
-      act: (tx, id, {body}) => tell(tx, deps, id, readForm(tellingInput, body)),
+  const form = matterForms(router, deps, 'matter')
+  const at = (name: string) => ({
+    path: below(':id', name),
+    version: ({version}: MatterTable) => version,
+    page: leadAbout(name),
+  })
+  const tellableNow = async (matter: MatterTable) =>
+    tellable(matter, (await resultOf(deps.db, matter.id)) !== undefined)
+  const loadFor = (action: (matter: MatterTable) => Action<'Matter'>) => async (ctx: Ctx) => {
+    const matter = await openMatter(ctx, deps, 'edit')
+    if (!can(ctx.state.caller.ability, action(matter), matterSubject, matter)) throw forbidden()
+    return matter
+  }
+  const [editable, closable, settleable] = [loadFor(() => 'edit'), loadFor(closedBy), loadFor(() => 'settle')]
+
+  // a form that has nothing to do now leads back to the matter
+  for (const [name, load, isPossible] of [
+    ['telling', editable, async (matter: MatterTable) => (await tellableNow(matter)).length > 0],
+    ['closing', closable, (matter: MatterTable) => endsOf(matter).length > 0],
+    ['reopening', settleable, ({state}: MatterTable) => state === 'closed'],
+  ] as const)
+    router.get(below(':id', name), async (ctx, next) => {
+      const matter = await load(ctx as Ctx)
+      return (await isPossible(matter)) ? next() : ctx.redirect(matterPath(matter.id))
+    })
+
+  form('telling', {
+    ...at('telling'),
+    fields: tellingFields,
+    async widgets(matter, t) {
+      const whats = await tellableNow(matter)
+      if (whats.length === 0) return {...onlyWords, what: null, alone: null, way: null, onDay: null, letter: null}
+      const ways = await waysTo(deps, deps.db, matter)
+      const hasJoined = (await joinedTo(deps.db, matter.id)).length > 0
+      const fixed = matter.state === 'answered' && {help: await usualText(deps, matter)}
+      return {
+        what: {options: optionsOf(whats, 'matter.told', t).map((option) => ({...option, ...fixed}))},
+        words: fixed ? null : {optional: false},
+        alone: hasJoined && whats.includes('progress') ? {} : null,
+        way: {options: wayOptions(matter, ways, t)},
+        letter: ways.includes('letter') ? {} : null,
+      }
     },
-    {
-      area: 'asking',
-      asks: (_, t) => {
-        const options = worded('matter.helped', [...helpedAnswers, 'unreached'], t)
-        const helped: FieldDefinition = {name: 'helped', kind: 'radios', label: 'matter.field.helped', options}
-        return {fields: [helped, textField('asking', {optional: true})]}
-      },
-      act: (tx, id, {body}) => noteHelped(tx, deps, id, readForm(helpedInput, body)),
+    async values(matter) {
+      const what = (await tellableNow(matter)).at(matter.state === 'ours' ? 0 : -1)
+      return what && {what, words: await usualText(deps, matter), way: matter.replyWay, onDay: deps.clock.today()}
     },
-    {
-      area: 'closing',
-      by: closedBy,
-      asks: closingFields,
-      act: (tx, id, {body}) => closeMatter(tx, deps, id, readForm(closingInput, body)),
+    run: (tx, {id}, input, {version}) => tell(tx, deps, id, {...input, version}),
+  })
+  form('asking', {...at('asking'), fields: askingFields, run: (tx, {id}, input) => noteHelped(tx, deps, id, input)})
+  form('closing', {
+    ...at('closing'),
+    load: closable,
+    fields: closingFields,
+    widgets(matter, t) {
+      const options = optionsOf(endsOf(matter), 'matter.outcome', t)
+      if (options.length === 0) return {...onlyWords, outcome: null, elsewhere: null}
+      if (options.length > 1) return {outcome: {options}}
+      return {outcome: {options, help: `closing.problem.${whyOnlyWithdrawn(matter)}`}, elsewhere: null}
     },
-    {
-      area: 'reopening',
-      by: () => 'settle',
-      asks: ({state}) => (state === 'closed' ? {fields: [textField('reopening')]} : null),
-      act: (tx, id, {body}) => reopenMatter(tx, deps, id, readForm(reopeningInput, body)),
+    run: (tx, {id}, input, {version}) => closeMatter(tx, deps, id, {...input, version}),
+  })
+  form('reopening', {
+    ...at('reopening'),
+    load: settleable,
+    fields: {words: field.textarea(longest, wordsIn('reopening'))},
+    run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),
+  })
+  form('noting', {
+    ...at('noting'),
+    fields: {
+      words: field.textarea(longest, wordsIn('noting')),
+      files: field.files({label: 'door.files', accept: acceptedFiles()}),
     },
-    {
-      area: 'noting',
-      asks: () => {
-        const files = {multiple: true, optional: true, accept: acceptedFiles()}
-        return {fields: [textField('noting'), {name: 'files', kind: 'file', label: 'door.files', ...files}]}
-      },
-      act: (tx, id, {body, uploads}) => note(tx, deps, id, readForm(noteInput, body).words, uploadsOf(uploads)),
-    },
-  ]
-  for (const form of forms) matterForm(router, deps, form)
+    run: (tx, {id}, {words, files}) => note(tx, deps, id, words, files),
+  })
   letterRoutes(router, deps)
 }
 
-async function tellingFields(deps: Deps, matter: MatterTable, t: Translate): Promise<TellingQuery | null> {
-  const whats = tellable(matter, (await resultOf(deps.db, matter.id)) !== undefined)
-  if (whats.length === 0) return null
-  const ways = await waysTo(deps, deps.db, matter)
-  const hasJoined = (await joinedTo(deps.db, matter.id)).length > 0
-  const alone = {
-    name: 'alone',
-    kind: 'checkbox',
-    label: 'telling.alone',
-    help: 'telling.aloneHelp',
-    optional: true,
-  } as const
-  const isFixed = matter.state === 'answered'
-  const text = await usualText(deps, matter)
-  const what = matter.state === 'ours' ? whats[0] : whats.at(-1)
-  const told = worded('matter.told', whats, t).map((option) => (isFixed ? {...option, help: text} : option))
-  const letter = {name: 'letter', kind: 'text', label: 'matter.field.toldLetter', help: 'telling.letterHelp'} as const
-  return {
-    fields: [
-      {name: 'what', kind: 'radios', label: 'matter.field.told', options: told},
-      ...(isFixed ? [] : [textField('telling', {max: 10_000})]),
-      ...(hasJoined && whats.includes('progress') ? [alone] : []),
-      {name: 'way', kind: 'radios', label: 'matter.field.replyWay', options: wayOptions(matter, ways, t)},
-      {name: 'onDay', kind: 'date', label: 'telling.onDay'},
-      ...(ways.includes('letter') ? [{...letter, max: 120, optional: true}] : []),
-    ],
-    values: {
-      what: what ?? '',
-      words: text,
-      way: matter.replyWay,
-      onDay: formatDay(deps.clock.today(), 'th', 'numeric'),
-    },
-  }
-}
-
-function closingFields(matter: MatterTable, t: Translate): TellingQuery | null {
-  const ends = endsOf(matter)
-  if (ends.length === 0) return null
-  const isSent = ends.length === 1
-  const options = worded('matter.outcome', ends, t)
-  return {
-    fields: [
-      {
-        name: 'outcome',
-        kind: 'radios',
-        label: 'matter.field.outcome',
-        options,
-        ...(isSent && {help: `closing.problem.${whyOnlyWithdrawn(matter)}`}),
-      },
-      textField('closing', {optional: true}),
-      ...(isSent ? [] : [elsewhereField]),
-    ],
-  }
-}
+/** What he typed comes back even when somebody else has done it meanwhile. */
+const onlyWords = {words: {max: longest, optional: false}}

@@ -1,8 +1,5 @@
-// A telling: the petitioner hears how far his matter is, or its result. Its words are a note of the matter.
-import {z} from 'zod'
 import {type Translate, translator} from '#core'
 import type {Day} from '#thai'
-import {choice, flag, optionalText, requiredText, thaiDate} from '#web/fields'
 import {matterPath, type Outcome, outcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
@@ -62,28 +59,3 @@ export const whyOnlyWithdrawn = ({state}: Pick<MatterTable, 'state'>) => (state 
 /** The action that closes it. */
 export const closedBy = ({nature}: Pick<MatterTable, 'nature'>) =>
   nature === 'advice' || nature === 'information' ? 'edit' : 'settle'
-
-export const version = z.coerce.number().int().catch(0)
-
-export const tellingInput = z.object({
-  what: choice(['progress', 'result']),
-  way: choice(ways),
-  onDay: thaiDate(),
-  letter: optionalText(120),
-  words: optionalText(longest + 2000),
-  /** It is not for those whose matters are joined to his. */
-  alone: flag().optional(),
-  version,
-})
-
-export const helpedInput = z.object({helped: choice([...helpedAnswers, 'unreached']), words: optionalText(longest)})
-
-export const closingInput = z.object({
-  outcome: choice(outcomes),
-  words: optionalText(longest),
-  elsewhere: optionalText(1000),
-  version,
-})
-
-export const reopeningInput = z.object({words: requiredText(longest), version})
-export const noteInput = z.object({words: requiredText(longest)})

@@ -1,0 +1,91 @@
+// The fields of a matter and of its petitioner. Their labels are the messages `matter.field.<name>` unless they name one.
+import {z} from 'zod'
+import {acceptedFiles} from '#lib/file-kinds'
+import {arabicDigits} from '#thai'
+import {field, type Input} from '#web'
+import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
+import {concernFields} from '../concern/concern.form.ts'
+import {plainOptions, reasonField} from '../desk/matter-form.ts'
+import {placeOf} from '../matter/matter.page.ts'
+import {natures, petitionerKinds, replyWays} from '../matter/matter.ts'
+import {type Choices, identityParts, placeIn} from './entry.ts'
+
+/** One of a list that the office keeps, or none. */
+export const listedField = (values: readonly string[]) =>
+  field.custom({kind: 'select', optional: true, options: plainOptions(values)}, optionalChoice(values))
+
+export const placeOptions = (keys: readonly string[]) =>
+  keys.map((value) => ({value, label: placeOf({...placeIn(value), spot: null})}))
+
+/** For `adapt`. */
+export const listedFields = ({place, topic, channel, importance}: Choices) => ({
+  place: field.custom(
+    {kind: 'select', label: 'desk.field.place', optional: true, options: placeOptions(place), blank: 'desk.unknown'},
+    optionalChoice(place),
+  ),
+  topic: listedField(topic),
+  channel: field.custom({kind: 'select', options: plainOptions(channel), blank: null}, choice(channel)),
+  importance: listedField(importance),
+})
+
+const listed = listedFields({place: [], topic: [], channel: [], importance: []})
+
+export const matterFields = {
+  what: field.textarea(16_000, {rows: 5, help: 'desk.help.what'}),
+  title: field.text(240, {help: 'desk.help.title', optional: true}),
+  place: listed.place,
+  topic: listed.topic,
+  urgent: field.checkbox({optional: true}),
+  spot: field.text(240, {help: 'desk.help.spot', optional: true}),
+  channel: listed.channel,
+  nature: field.select(natures, 'matter.nature', {blank: null}),
+  importance: listed.importance,
+  receivedOn: field.date({help: 'desk.help.receivedOn', optional: true}),
+  about: field.text(30, {label: 'desk.field.about', help: 'desk.help.about', width: 'medium', optional: true}),
+}
+export type MatterInput = Input<typeof matterFields>
+
+const personal = (name: string) => ({label: `desk.field.${name}`, autocomplete: 'off', optional: true}) as const
+const hasDigits = (text: string) => arabicDigits(text).replace(/\D/g, '').length >= 3
+
+export const contactFields = {
+  name: field.text(240, personal('name')),
+  phone: field.custom(
+    {kind: 'tel', max: 60, width: 'medium', ...personal('phone')},
+    optionalText(60).refine((text) => !text || hasDigits(text), 'desk.problem.phone'),
+  ),
+  address: field.text(500, personal('address')),
+  email: field.custom(
+    {kind: 'email', max: 240, ...personal('email')},
+    optionalText(240).refine((text) => !text || /^\S+@\S+$/.test(text), 'desk.problem.email'),
+  ),
+  erase: field.checkboxes(identityParts, 'desk.field', {label: 'desk.field.erase', optional: true}),
+  petitionerKind: field.radios(petitionerKinds, 'matter.petitionerKind'),
+  mayShare: field.checkbox({optional: true}),
+  replyWay: field.select(replyWays, 'matter.replyWay', {blank: 'desk.bestWay', optional: true}),
+  reason: reasonField,
+}
+export type ContactInput = Input<typeof contactFields>
+
+const {name, phone, petitionerKind, mayShare, address, email, replyWay} = contactFields
+const {what, place, topic, channel, urgent, ...seldom} = matterFields
+const {named, ...concerned} = concernFields
+
+/** The others are folded away until they are wanted. */
+export const usualFields = {name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, named}
+
+const asSent = field.hidden(z.unknown().transform((sent) => (sent ? String(sent) : null)))
+
+export const entryFields = {
+  ...usualFields,
+  ...concerned,
+  ...{address, email, replyWay},
+  ...seldom,
+  files: field.files({label: 'desk.field.files', accept: acceptedFiles()}),
+  /** The outing at which it is taken. */
+  mobile: asSent,
+  /** A phone sends the code that it gave in the village, and how many seconds the matter has waited. */
+  code: asSent,
+  waited: field.hidden(optionalWholeNumber(0, 366 * 86_400).catch(null)),
+}
+export type EntryInput = Input<typeof entryFields>

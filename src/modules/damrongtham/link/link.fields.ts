@@ -1,0 +1,34 @@
+// The fields of a letter to an agency, and of what is entered on its link.
+import {field, type Input} from '#web'
+
+const bodyFields = {
+  agencyId: field.reference({optional: true}),
+  outside: field.text(200, {label: 'link.form.outside', help: 'link.form.outsideHelp', optional: true}),
+}
+
+export const agencyOptions = (agencies: readonly {id: string; name: string}[]) =>
+  agencies.map(({id, name}) => ({value: id, label: name}))
+
+export const letterFields = {
+  ...bodyFields,
+  addressee: field.text(240, {help: 'link.form.addresseeHelp', optional: true}),
+  asked: field.checkbox({help: 'link.form.askedHelp'}),
+  title: field.text(240),
+  spot: field.text(500, {optional: true}),
+  what: field.textarea(20_000, {help: 'link.form.whatHelp', rows: 8}),
+  namesake: field.checkbox({label: 'link.form.namesake', help: 'link.form.namesakeHelp'}),
+  soFar: field.radios(['not-yet', 'told', 'advised'], 'link.soFar'),
+  needed: field.textarea(2000, {help: 'link.form.neededHelp', rows: 2, optional: true}),
+}
+/** `namesake`: a part of a petitioner's name in the text means somebody else, or is an everyday word. */
+export type Letter = Omit<Input<typeof letterFields>, 'namesake'> & {namesake?: boolean}
+
+/** Each kind of entry shows some of them. */
+export const entryFields = {
+  onDay: field.date({optional: true}),
+  words: field.textarea(8000, {optional: true}),
+  ...bodyFields,
+  dueOn: field.date({optional: true}),
+  files: field.files({label: 'link.form.files'}),
+}
+export type Entered = Omit<Input<typeof entryFields>, 'files'>

@@ -1,0 +1,35 @@
+// The fields of a manual, and of a request at the counter.
+import type {Day} from '#thai'
+import {field, type Input} from '#web'
+import {choices, words} from '#web/fields'
+import {dayWithin} from '../counter/step.ts'
+import {plainOptions} from '../desk/matter-form.ts'
+
+const mostLines = 40
+
+const list = field.custom(
+  {kind: 'textarea', rows: 5, help: true},
+  words(240)
+    .refine((lines) => lines.length <= mostLines, {message: 'manual.tooManyLines', params: {max: mostLines}})
+    .transform((lines) => JSON.stringify(lines)),
+)
+
+export const manualFields = {
+  title: field.text(240),
+  agency: field.text(240),
+  steps: list,
+  papers: list,
+  days: field.integer(1, 730, {help: true}),
+  fee: field.money({zero: true}, {help: true}),
+}
+export type ManualInput = Input<typeof manualFields>
+
+/** `papers`: those that the manual asks for. */
+export const requestFields = (papers: string[], today: Day | null) => ({
+  applicant: field.text(240),
+  contact: field.textarea(500, {rows: 2, help: true}),
+  receivedOn: dayWithin(null, today),
+  papers: field.custom({kind: 'checkboxes', options: plainOptions(papers), help: true}, choices(papers)),
+  supplyBy: field.date({optional: true, help: true}),
+})
+export type RequestInput = Input<ReturnType<typeof requestFields>>

@@ -1,0 +1,38 @@
+// The fields of telling, asking and closing. Sorting shares some.
+import type {Translate} from '#core'
+import {field, type Option, type Versioned} from '#web'
+import {outcomes} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {helpedAnswers, longest, type Way, ways} from './telling.ts'
+
+export const wordsIn = (area: string) => ({label: `${area}.words`, help: `${area}.wordsHelp`})
+
+export const wayOptions = ({replyWay}: MatterTable, ways: readonly Way[], t: Translate): Option[] =>
+  ways.map((value) => ({
+    value,
+    label: t(`matter.replyWay.${value}`),
+    ...(value === replyWay && {help: t('telling.chosen')}),
+  }))
+
+export const tellingFields = {
+  what: field.radios(['progress', 'result'], 'matter.told', {label: 'matter.field.told'}),
+  words: field.textarea(longest + 2000, {...wordsIn('telling'), optional: true}),
+  alone: field.checkbox({label: 'telling.alone', help: 'telling.aloneHelp', optional: true}),
+  way: field.radios(ways, 'matter.replyWay', {label: 'matter.field.replyWay'}),
+  onDay: field.date({label: 'telling.onDay'}),
+  letter: field.text(120, {label: 'matter.field.toldLetter', help: 'telling.letterHelp', optional: true}),
+}
+/** `alone`: it is not for those whose matters are joined to his. */
+export type Telling = Omit<Versioned<typeof tellingFields>, 'alone'> & {alone?: boolean}
+
+export const askingFields = {
+  helped: field.radios([...helpedAnswers, 'unreached'], 'matter.helped'),
+  words: field.textarea(longest, {...wordsIn('asking'), optional: true}),
+}
+
+export const closingFields = {
+  outcome: field.radios(outcomes, 'matter.outcome'),
+  words: field.textarea(longest, {...wordsIn('closing'), optional: true}),
+  elsewhere: field.textarea(1000, {label: 'closing.elsewhere', help: 'closing.elsewhereHelp', rows: 2, optional: true}),
+}
+export type Closing = Versioned<typeof closingFields>
