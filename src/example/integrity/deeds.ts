@@ -1,8 +1,8 @@
 // What the people of the example do in a docket: through the same actions as the pages, with what they would type.
 import {type Deps, nobody, type Tx, transact} from '#core'
 import {enterComplaint} from '#modules/integrity/complaint/complaint.actions.ts'
-import {entryInput} from '#modules/integrity/complaint/complaint.ts'
-import {letterInput} from '#modules/integrity/complaint/letter.ts'
+import {entryFields} from '#modules/integrity/complaint/complaint.ts'
+import {letterFields} from '#modules/integrity/complaint/letter.ts'
 import type {StepName} from '#modules/integrity/docket/details.ts'
 import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
 import {giveDuty} from '#modules/integrity/docket/guard.ts'
@@ -20,8 +20,7 @@ import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {asSender} from '#services/portal'
 import {addDays, type Day, formatDay} from '#thai'
-import type {State} from '#web'
-import {readForm} from '#web/fields'
+import {parseFields, type State} from '#web'
 
 /** `deps` are those of the deed's day; `docketId` is set by the first deed of a story. */
 type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string}
@@ -52,8 +51,8 @@ export const entered =
   async (scene) => {
     const receivedOn = typedDay(today(scene))
     const centre = typed.channel === 'damrongtham' && {centreOn: typedDay(addDays(today(scene), -1))}
-    const input = readForm(entryInput, {channel: 'letter', signed: 'yes', receivedOn, ...centre, ...typed})
-    const entry = {unitId: scene.provinceId, given: input, accused: [await official(scene, against)], files: []}
+    const input = parseFields(entryFields, {channel: 'letter', signed: 'yes', receivedOn, ...centre, ...typed})
+    const entry = {unitId: scene.provinceId, input, accused: [await official(scene, against)], files: []}
     scene.docketId = (await as(scene, by, (tx) => enterComplaint(tx, scene.deps, entry))).id ?? ''
   }
 
@@ -62,7 +61,7 @@ export const reported =
   (against: string, typed: Typed): Deed =>
   async (scene) => {
     const {deps} = scene
-    const letter = readForm(letterInput, typed)
+    const letter = parseFields(letterFields, typed)
     await as(scene, null, (tx) => sendLetter(tx, deps, letter))
     const sent = deps.db.selectFrom('docket').select('id').where('title', '=', letter.title)
     scene.docketId = (await sent.executeTakeFirstOrThrow()).id

@@ -2,17 +2,16 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
-import {giftForms, reportGift} from '#modules/integrity/gift/gift.actions.ts'
-import {gifts} from '#modules/integrity/gift/gift.store.ts'
+import {decideGift, reportGift, sendGiftUp, settleGift} from '#modules/integrity/gift/gift.actions.ts'
+import {agencyOptions, reportFields} from '#modules/integrity/gift/gift.fields.ts'
 import {proposePolicy, usualText} from '#modules/integrity/gift/policy.actions.ts'
-import {agencyOptions} from '#modules/integrity/gift/report.ts'
 import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
-import {type Sent, typedDay} from '#modules/integrity/record-form.ts'
 import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {parseFields, type State} from '#web'
 
-type Typed = Sent['body']
+type Typed = State['body']
 
 export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   const today = deps.clock.today()
@@ -27,13 +26,8 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   }
   const report = (account: string, day: Day, typed: Typed) =>
     as(account, day, (tx, then) => {
-      const body = {giverIs: 'connected', receivedOn: typedDay(day), occasion: 'เทศกาลปีใหม่', ...typed}
-      return reportGift(tx, then, {body, uploads: []})
-    })
-  const take = (account: string, day: Day, id: string, name: string, body: Typed) =>
-    as(account, day, async (tx, then) => {
-      const form = giftForms.forms[name]
-      await form?.act(tx, await gifts.lockForUpdate(tx, id, form.action, null), {body, uploads: []}, then)
+      const body = {giverIs: 'connected', receivedOn: day, occasion: 'เทศกาลปีใหม่', ...typed}
+      return reportGift(tx, then, parseFields(reportFields, body))
     })
 
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
@@ -46,33 +40,35 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   }
 
   const basket = await report('official', ago(375), {what1: 'กระเช้าผลไม้', value1: '1,200', giver: 'ร้านมุกดาเครื่องเขียน'})
-  await take('governor', ago(373), basket, 'decision', {ruling: 'kept'})
+  await as('governor', ago(373), (tx) => decideGift(tx, basket, {ruling: 'kept', rulingWords: null, version: 1}))
   const silk = await report('unit-head', ago(370), {
     ...{what1: 'ผ้าไหมมัดหมี่', value1: '6,500', giver: 'ห้างหุ้นส่วนจำกัด ริมโขงการโยธา'},
     ...{receiver: 'นางสมใจ ใจมั่น', relation: 'มารดา'},
   })
-  await take('governor', ago(368), silk, 'decision', {ruling: 'returned'})
-  await take('unit-head', ago(367), silk, 'settlement', {outcome: 'returned', settledOn: typedDay(ago(367))})
+  await as('governor', ago(368), (tx) => decideGift(tx, silk, {ruling: 'returned', rulingWords: null, version: 1}))
+  await as('unit-head', ago(367), (tx) =>
+    settleGift(tx, silk, {outcome: 'returned', settledOn: ago(367), settledWords: null, files: [], version: 2}),
+  )
 
   const clock = await report('governor', ago(10), {
     what1: 'นาฬิกาตั้งโต๊ะ',
     value1: '8,000',
     giver: 'บริษัท สะพานมิตรขนส่ง จำกัด',
   })
-  const letter = {sentUpTo: 'ปลัดกระทรวงมหาดไทย', sentUpLetter: 'มห 0017.5/112', sentUpOn: typedDay(ago(8))}
-  await take('hr-officer', ago(8), clock, 'sending', letter)
+  const letter = {sentUpTo: 'ปลัดกระทรวงมหาดไทย', sentUpLetter: 'มห 0017.5/112', sentUpOn: ago(8)}
+  await as('hr-officer', ago(8), (tx) => sendGiftUp(tx, clock, {...letter, files: [], version: 1}))
   await report('official', ago(3), {
     ...{what1: 'กระเช้าเครื่องดื่ม', value1: '1,500', giver: 'บริษัท แก้วมุกดาก่อสร้าง จำกัด'},
     ...{what2: 'บัตรกำนัลที่พัก', kind2: 'travel', value2: '4,000'},
   })
 
-  const agencyId = (await agencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? ''
+  const agencyId = (await agencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? null
   const interest = {
     nature: 'other',
     heldBy: 'spouse',
     party: 'ร้านโขงงามคอมพิวเตอร์',
     agencyId,
     words: 'รับซ่อมเครื่องคอมพิวเตอร์',
-  }
+  } as const
   await as('auditor-2', ago(60), (tx) => declareInterest(tx, tx.actor.officialId ?? '', interest))
 }

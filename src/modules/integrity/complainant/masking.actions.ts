@@ -1,33 +1,33 @@
 // Words that tell who wrote a complaint are masked for all who read the docket. The first text goes to the sealed side.
-import {z} from 'zod'
-import type {Tx} from '#core'
-import {type Keys, notFound} from '#lib'
-import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
-import type {State} from '#web'
-import {readForm, requiredText, withCrossChecks} from '#web/fields'
+
+import type {Reader, Tx} from '#core'
+import {invalid, type Keys, notFound} from '#lib'
+import {hiderOf, linesOf, phraseProblems} from '#thai'
 import {dockets, stepRowsOf, steps} from '../docket/docket.store.ts'
 import type {StepSummary} from '../docket/dossier.ts'
 import {lockDocketFor} from '../docket/lock.ts'
+import type {DocketTable} from '../docket/tables.ts'
 import {thai} from '../step/paper.ts'
 import {sealUnclean} from './complainant.actions.ts'
 import {complainantsOf} from './complainant.store.ts'
 
 const columns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
-const input = z.object({phrases: requiredText(longestPhrases), reason: requiredText(500)})
+
+/** The steps that can be masked, and all texts that can. */
+export async function maskable(db: Reader, docket: DocketTable) {
+  const rows = (await stepRowsOf(db, docket.id)).filter(({kind}) => kind === 'added' || kind === 'note')
+  const texts = [...columns.map((name) => docket[name]), ...rows.map((row) => row.words)].flatMap((text) => text ?? [])
+  return {rows, texts}
+}
 
 /** Other steps and their papers stay as they were signed. @throws Refusal not-found; forbidden; invalid */
-export async function maskInDocket(tx: Tx, keys: Keys, id: string, body: State['body']): Promise<void> {
+export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: string, reason: string): Promise<void> {
   const {docket} = await lockDocketFor(tx, id, 'edit')
   const [complainant] = await complainantsOf(tx.db, id)
   if (!complainant) throw notFound()
-  const rows = (await stepRowsOf(tx.db, id)).filter(({kind}) => kind === 'added' || kind === 'note')
-  const texts = [...columns.map((name) => docket[name]), ...rows.map(({words: text}) => text)].flatMap(
-    (text) => text ?? [],
-  )
-  const {phrases, reason} = readForm(
-    withCrossChecks(input, (read) => phraseProblems(linesOf(read.phrases), texts)),
-    body,
-  )
+  const {rows, texts} = await maskable(tx.db, docket)
+  const [problem] = phraseProblems(linesOf(phrases), texts)
+  if (problem) throw invalid([problem])
   const hide = hiderOf(linesOf(phrases))
   const bytes = Buffer.from(texts.filter((text) => hide(text) !== text).join('\n\n'))
   await sealUnclean(tx, keys, complainant.id, [

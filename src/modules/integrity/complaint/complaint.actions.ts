@@ -1,4 +1,3 @@
-import type {z} from 'zod'
 import type {Deps, Tx} from '#core'
 import {attachAll, type CleanedUpload} from '#services/files'
 import {addComplainant, sealUnclean} from '../complainant/complainant.actions.ts'
@@ -10,13 +9,13 @@ import {addBar, concernsOf, giveDuty, isBarred} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
 import {atWork, writeStep} from '../step/step-write.ts'
-import {bodies, type entryInput} from './complaint.ts'
+import {bodies, type EntryInput} from './complaint.ts'
 import {letterHashOf, textsOf, writerOf} from './letter.ts'
 import {handOver} from './taken-over.ts'
 
 type Entered = {
   unitId: string
-  given: z.output<typeof entryInput>
+  input: EntryInput
   accused: readonly NewAccused[]
   files: readonly CleanedUpload[]
 }
@@ -26,7 +25,7 @@ type Entered = {
  * @returns its id; null when it is closed to him
  */
 export async function enterComplaint(tx: Tx, deps: Deps, entered: Entered) {
-  const {unitId, given: input, accused, files} = entered
+  const {unitId, input, accused, files} = entered
   tx.require('enter', docketSubject, {unitId})
   const ids = accused.map(({officialId}) => officialId).sort()
   const letterHash = letterHashOf(deps.keys, input, input.channel, input.letter, ids)
@@ -40,7 +39,7 @@ export async function enterComplaint(tx: Tx, deps: Deps, entered: Entered) {
   return {id: earlier ?? ((await takeCharge(tx, dossier)) ? docket.id : null), isRepeated: earlier !== null}
 }
 
-async function begin(tx: Tx, deps: Deps, {unitId, given: input, accused}: Entered): Promise<Dossier> {
+async function begin(tx: Tx, deps: Deps, {unitId, input, accused}: Entered): Promise<Dossier> {
   const {channel, receivedOn, letter, centreOn, handedBy, related, named} = input
   const isNamedBody = channel === 'damrongtham' || bodies.includes(channel)
   const sender = input.sender ?? (isNamedBody ? thai(`docket.channel.${channel}`) : null)

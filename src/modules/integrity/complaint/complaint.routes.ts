@@ -1,74 +1,78 @@
 import {can, type Deps, transact} from '#core'
-import {notFound, type Problem} from '#lib'
+import {invalid, notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
-import {cleanUploads, fileProblems, uploadsOf} from '#services/files'
+import {cleanUploads, fileProblems} from '#services/files'
 import {readSetting} from '#services/settings'
-import {cleanText, formatDay} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type Done,
-  type FormState,
-  formPage,
-  formRoute,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {readForm} from '#web/fields'
+import {cleanText} from '#thai'
+import {type Ctx, callerOf, formGroup, type Routes, translatorFor} from '#web'
 import {complaintsPath, docketPath, docketSubject} from '../docket/docket.ts'
 import {officialMeant} from '../step/ask.ts'
 import {enterComplaint} from './complaint.actions.ts'
-import {bodies, entryFields, entryInput, entryPath, entryProblems} from './complaint.ts'
+import {bodies, type EntryInput, entryFields, entryGroups, entryPath, entryProblems} from './complaint.ts'
 
 export function complaintRoutes(router: Routes, deps: Deps): void {
-  formRoute(router, {
-    path: entryPath,
-    show: (ctx, formState) => showEntry(ctx, deps, formState),
-    submit: (ctx) => submitEntry(ctx, deps),
-  })
-}
-
-/** @throws Refusal not-found */
-async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
-  const unitId = await provinceUnit(db)
-  if (unitId === null || !can(ctx.state.caller.ability, 'enter', docketSubject, {unitId})) throw notFound()
-  return unitId
-}
-
-async function showEntry(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  await ownProvince(ctx, deps)
-  const t = translatorFor(ctx)
-  const place = {
-    title: t('intake.title'),
-    above: [{label: t('docket.complaints'), href: complaintsPath}],
-    lead: t('intake.lead'),
-    verb: t('intake.submit'),
-    action: entryPath,
-    back: complaintsPath,
+  async function examine(input: Partial<EntryInput>, unitId: string, {state}: Ctx) {
+    const today = deps.clock.today()
+    const {accused, problems} = await accusedIn(deps, unitId, input.accused)
+    const wrongFiles = await fileProblems(state.uploads, await readSetting(deps.db, 'files.megabytes', today))
+    return {accused, problems: [...entryProblems(input, today), ...problems, ...wrongFiles]}
   }
-  const fields = entryFields(t)
-  const first = {receivedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
-  const page = formPage(place, Object.values(fields).flat(), formState, t, first)
-  const groups = Object.entries(fields).map(([name, own]) => ({
-    heading: t(`intake.group.${name}`),
-    list: own.map((field) => page.form.fields[field.name]),
-  }))
-  show(ctx, deps, 'integrity/complaint/form', {...page, groups}, formState.status)
+  formGroup(router, deps, {
+    messages: 'intake',
+    keyOf: () => 'intake',
+    above: (_, t) => [{label: t('docket.complaints'), href: complaintsPath}],
+  })('new', {
+    path: entryPath,
+    async load(ctx) {
+      const unitId = await provinceUnit(deps.db)
+      if (unitId === null || !can(ctx.state.caller.ability, 'enter', docketSubject, {unitId})) throw notFound()
+      return unitId
+    },
+    fields: entryFields,
+    values: () => ({receivedOn: deps.clock.today()}),
+    view: 'integrity/complaint/form',
+    async model(_, shown, ctx) {
+      const page = await shown.page()
+      const groups = Object.entries(entryGroups).map(([group, fields]) => ({
+        heading: translatorFor(ctx)(`intake.group.${group}`),
+        list: page.form.list.filter(({name}) => name in fields),
+      }))
+      return {...page, groups}
+    },
+    // otherwise `handle` finds them, and names every unknown official and wrong file
+    check: async (input, unitId, ctx) =>
+      Object.values<unknown>(input).includes(undefined) ? (await examine(input, unitId, ctx)).problems : [],
+    async handle(unitId, input, {ctx}) {
+      const {accused, problems} = await examine(input, unitId, ctx)
+      if (problems.length > 0) throw invalid(problems)
+      const files = [
+        ...(bodies.includes(input.channel)
+          ? input.files.map((file) => ({...file, isClean: true}))
+          : await cleanUploads(input.files)),
+        ...input.sealedFiles.map((file) => ({...file, isClean: false})),
+      ]
+      let flash = 'intake.said.entered'
+      const location = await transact(deps, callerOf(ctx), async (tx) => {
+        const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, input, accused, files})
+        if (isRepeated) flash = 'intake.said.repeated'
+        return id === null ? complaintsPath : docketPath(id)
+      })
+      // a program is answered with the docket at once, which only his new duty opens
+      ctx.state.caller.ability = await deps.abilityOf(ctx.state.caller.actor)
+      return {location, flash}
+    },
+    redirect: ({location}) => location,
+    flash: ({flash}) => flash,
+    created: true,
+  })
 }
 
 const mostAccused = 30
 
 /** The officials whose names were typed, one on each line. */
-async function accusedIn({db, clock}: Deps, provinceId: string, typed: unknown) {
-  const names = [
-    ...new Set(
-      String(typed ?? '')
-        .split('\n')
-        .map(cleanText),
-    ),
-  ].filter(Boolean)
+async function accusedIn({db, clock}: Deps, provinceId: string, typed?: string | null) {
+  const names = [...new Set((typed ?? '').split('\n').map(cleanText))].filter(Boolean)
   const accused = new Map<string | null, PostHeld>()
   const problems = [] as Problem[]
   if (names.length > mostAccused)
@@ -79,27 +83,4 @@ async function accusedIn({db, clock}: Deps, provinceId: string, typed: unknown) 
     else accused.set(found.officialId, found)
   }
   return {accused: [...accused.values()], problems}
-}
-
-async function submitEntry(ctx: Ctx, deps: Deps): Promise<Done> {
-  const unitId = await ownProvince(ctx, deps)
-  const today = deps.clock.today()
-  const {body, uploads} = ctx.state
-  const {accused, problems} = await accusedIn(deps, unitId, body.accused)
-  const wrongFiles = await fileProblems(uploads, await readSetting(deps.db, 'files.megabytes', today))
-  const input = readForm(entryInput, body, [...entryProblems(body, today), ...problems, ...wrongFiles])
-  const open = uploadsOf(uploads)
-  const files = [
-    ...(bodies.includes(input.channel) ? open.map((file) => ({...file, isClean: true})) : await cleanUploads(open)),
-    ...uploadsOf(uploads, 'sealedFiles').map((file) => ({...file, isClean: false})),
-  ]
-  let flashKey = 'entered'
-  const location = await transact(deps, callerOf(ctx), async (tx) => {
-    const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, given: input, accused, files})
-    flashKey = isRepeated ? 'repeated' : 'entered'
-    return id === null ? complaintsPath : docketPath(id)
-  })
-  // a program is answered with the docket at once, which only his new duty opens
-  ctx.state.caller.ability = await deps.abilityOf(ctx.state.caller.actor)
-  return {location, flash: {key: `intake.said.${flashKey}`}, created: true}
 }

@@ -3,8 +3,8 @@ import {cell, type DocumentBlock, figure, memo, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay, type Lang} from '#thai'
 import {listPage} from '#web'
 import {interestsPath} from '../interest/interest.ts'
-import {factsOf, linksOf} from '../record-form.ts'
-import {giftForms, isChangeable, rulingsOf} from './gift.actions.ts'
+import {factsOf, linksOf} from '../record-changes.ts'
+import {giftChanges, isChangeable, rulingsOf} from './gift.actions.ts'
 import {giftName, giftPath, giftSubject, giftsPath, itemsOf, policiesPath} from './gift.ts'
 import type {GiftLaw} from './law.ts'
 import type {GiftTable} from './tables.ts'
@@ -81,7 +81,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     outcome,
     settledWords: settledText,
   } = gift
-  const links = linksOf(giftForms, gift, ability, t)
+  const links = linksOf(giftChanges, gift, ability, t)
   const main = links.find(({name}) => name !== 'withdrawal') ?? null
   const corrects = isChangeable(gift) && can(ability, 'report', giftSubject, gift)
   return {

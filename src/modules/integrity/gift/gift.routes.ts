@@ -1,5 +1,5 @@
-import {can, canSome, type Deps, transact} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {canSome, type Deps} from '#core'
+import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {officeNames, postOf} from '#services/approvals'
 import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
@@ -7,26 +7,12 @@ import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {
-  type Ctx,
-  callerOf,
-  type FormState,
-  formPage,
-  formRoute,
-  panelsOf,
-  queryOf,
-  type Routes,
-  show,
-  translatorFor,
-} from '#web'
-import {recordFormRoutes, requestedRow, typedDay} from '../record-form.ts'
-import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
+import {type Ctx, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
 import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
 import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
 import {giftPath, giftSubject, giftsPath} from './gift.ts'
+import {giftChangeRoutes, giftReportRoutes} from './gift-form.routes.ts'
 import {giftLaw} from './law.ts'
-import {agencyOptions, reportFields, reportValues} from './report.ts'
-import type {GiftTable} from './tables.ts'
 
 export const readerOf = (ctx: Ctx): PageReader => ({
   ability: ctx.state.caller.ability,
@@ -36,30 +22,10 @@ export const readerOf = (ctx: Ctx): PageReader => ({
 
 export function giftRoutes(router: Routes, deps: Deps): void {
   router.get(giftsPath, (ctx) => showGifts(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${giftsPath}/new`,
-    show: (ctx, formState) => showReport(ctx, deps, null, formState),
-    async submit(ctx) {
-      const location = await transact(deps, callerOf(ctx), async (tx) =>
-        giftPath(await reportGift(tx, deps, ctx.state)),
-      )
-      return {location, flash: {key: 'gift.said.reported'}, created: true}
-    },
-  })
+  giftReportRoutes(router, deps)
   router.get(giftPath(':id'), (ctx) => showGift(ctx as Ctx, deps))
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${giftPath(':id')}/edit`,
-    show: async (ctx, formState) => showReport(ctx, deps, await requestedRow(giftForms, ctx, deps), formState),
-    async submit(ctx) {
-      const id = String(ctx.params.id)
-      const location = await transact(deps, callerOf(ctx), (tx) =>
-        correctGift(tx, id, ctx.state).then(() => giftPath(id)),
-      )
-      return {location, flash: {key: 'gift.said.corrected'}}
-    },
-  })
-  recordFormRoutes(router, deps, giftForms)
+  giftChangeRoutes(router, deps)
 }
 
 async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
@@ -91,7 +57,7 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const gift = await requestedRow(giftForms, ctx, deps)
+  const gift = await loadById(deps, gifts, 'read')(ctx)
   const names = await officeNames(deps, deps.db, gift.unitId)
   await showDocument(
     ctx,
@@ -99,30 +65,4 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     'integrity/gift/print',
     giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(deps, deps.db)),
   )
-}
-
-async function showReport(ctx: Ctx, deps: Deps, gift: GiftTable | null, formState: FormState): Promise<void> {
-  const {ability, t} = readerOf(ctx)
-  const today = deps.clock.today()
-  if (!can(ability, 'report', giftSubject, gift ?? ctx.state.caller.actor)) throw forbidden()
-  if (gift && formState.values === null && !isChangeable(gift)) throw conflict('gift.problem.movedOn')
-  const law = await giftLaw(deps, deps.db)
-  const place = {
-    title: t(gift ? 'gift.correct' : 'gift.add'),
-    above: gift ? giftForms.above(gift, t) : [{label: t('gift.many'), href: giftsPath}],
-    lead: t('gift.formLead', {baht: law('customaryBaht', today), days: law('reportDays', today)}),
-    verb: t(gift ? 'gift.save' : 'gift.send'),
-    action: gift ? `${giftPath(gift.id)}/edit` : `${giftsPath}/new`,
-    back: gift ? giftPath(gift.id) : giftsPath,
-    ...(gift && {version: gift.version}),
-  }
-  const groups = reportFields(await agencyOptions(deps.db), t)
-  const values = gift ? reportValues(gift) : {receivedOn: typedDay(today)}
-  const page = formPage(place, Object.values(groups).flat(), formState, t, values)
-  const [first, ...folded] = Object.entries(groups).map(([name, fields]) => {
-    const list = page.form.list.filter((shown) => fields.some((field) => field.name === shown.name))
-    const isUsed = list.some(({name, value, error}) => error || (value !== '' && !name.startsWith('kind')))
-    return {label: name === 'main' ? null : t(`gift.folded.${name}`), list, isUsed}
-  })
-  show(ctx, deps, 'integrity/gift/form', {...page, first, folded}, formState.status)
 }

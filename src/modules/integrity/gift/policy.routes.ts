@@ -4,9 +4,8 @@ import {provinceUnit} from '#modules/compliance'
 import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, listPage, loadById, type Routes, show} from '#web'
 import {choice, optionalText} from '#web/fields'
-import {requestedRow} from '../record-form.ts'
 import {giftTabs} from './gift.page.ts'
 import {readerOf} from './gift.routes.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
@@ -55,7 +54,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   router.get(`${policyPath(':id')}/print`, async (ctx) => {
-    const {id} = await requestedRow({rows: policies}, ctx as Ctx, deps)
+    const {id} = await loadById(deps, policies, 'read')(ctx as Ctx)
     await showIssued(ctx as Ctx, deps, policySheet, id)
   })
 }

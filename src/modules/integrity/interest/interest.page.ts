@@ -3,8 +3,8 @@ import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {listPage} from '#web'
 import {giftTabs, type PageReader} from '../gift/gift.page.ts'
 import type {GiftLaw} from '../gift/law.ts'
-import {factsOf, linksOf} from '../record-form.ts'
-import {interestForms, postChangeForms} from './interest.actions.ts'
+import {factsOf, linksOf} from '../record-changes.ts'
+import {interestChanges, postChangeSteps} from './interest.actions.ts'
 import {
   awaitsDeclaration,
   givingUpOf,
@@ -86,7 +86,7 @@ export function interestsCard(
       badge: row.givenUpOn
         ? {tone: 'neutral', label: t('interest.givenUp', {day: row.givenUpOn})}
         : {tone: 'info', label: t('interest.declared', {day: row.declaredOn})},
-      end: linksOf(interestForms, row, ability, t)[0] ?? null,
+      end: linksOf(interestChanges, row, ability, t)[0] ?? null,
     })),
   }
 }
@@ -95,7 +95,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
   const {ability, lang, t} = reader
   const {name, postTaken, postLeft, effectiveOn, naccLetter} = change
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
-  const links = linksOf(postChangeForms, change, ability, t)
+  const links = linksOf(postChangeSteps, change, ability, t)
   const main = links.find(({name}) => name === 'declaration' || name === 'notice') ?? null
   const years = law('yearsAfterLeaving', effectiveOn)
   const asked = postTaken

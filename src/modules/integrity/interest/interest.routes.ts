@@ -1,65 +1,125 @@
-import {can, canSome, type Deps, transact} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {deletedById, showDeleted} from '#services/disposal'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
-import {
-  type Ctx,
-  callerOf,
-  type FormState,
-  fieldsIn,
-  formPage,
-  formRoute,
-  optionsOf,
-  panelsOf,
-  queryOf,
-  type Routes,
-  show,
-} from '#web'
+import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show} from '#web'
+import {flag} from '#web/fields'
+import {agencyField, agencyOptions, files, reasonFields} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
 import {readerOf} from '../gift/gift.routes.ts'
 import {giftLaw} from '../gift/law.ts'
-import {agencyOptions} from '../gift/report.ts'
-import {recordFormRoutes, requestedRow} from '../record-form.ts'
-import {declareInterest, holderOf, interestForms, postChangeForms} from './interest.actions.ts'
+import {dayProblems, firstDay, requireOpen} from '../record-changes.ts'
+import * as act from './interest.actions.ts'
+import {endFields, interestFields, noticeFields} from './interest.fields.ts'
 import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
 import {
-  holders,
+  interestPath,
   interestSubject,
   interestsOfPath,
   interestsPath,
-  natures,
   postChangePath,
   postChangeSubject,
 } from './interest.ts'
+import type {PostChangeTable} from './tables.ts'
 
 export function interestRoutes(router: Routes, deps: Deps): void {
   router.get(interestsPath, (ctx) => showList(ctx as Ctx, deps))
   router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx as Ctx, deps))
-  formRoute(router, {
-    path: `${interestsOfPath(':id')}/new`,
-    show: (ctx, formState) => showForm(ctx, deps, formState),
-    async submit(ctx) {
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
-        await declareInterest(tx, String(ctx.params.id), ctx.state.body)
-        return backOf(ctx)
-      })
-      return {location, flash: {key: 'interest.said'}, created: true}
-    },
-  })
-  recordFormRoutes(router, deps, interestForms)
+  interestFormRoutes(router, deps)
   router.get(postChangePath(':id'), (ctx) => showPostChange(ctx as Ctx, deps))
-  recordFormRoutes(router, deps, postChangeForms)
+  postChangeFormRoutes(router, deps)
+}
+
+function interestFormRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  formGroup(router, deps, {messages: 'interest', keyOf: () => 'interest'})('new', {
+    path: `${interestsOfPath(':id')}/new`,
+    async load(ctx) {
+      const {ability} = ctx.state.caller
+      const holder = await act.holderOf(db, ability, String(ctx.params.id), clock.today())
+      if (!can(ability, 'declare', interestSubject, holder)) throw forbidden()
+      const from = fromOf(ctx)
+      return {...holder, from, back: from ? postChangePath(from) : interestsOfPath(holder.officialId)}
+    },
+    fields: interestFields,
+    adapt: async () => ({agencyId: agencyField(await agencyOptions(db))}),
+    values: () => ({heldBy: 'self'}),
+    page: ({officialId, name, from, back}, t) => ({
+      title: t('interest.add'),
+      above: [{label: t('interest.of', {name}), href: back}],
+      verb: t('gift.save'),
+      action: `${interestsOfPath(officialId)}/new${from ? `?from=${from}` : ''}`,
+      back,
+    }),
+    run: (tx, {officialId}, input) => act.declareInterest(tx, officialId, input),
+    redirect: (_, {back}) => back,
+    created: true,
+  })
+  formGroup(router, deps, {
+    messages: 'interest',
+    load: loadById(deps, interests, 'declare'),
+    above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfPath(officialId)}],
+  })('end', {
+    path: `${interestPath(':id')}/end`,
+    requireOpen: (interest) => requireOpen(act.interestChanges.all.end, interest),
+    fields: endFields,
+    values: (_, ctx) => firstDay('givenUpOn', clock.today(), ctx),
+    version: ({version}) => version,
+    page: ({party}, t) => ({lead: `${party} · ${t('interest.form.end.lead')}`}),
+    check: ({givenUpOn}) => dayProblems('givenUpOn', givenUpOn, clock.today()),
+    run: (tx, {id}, input, {version}) => act.giveUpInterest(tx, id, {...input, version}),
+  })
+}
+
+function postChangeFormRoutes(router: Routes, deps: Deps): void {
+  const {all} = act.postChangeSteps
+  const form = formGroup<PostChangeTable>(router, deps, {
+    messages: 'postChange',
+    above: ({id, name}, t) => [
+      {label: t('interest.many'), href: interestsPath},
+      {label: name, href: postChangePath(id)},
+    ],
+  })
+  const step = (name: keyof typeof all) => ({
+    path: `${postChangePath(':id')}/${name}`,
+    load: loadById(deps, postChanges, all[name].action),
+    requireOpen: (change: PostChangeTable) => requireOpen<PostChangeTable>(all[name], change),
+    version: ({version}: PostChangeTable) => version,
+    page: (change: PostChangeTable, t: Translate) => ({
+      lead: `${change.name} ${change.postTaken ?? change.postLeft} · ${t(`postChange.form.${name}.lead`)}`,
+    }),
+  })
+  form('declaration', {
+    ...step('declaration'),
+    fields: {affirmed: field.custom({kind: 'checkbox'}, flag().refine(Boolean, 'postChange.affirm.needed')), files},
+    async widgets(change) {
+      const parties = (await act.partiesHeld(deps.db, change)).join(', ')
+      return {affirmed: {label: `postChange.affirm.${parties ? 'these' : 'none'}`, values: {parties}}}
+    },
+    run: (tx, {id}, input, {version}) => act.affirmInterests(tx, id, input.files, version),
+  })
+  form('notice', {
+    ...step('notice'),
+    fields: noticeFields,
+    values: (_, ctx) => firstDay('naccToldOn', deps.clock.today(), ctx),
+    check: ({naccToldOn}, {orderedOn}) => dayProblems('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+    run: (tx, {id}, input, {version}) => act.recordNotice(tx, id, {...input, version}),
+  })
+  for (const name of ['waiver', 'revival'] as const)
+    form(name, {
+      ...step(name),
+      fields: reasonFields,
+      run: (tx, {id}, input, {version}) => act.restate(tx, name, id, {...input, version}),
+    })
 }
 
 function fromOf(ctx: Ctx): string | null {
   const {from} = queryOf(ctx)
   return typeof from === 'string' && idPattern.test(from) ? from : null
 }
-
-const backOf = (ctx: Ctx, from = fromOf(ctx)) => (from ? postChangePath(from) : interestsOfPath(String(ctx.params.id)))
 
 /** Whoever may see only his own finds these here. */
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
@@ -92,7 +152,7 @@ async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<
   const reader = readerOf(ctx)
   const {db} = deps
   const {ability, lang, t} = reader
-  const holder = await holderOf(db, ability, officialId, deps.clock.today())
+  const holder = await act.holderOf(db, ability, officialId, deps.clock.today())
   const rows = await ownInterests(db, [officialId])
   const changes = await postChanges
     .all(db, ability)
@@ -117,7 +177,7 @@ async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx)
   const {caller, lang} = ctx.state
   const {db} = deps
-  const change = await requestedRow(postChangeForms, ctx, deps)
+  const change = await loadById(deps, postChanges, 'read')(ctx)
   const {id, officialId} = change
   const rows = await ownInterests(db, [officialId])
   show(ctx, deps, 'integrity/interest/post-change', {
@@ -127,29 +187,4 @@ async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await panelsOf(deps, caller, {subject: postChangeSubject, id}, lang),
     history: (await timelineFor(deps, caller, postChangeSubject, id, lang)).events,
   })
-}
-
-const field = fieldsIn('interest')
-
-async function showForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const {ability, t} = readerOf(ctx)
-  const from = fromOf(ctx)
-  const holder = await holderOf(deps.db, ability, String(ctx.params.id), deps.clock.today())
-  if (!can(ability, 'declare', interestSubject, holder)) throw forbidden()
-  const place = {
-    title: t('interest.add'),
-    above: [{label: t('interest.of', {name: holder.name}), href: backOf(ctx)}],
-    lead: t('interest.lead'),
-    verb: t('gift.save'),
-    action: `${interestsOfPath(holder.officialId)}/new${from ? `?from=${from}` : ''}`,
-    back: backOf(ctx),
-  }
-  const fields = [
-    field('party', 'text', {max: 240}),
-    field('nature', 'radios', {options: optionsOf(natures, 'interest.nature', t)}),
-    field('heldBy', 'radios', {options: optionsOf(holders, 'interest.heldBy', t)}),
-    field('agencyId', 'select', {optional: true, options: await agencyOptions(deps.db), help: 'gift.help.agencyId'}),
-    field('words', 'textarea', {optional: true, max: 1000}),
-  ]
-  show(ctx, deps, 'form', formPage(place, fields, formState, t, {heldBy: 'self'}), formState.status)
 }

@@ -1,4 +1,5 @@
 // What strangers are shown. Nothing here comes from a docket but its number, its day, and what was written for them.
+
 import type {Reader, Translate} from '#core'
 import type {Keys} from '#lib'
 import {refusedNotice} from '#services/accounts'
@@ -13,22 +14,23 @@ import {
 } from '#services/portal'
 import {readSetting} from '#services/settings'
 import {type Day, withoutOthers} from '#thai'
-import type {FieldDefinition, FormState} from '#web'
+import type {FormState} from '#web'
 import {newsForCentre} from '../centre/centre.ts'
 import {complainantsOf} from '../complainant/complainant.store.ts'
 import {identityOf} from '../complainant/complainant.ts'
 import type {ComplainantTable} from '../complainant/tables.ts'
-import {letterFields, longest, namedField} from '../complaint/letter.ts'
+import {letterFields} from '../complaint/letter.ts'
 import {dossiersOf} from '../docket/docket.store.ts'
 import {isEnd} from '../docket/docket.ts'
 import {ever} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {idsJoinedTo} from '../screening/joined.store.ts'
 import {docketsOnWay} from './report.actions.ts'
+import {additionFields, shownFields} from './report.fields.ts'
 
 export function reportPage(office: string, ticket: string, formState: FormState, t: Translate) {
-  const {matter, writer} = letterFields('publicReport', t)
-  const form = strangersForm([...matter, ...writer], formState, t)
+  const {nationalId: _, ...fields} = letterFields
+  const form = strangersForm(shownFields(fields, t), formState, t)
   return {title: t('publicReport.title'), crumbs: [], office, ticket, form, refused: refusedNotice(formState, t)}
 }
 
@@ -74,10 +76,7 @@ export async function progressPage(
   const now = way.at(-1) as DocketTable
   const progress = progressOf(now)
   const elsewhere = own.desk === null ? 'nobody' : sender.namesGovernor === 1 ? 'governor' : null
-  const words: FieldDefinition[] = [
-    {name: 'words', kind: 'textarea', label: 'publicReport.field.words', help: 'publicReport.help.what', max: longest},
-    namedField(t),
-  ]
+  const words = shownFields(additionFields, t)
   const files = [filesField(megabytes), showsWriterField]
   return {
     title: t(visit.isNew ? 'door.received' : 'publicReport.follow'),

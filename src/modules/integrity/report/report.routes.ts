@@ -1,17 +1,14 @@
 // A complainant sends his letter; with his receipt code he reads how far the matter is, and adds to it.
-import {z} from 'zod'
+
 import type {Deps} from '#core'
 import {portalRoutes, secretFiles} from '#services/portal'
 import {readSetting} from '#services/settings'
-import {type Routes, show, translatorFor} from '#web'
-import {readForm, requiredText} from '#web/fields'
+import {parseFields, type Routes, show, translatorFor} from '#web'
 import {complainantByReceipt} from '../complainant/complainant.store.ts'
-import {letterInput, longest, signatureProblems} from '../complaint/letter.ts'
 import {addToComplaint, sendLetter} from './report.actions.ts'
+import {additionFields, letterIn} from './report.fields.ts'
 import {progressPage, reportPage} from './report.page.ts'
 import {reportPortal} from './report.portal.ts'
-
-const textInput = z.object({words: requiredText(longest), named: letterInput.shape.named})
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   portalRoutes(router, deps, {
@@ -28,7 +25,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
       )
     },
     async readLetter({state: {body}}) {
-      const letter = readForm(letterInput, body, signatureProblems(body))
+      const letter = letterIn(body)
       return (tx) => sendLetter(tx, deps, letter)
     },
     senderOf: complainantByReceipt,
@@ -38,7 +35,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     },
     forms: {
       words({state}, sender) {
-        const addition = readForm(textInput, state.body)
+        const addition = parseFields(additionFields, state.body)
         return {keep: (tx) => addToComplaint(tx, deps, sender, addition), flash: {key: 'door.said.words'}}
       },
     },

@@ -5,7 +5,7 @@ import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {formatDay} from '#thai'
-import type {FieldDefinition, State, Upload} from '#web'
+import {type Fields, field, type State, type Upload} from '#web'
 import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import {unnamedProblems} from '../inquiry/unnamed.ts'
@@ -33,29 +33,31 @@ async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
   }
 }
 
-export const fieldOf = (
-  name: string,
-  label: string,
-  {field: {choices, ...field}}: Pick<ask.Ask, 'field'>,
-  t: Translate,
-) =>
-  ({
-    ...field,
-    name,
-    label,
-    ...(choices && {
-      options: choices.map((each) => ('word' in each ? {value: each.value, label: t(each.word)} : each)),
-    }),
-  }) satisfies FieldDefinition
+function widgetOf({field: {choices, ...widget}}: Pick<ask.Ask, 'field'>, t: Translate) {
+  const options = choices?.map((each) => ('word' in each ? {value: each.value, label: t(each.word)} : each))
+  return {...widget, ...(options && {options})}
+}
+
+/** Questions as fields that are only shown: `readAsks` reads them under the docket's lock, as some ask the database. */
+export const fieldsOf = (asks: ask.Asks, labels: string, t: Translate): Fields =>
+  Object.fromEntries(
+    Object.entries(asks).map(([name, each]) => [
+      name,
+      field.custom({label: `${labels}.${name}`, ...widgetOf(each, t)}, z.unknown()),
+    ]),
+  )
+
+export const firstOf = (asks: ask.Asks) =>
+  Object.fromEntries(Object.entries(asks).flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
 
 /** Its fields, and what they hold at first. */
 export async function formOf(kind: StepKind, at: At, t: Translate) {
-  const asks = Object.entries(await asksOf(kind, at))
+  const asks = await asksOf(kind, at)
   const files = {kind: 'file', multiple: true, accept: acceptedFiles(), optional: kind.files === 'optional'} as const
-  const all = [...asks, ...(kind.files && !kind.takenFrom?.(at) ? [['files', {field: files}] as const] : [])]
+  const all = Object.entries({...asks, ...(kind.files && !kind.takenFrom?.(at) && {files: {field: files}})})
   return {
-    fields: all.map(([name, each]): FieldDefinition => fieldOf(name, labelOf(kind, name, each), each, t)),
-    first: Object.fromEntries(asks.flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]]))),
+    fields: all.map(([name, each]) => ({...widgetOf(each, t), name, label: labelOf(kind, name, each)})),
+    first: firstOf(asks),
   }
 }
 

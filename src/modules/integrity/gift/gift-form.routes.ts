@@ -1,0 +1,185 @@
+// The forms that report a gift, rule on it, and say what became of it.
+import {can, type Deps, type Translate} from '#core'
+import {forbidden, type Problem} from '#lib'
+import {type Day, isCalled} from '#thai'
+import {type Ctx, formGroup, loadById, optionsOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {dayProblems, firstDay, requireOpen} from '../record-changes.ts'
+import * as act from './gift.actions.ts'
+import * as fields from './gift.fields.ts'
+import {gifts} from './gift.store.ts'
+import {giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
+import {giftLaw} from './law.ts'
+import type {GiftOutcome, GiftTable} from './tables.ts'
+
+const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
+const above = (gift: GiftTable, t: Translate) => [topCrumb(t), {label: giftName(gift), href: giftPath(gift.id)}]
+const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [problemAt(field, key)] : [])
+
+function reportProblems(input: Partial<fields.ReportInput>, today: Day): Problem[] {
+  const {firstItem = [], furtherItems = [], receiver, relation, knownOn, receivedOn} = input
+  // an item needs both its name and its value; the first is needed anyway
+  const begun = [...firstItem, ...furtherItems.filter(({what, value}) => what !== null || value !== null)]
+  return [
+    ...begun.flatMap(({key, what, value}) => [
+      ...problemIf(what === null, `what${key}`),
+      ...problemIf(value === null, `value${key}`),
+    ]),
+    ...dayProblems('receivedOn', receivedOn, today),
+    ...dayProblems('knownOn', knownOn, today, receivedOn),
+    ...problemIf(receiver && relation === null, 'relation'),
+    ...problemIf(receiver === null && (relation || knownOn), 'receiver'),
+  ]
+}
+
+/** The fields that are folded away until they are wanted. */
+const folds = {items: /[2-5]$/, family: /^(receiver|relation|knownOn)$/, giver: /^(giverAddress|files)$/}
+
+async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
+  const page = await shown.page()
+  const groupOf = (field: string) => Object.entries(folds).find(([, names]) => names.test(field))?.[0] ?? 'main'
+  const [first, ...folded] = [...Map.groupBy(page.form.list, ({name}) => groupOf(name))].map(([group, list]) => ({
+    label: group === 'main' ? null : translatorFor(ctx)(`gift.folded.${group}`),
+    list,
+    isUsed: list.some(({name, value, error}) => error || (value !== '' && !name.startsWith('kind'))),
+  }))
+  return {...page, first, folded}
+}
+
+export function giftReportRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const shared = {
+    fields: fields.reportFields,
+    adapt: async () => ({agencyId: fields.agencyField(await fields.agencyOptions(db))}),
+    widgets: (_: unknown, t: Translate) => ({
+      ...{what1: {optional: false}, kind1: {optional: false}, value1: {optional: false}},
+      occasion: {suggestions: t('gift.occasions').split(', ')},
+      relation: {suggestions: t('gift.relations').split(', ')},
+    }),
+    view: 'integrity/gift/form',
+    model: reportModel,
+  }
+  async function words(title: string, verb: string, t: Translate) {
+    const law = await giftLaw(deps, db)
+    const lead = t('gift.formLead', {baht: law('customaryBaht', clock.today()), days: law('reportDays', clock.today())})
+    return {title: t(title), lead, verb: t(verb)}
+  }
+  formGroup(router, deps, {messages: 'gift', above: (_, t) => [topCrumb(t)]})('new', {
+    path: `${giftsPath}/new`,
+    load({state: {caller}}) {
+      if (!can(caller.ability, 'report', giftSubject, caller.actor)) throw forbidden()
+    },
+    ...shared,
+    values: () => ({receivedOn: clock.today()}),
+    page: (_, t) => words('gift.add', 'gift.send', t),
+    check: (input) => reportProblems(input, clock.today()),
+    run: (tx, _, input) => act.reportGift(tx, deps, input),
+    redirect: giftPath,
+    flash: 'gift.said.reported',
+    created: true,
+  })
+  formGroup<GiftTable>(router, deps, {messages: 'gift', above})('edit', {
+    path: `${giftPath(':id')}/edit`,
+    load: loadById(deps, gifts, 'report'),
+    ...shared,
+    requireOpen: (gift) => requireOpen({isOpen: act.isChangeable}, gift),
+    values: (gift) =>
+      Object.assign(
+        {...gift},
+        ...itemsOf(gift).map(({what, kind, value}, at) => ({
+          [`what${at + 1}`]: what,
+          [`kind${at + 1}`]: kind,
+          [`value${at + 1}`]: value,
+        })),
+      ),
+    version: ({version}) => version,
+    page: (_, t) => words('gift.correct', 'gift.save', t),
+    check: (input, {reportedOn}) => reportProblems(input, reportedOn),
+    run: (tx, {id}, input, {version}) => act.correctGift(tx, id, input, version),
+    flash: 'gift.said.corrected',
+  })
+}
+
+/** What was ordered back and cannot be returned goes to the agency (GF-04); what was ordered to the agency goes nowhere else. */
+const settlementsOf = ({ruling}: GiftTable): GiftOutcome[] =>
+  ruling === 'handed-over' ? [ruling] : ['returned', 'handed-over']
+
+export function giftChangeRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const form = formGroup(router, deps, {messages: 'gift', above})
+  const change = (name: keyof typeof act.giftChanges.all) => ({
+    path: `${giftPath(':id')}/${name}`,
+    load: loadById(deps, gifts, act.giftChanges.all[name].action),
+    requireOpen: (gift: GiftTable) => requireOpen<GiftTable>(act.giftChanges.all[name], gift),
+    version: ({version}: GiftTable) => version,
+    page: ({reporter, giver, amount, items}: GiftTable, t: Translate) => ({
+      lead: `${t('gift.about', {reporter, giver, amount, what: giftName({items})})} · ${t(`gift.form.${name}.lead`)}`,
+    }),
+  })
+  /** The rulings that are possible, and why the others are not. */
+  async function rulings(gift: GiftTable) {
+    const law = await giftLaw(deps, db)
+    const why = gift.outcome ? 'gift.problem.settled' : act.mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
+    return {possible: act.rulingsOf(gift, law), why, values: {baht: law('customaryBaht', gift.receivedOn)}}
+  }
+  async function rulingWidgets(gift: GiftTable, t: Translate) {
+    const {possible, why, values} = await rulings(gift)
+    return {ruling: {options: optionsOf(possible, 'gift.ruling', t), ...(why && {help: why, values})}}
+  }
+  async function rulingProblems({ruling}: {ruling?: GiftOutcome}, gift: GiftTable): Promise<Problem[]> {
+    const {possible, why, values} = await rulings(gift)
+    return why && ruling && !possible.includes(ruling) ? [problemAt('ruling', why, values)] : []
+  }
+  form('decision', {
+    ...change('decision'),
+    fields: fields.rulingFields,
+    widgets: rulingWidgets,
+    check: rulingProblems,
+    run: (tx, {id}, input, {version}) => act.decideGift(tx, id, {...input, version}),
+  })
+  form('sending', {
+    ...change('sending'),
+    fields: fields.sendingFields,
+    widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
+    values: (_, ctx) => firstDay('sentUpOn', clock.today(), ctx),
+    check: ({sentUpOn}, {reportedOn}) => dayProblems('sentUpOn', sentUpOn, clock.today(), reportedOn),
+    run: (tx, {id}, input, {version}) => act.sendGiftUp(tx, id, {...input, version}),
+  })
+  form('paper-decision', {
+    ...change('paper-decision'),
+    fields: fields.paperRulingFields,
+    widgets: rulingWidgets,
+    async check({decidedByName: name, decidedOn, ...input}, gift) {
+      const isOwn = name && (isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post)
+      return [
+        ...(await rulingProblems(input, gift)),
+        ...problemIf(isOwn, 'decidedByName', 'gift.problem.ownGift'),
+        ...dayProblems('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
+      ]
+    },
+    run: (tx, {id}, input, {version}) => act.recordRuling(tx, id, {...input, version}),
+  })
+  form('settlement', {
+    ...change('settlement'),
+    fields: fields.settlementFields,
+    widgets: (gift, t) => ({
+      outcome: {
+        options: optionsOf(settlementsOf(gift), 'gift.outcome', t),
+        ...(gift.ruling && {help: `gift.ordered.${gift.ruling}`}),
+      },
+      settledWords: {optional: gift.ruling !== 'handed-over'},
+    }),
+    values: (_, ctx) => firstDay('settledOn', clock.today(), ctx),
+    check: ({outcome, settledOn, settledWords}, gift) => [
+      ...problemIf(outcome && !settlementsOf(gift).includes(outcome), 'outcome', 'gift.ordered.handed-over'),
+      ...dayProblems('settledOn', settledOn, clock.today(), gift.receivedOn),
+      ...problemIf(outcome === 'handed-over' && settledWords === null, 'settledWords', 'gift.help.settledWords'),
+    ],
+    run: (tx, {id}, input, {version}) => act.settleGift(tx, id, {...input, version}),
+  })
+  form('withdrawal', {
+    ...change('withdrawal'),
+    fields: fields.reasonFields,
+    run: (tx, {id}, input, {version}) => act.withdrawGift(tx, id, {...input, version}),
+  })
+}

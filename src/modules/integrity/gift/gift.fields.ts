@@ -1,0 +1,71 @@
+// The fields of a gift's forms. The report asks for all that the regulation wants (GF-03), and for nothing twice.
+import type {Reader} from '#core'
+import {directoryOn} from '#modules/personnel'
+import {field, type Input, type Option, type Versioned} from '#web'
+import {optionalChoice} from '#web/fields'
+import {givers, itemKinds, outcomes} from './gift.ts'
+
+export const agencyOptions = async (db: Reader): Promise<Option[]> =>
+  [...(await directoryOn(db)).values()]
+    .filter(({id, officeId, parentId}) => id === officeId && parentId !== null)
+    .map(({id, label}) => ({value: id, label}))
+
+export const agencyField = (options: Option[]) =>
+  field.custom(
+    {kind: 'select', optional: true, options, help: 'gift.help.agencyId'},
+    optionalChoice(options.map(({value}) => value)),
+  )
+
+export const files = field.files({label: 'gift.field.files'})
+
+function itemFields(key: string) {
+  // the first item is needed: the form's `check` sees to that, and its `widgets` shows it
+  const words = (name: string) =>
+    key === '1' ? {label: `gift.field.${name}`} : {label: `gift.further.${name}`, values: {at: Number(key)}}
+  return {
+    what: field.text(240, {optional: true, ...words('what')}),
+    kind: field.select(itemKinds, 'gift.kind', {blank: null, optional: true, ...words('kind')}),
+    value: field.money({}, {optional: true, ...words('value')}),
+  }
+}
+
+const itemRows = (keys: string[]) => field.rows({keys, fieldsOf: itemFields, nameOf: (name, key) => name + key})
+
+export const reportFields = {
+  firstItem: itemRows(['1']),
+  giver: field.text(240, {help: true}),
+  giverIs: field.radios(givers, 'gift.giverIs', {help: true}),
+  agencyId: agencyField([]),
+  receivedOn: field.date(),
+  occasion: field.text(1000),
+  furtherItems: itemRows(['2', '3', '4', '5']),
+  receiver: field.text(240, {optional: true}),
+  relation: field.text(60, {optional: true}),
+  knownOn: field.date({optional: true, help: true}),
+  giverAddress: field.text(240, {optional: true}),
+  files,
+}
+export type ReportInput = Input<typeof reportFields>
+
+export const rulingFields = {
+  ruling: field.radios(outcomes, 'gift.ruling'),
+  rulingWords: field.textarea(2000, {optional: true}),
+}
+export type RulingInput = Versioned<typeof rulingFields>
+
+export const paperRulingFields = {...rulingFields, decidedByName: field.text(240), decidedOn: field.date(), files}
+export type PaperRulingInput = Versioned<typeof paperRulingFields>
+
+export const sendingFields = {sentUpTo: field.text(240), sentUpLetter: field.text(120), sentUpOn: field.date(), files}
+export type SendingInput = Versioned<typeof sendingFields>
+
+export const settlementFields = {
+  outcome: field.radios(['returned', 'handed-over'], 'gift.outcome'),
+  settledOn: field.date(),
+  settledWords: field.textarea(2000, {help: true, optional: true}),
+  files,
+}
+export type SettlementInput = Versioned<typeof settlementFields>
+
+export const reasonFields = {reason: field.textarea(1000, {label: 'gift.field.reason'})}
+export type ReasonInput = Versioned<typeof reasonFields>
