@@ -26,9 +26,8 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
       const name = String(ctx.params.step)
       return {...matter, name, step: named(disputeSteps, name), it: await caseOf(deps, deps.db, matter)}
     },
-    ...stepForm<Case>(deps, 'consumer'),
+    ...stepForm<Case>(deps, 'consumer', takeDisputeStep),
     version: ({it}) => it.dispute?.version ?? 0,
-    run: (tx, {id, name}, _, {ctx}) => takeDisputeStep(tx, deps, id, name, ctx.state.body),
   })
 }
 

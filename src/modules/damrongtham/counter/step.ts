@@ -1,9 +1,9 @@
 // Disputes and requests go on step by step. A step is one form: when it is offered, what it asks, and what it does.
-import type {z} from 'zod'
+import {z} from 'zod'
 import type {Deps, Translate, Tx} from '#core'
 import {conflict, notFound, type Problem} from '#lib'
 import type {Day} from '#thai'
-import {type Fields, field, type Input, parseFields, type State} from '#web'
+import {type Fields, field, type Input, parseFields, type State, type Submission} from '#web'
 import {optionalThaiDate, problemAt, thaiDate} from '#web/fields'
 
 export type Step<Case, F extends Fields = Fields> = {
@@ -31,7 +31,7 @@ export function named<T>(all: Readonly<Record<string, T>>, name: unknown): T {
   return found
 }
 
-export function requireOffered<Case>(step: Step<Case>, it: Case): void {
+function requireOffered<Case>(step: Step<Case>, it: Case): void {
   if (!step.offered(it)) throw conflict('counter.notNow')
 }
 
@@ -60,21 +60,32 @@ export const linksOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, u
     return offered ? [{name: `${keyPrefix}-${name}`, label, href: `${under}/${name}`, next: offered === 'next'}] : []
   })
 
-type Loaded<Case> = {name: string; step: Step<Case>; it: Case}
+type Loaded<Case> = {id: string; name: string; step: Step<Case>; it: Case}
+
+type Take = (tx: Tx, deps: Deps, id: string, name: string, body: State['body']) => Promise<void>
+
+const unread = (fields: Fields): Fields =>
+  Object.fromEntries(Object.entries(fields).map(([name, each]) => [name, field.parsedBy(each, z.unknown())]))
 
 /** The parts of a form that come from the step of its address. Its words are `<words>.step.<name>`. */
-export function stepForm<Case>(deps: Deps, keyPrefix: string) {
+export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
   const fields: Fields = {}
   return {
     fields,
     requireOpen: ({step, it}: Loaded<Case>) => requireOffered(step, it),
-    adapt: ({step, it}: Loaded<Case>) => step.fields(it),
+    // a step that is not offered is refused as that, whatever was typed
+    adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : unread(step.fields(it))),
     values: ({step, it}: Loaded<Case>) => step.values?.(it),
     page({name}: Loaded<Case>, t: Translate) {
       const say = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
       return {title: say('title'), lead: say('lead'), verb: say('submit')}
     },
-    check: (input: Partial<Input<Fields>>, {step, it}: Loaded<Case>) => step.check?.(input, it, deps) ?? [],
+    check: (input: Partial<Input<Fields>>, {step, it}: Loaded<Case>) =>
+      (step.offered(it) && step.check?.(input, it, deps)) || [],
+    run(tx: Tx, {id, name, step, it}: Loaded<Case>, _: unknown, {ctx}: Submission) {
+      requireOffered(step, it)
+      return take(tx, deps, id, name, ctx.state.body)
+    },
     flash: (_: unknown, {name}: Loaded<Case>) => `${keyPrefix}.step.${name}.said`,
   }
 }

@@ -14,7 +14,7 @@ import {deskPath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {correctMatter, enterMatter, readCorrection, readEntry} from './entry.actions.ts'
 import {entryFields, listedFields, matterFields, usualFields} from './entry.fields.ts'
-import {openedBy} from './entry.store.ts'
+import {enteredWith, openedBy} from './entry.store.ts'
 import {alikePath, type Choices, choicesOf, entryPath, placeIn, placeKey} from './entry.ts'
 import {followAt, showReceipt} from './receipt.page.ts'
 
@@ -32,7 +32,15 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   deskForm('entry', {
     path: entryPath,
     fields: entryFields,
-    adapt: async (unitId) => ({...listedFields(await choices()), ...(await concernChoices(deps, unitId))}),
+    async adapt(unitId, ctx) {
+      const listed = {...listedFields(await choices()), ...(await concernChoices(deps, unitId))}
+      const {submission} = callerOf(ctx)
+      if (!submission || !(await enteredWith(db, submission))) return listed
+      // it is registered already, whatever has left the office's lists since
+      return Object.fromEntries(
+        Object.entries(listed).map(([name, {widget}]) => [name, field.custom(widget, z.string().catch(''))]),
+      )
+    },
     widgets: () => ({named: {optional: true}}),
     async values(_, ctx) {
       const lists = await choices()

@@ -1,3 +1,4 @@
+// A site visit (การลงพื้นที่): officers go to the place of a matter and write down what they found.
 import {arabicDigits, type Day, formatDay} from '#thai'
 import {matterPath} from '../matter/matter.ts'
 

@@ -1,3 +1,4 @@
+// A matter against an official goes to the HR group, and a complaint about a service comes from there.
 import type {Day} from '#thai'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'

@@ -1,3 +1,5 @@
+// Many letters, one matter: the others are joined to it and have no course of their own. A matter that is joined has
+// none joined to it, so there are neither chains nor circles.
 import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'

@@ -1,3 +1,4 @@
+// What other systems, such as 1567, know of a matter. Nothing reaches them by itself: people key it there.
 import {type Ability, branches, can, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'

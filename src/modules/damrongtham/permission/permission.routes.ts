@@ -50,6 +50,8 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     values: () => ({receivedOn: deps.clock.today()}),
     lead: ({title}) => ({title}),
     check({papers, supplyBy, receivedOn}, manual) {
+      // a manual that is no longer current is refused as that
+      if (manual.state !== 'current') return []
       if (!papers || listIn(manual.papers).every((paper) => papers.includes(paper))) return []
       if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
       return supplyBy && receivedOn && supplyBy < receivedOn
@@ -70,9 +72,8 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
       const name = String(ctx.params.step)
       return {...request, name, step: named(requestSteps, name), it: await caseOf(deps, deps.db, request)}
     },
-    ...stepForm<Case>(deps, 'permission'),
+    ...stepForm<Case>(deps, 'permission', takeRequestStep),
     version: ({version}) => version,
-    run: (tx, {id, name}, _, {ctx}) => takeRequestStep(tx, deps, id, name, ctx.state.body),
   })
 }
 

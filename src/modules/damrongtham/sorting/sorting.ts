@@ -1,3 +1,4 @@
+// The first look at a matter: what it is about, and whose it is.
 import {readSetting} from '#services/settings'
 import {below} from '../desk/matter-form.ts'
 import {handoverPath, mayHandOver} from '../handover/handover.ts'

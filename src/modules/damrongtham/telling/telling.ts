@@ -1,3 +1,4 @@
+// A telling: the petitioner hears how far his matter is, or its result. Its words are a note of the matter.
 import {type Translate, translator} from '#core'
 import type {Day} from '#thai'
 import {matterPath, type Outcome, outcomes} from '../matter/matter.ts'

@@ -1,3 +1,4 @@
+// A complaint as it is written down, by an officer or by the complainant himself: what both forms ask and do.
 import {blindIndex, type Keys, type Problem} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
