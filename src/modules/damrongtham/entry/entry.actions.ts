@@ -4,7 +4,7 @@ import {lockProvince} from '#modules/personnel'
 import {fileProblems} from '#services/files'
 import {isReceiptCode, newReceiptCode, receiptHash} from '#services/portal'
 import {readSetting} from '#services/settings'
-import {addYears, type Day, fiscalYearOf} from '#thai'
+import {addYears, cleanText, type Day, fiscalYearOf} from '#thai'
 import {problemAt} from '#web/fields'
 import {addBars, barMentioned} from '../concern/concern.actions.ts'
 import {readConcern} from '../concern/concern.form.ts'
@@ -18,7 +18,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {tieToOuting} from '../mobile/outing.actions.ts'
 import type {EntryInput, MatterInput} from './entry.fields.ts'
 import {enteredWith, entries, openedBy} from './entry.store.ts'
-import {columnsFrom, petitionerFrom, petitionerProblems, takenOn} from './entry.ts'
+import {petitionerFrom, petitionerProblems, placeIn, takenOn} from './entry.ts'
 
 type Keys = Pick<Deps, 'keys'>
 
@@ -37,6 +37,21 @@ async function aboutIn(db: Reader, ability: Ability, {about}: Partial<MatterInpu
   const wrong = !found ? 'noSuchNumber' : ownId !== undefined && found.id >= ownId ? 'notEarlier' : null
   const problems = wrong ? [problemAt('about', `desk.problem.${wrong}`, {number: about})] : []
   return {aboutId: found?.id ?? null, problems}
+}
+
+const titleLength = 80
+
+/** The first line of the text, cut between two words. */
+function titleFrom(what: string): string {
+  const line = what.split('\n', 1)[0] ?? ''
+  if (line.length <= titleLength) return line
+  const cut = new Intl.Segmenter('th', {granularity: 'word'}).segment(line).containing(titleLength)?.index
+  return `${line.slice(0, cut || titleLength).trim()}…`
+}
+
+function columnsFrom({what, title, place, spot, topic, urgent, channel, nature, importance}: MatterInput) {
+  const texts = {title: title ? cleanText(title) : titleFrom(what), what, spot, ...placeIn(place)}
+  return {...texts, topic, urgent: Number(urgent), channel, nature, importance}
 }
 
 type Reading = {db: Reader; ability: Ability; today: Day}

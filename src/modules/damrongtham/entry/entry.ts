@@ -1,13 +1,12 @@
 // The form with which the centre takes a matter: what is asked, and what follows where nothing was typed.
 
 import type {Problem} from '#lib'
-import {addDays, bangkokDay, cleanText, type Day, daysBetween} from '#thai'
+import {addDays, bangkokDay, type Day, daysBetween} from '#thai'
 import {problemAt} from '#web/fields'
 import type {Lists} from '../lists.ts'
 import {mattersPath, type PetitionerKind, type ReplyWay} from '../matter/matter.ts'
 import type {Identity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import type {MatterInput} from './entry.fields.ts'
 
 export const entryPath = `${mattersPath}/new`
 export const alikePath = `${mattersPath}/alike`
@@ -60,21 +59,6 @@ export function petitionerFrom({name, phone, address, email, petitionerKind, rep
     mayShare: Number(mayShare && isKnown),
   }
   return {identity: isKnown ? {name, phone, address, email} : null, columns}
-}
-
-const titleLength = 80
-
-/** The first line of the text, cut between two words. */
-function titleFrom(what: string): string {
-  const line = what.split('\n', 1)[0] ?? ''
-  if (line.length <= titleLength) return line
-  const cut = new Intl.Segmenter('th', {granularity: 'word'}).segment(line).containing(titleLength)?.index
-  return `${line.slice(0, cut || titleLength).trim()}…`
-}
-
-export function columnsFrom({what, title, place, spot, topic, urgent, channel, nature, importance}: MatterInput) {
-  const texts = {title: title ? cleanText(title) : titleFrom(what), what, spot, ...placeIn(place)}
-  return {...texts, topic, urgent: Number(urgent), channel, nature, importance}
 }
 
 /** The day of a matter that has waited on a phone. Only the difference of its clock is used, which may be set wrongly. */

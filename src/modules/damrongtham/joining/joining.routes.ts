@@ -52,7 +52,8 @@ async function candidatesFor({state: {caller, lang}}: Ctx, {db}: Deps, matter: M
       ? []
       : await ofPerson(db, caller.ability, await petitionerOf(db, matter.id), mostJoined)
   const similar = await similarTo(db, caller.ability, matter, mostJoined)
-  const [hisIds, similarIds] = [new Set(idsOf(his)), new Set(idsOf(similar))]
+  const hisIds = new Set(idsOf(his))
+  const similarIds = new Set(idsOf(similar))
   return [...new Map([...his, ...similar].map((row) => [row.id, row])).values()]
     .filter((row) => row.id !== matter.id && mayBeJoined(row))
     .slice(0, mostJoined)

@@ -28,7 +28,9 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     if (!can(ctx.state.caller.ability, action(matter), matterSubject, matter)) throw forbidden()
     return matter
   }
-  const [editable, closable, settleable] = [loadFor(() => 'edit'), loadFor(closedBy), loadFor(() => 'settle')]
+  const editable = loadFor(() => 'edit')
+  const closable = loadFor(closedBy)
+  const settleable = loadFor(() => 'settle')
 
   // a form that has nothing to do now leads back to the matter
   for (const [name, load, isPossible] of [
