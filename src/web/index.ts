@@ -6,7 +6,6 @@ export {
   type FieldKind,
   type FormModel,
   type FormValues,
-  fieldsIn,
   formModel,
   type Option,
   optionsOf,
@@ -15,9 +14,7 @@ export type {ShownForm, Submission} from './forms/form-declaration.ts'
 export {formGroup, loadById} from './forms/form-group.ts'
 export {confirmButton, type FormPlace, formPage} from './forms/form-page.ts'
 export {
-  actionRoute,
   callerOf,
-  changing,
   type Done,
   type FormRoute,
   type FormState,

@@ -17,7 +17,7 @@ export {
   tableIn,
 } from './sent/sent.actions.ts'
 export type {Intake, Taken} from './sent/sent.intake.ts'
-export {readingPanel, tableField, tableUpload} from './sent/sent.page.ts'
+export {readingPanel, tableUpload} from './sent/sent.page.ts'
 export {type About, sentOf} from './sent/sent.ts'
 
 declare module '#core' {

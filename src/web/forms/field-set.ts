@@ -92,11 +92,10 @@ export function readInput<T extends object>(fields: Present, {body, uploads = []
     name,
     field && (field.rows ? readRows(field.rows) : readField(name, field)),
   ])
-  function problemsWith(more: readonly Problem[]): Problem[] {
-    const isFirstAtItsField = ({field}: Problem, at: number, all: Problem[]) =>
-      field === '' || all.findIndex((other) => other.field === field) === at
-    return [...problems, ...more].filter(isFirstAtItsField)
-  }
+  const problemsWith = (more: readonly Problem[]): Problem[] => [
+    ...problems,
+    ...more.filter(({field}) => !problems.some((own) => own.field === field)),
+  ]
   return {partial: Object.fromEntries(values) as Partial<T>, problemsWith}
 }
 

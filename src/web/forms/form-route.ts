@@ -1,6 +1,6 @@
 // The two routes of a form: GET shows it, POST acts on it. A refused form comes back with everything the person typed.
 
-import {type Caller, type Deps, type Tx, transact} from '#core'
+import type {Caller} from '#core'
 import {idPattern, type Message, type Problem, Refusal, type RefusalKind, statusOf} from '#lib'
 import {wrongKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
@@ -48,11 +48,6 @@ export function formRoute(router: Routes, route: FormRoute): void {
   router.post(action, (ctx) => sendForm(ctx, route))
 }
 
-/** A POST whose form is on another page, or is only a button. */
-export function actionRoute(router: Routes, path: string, submit: FormRoute['submit']): void {
-  router.post(path, (ctx) => sendForm(ctx, {submit}))
-}
-
 /** Refusals of no single field that the person can do something about in the form itself. */
 const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'busy'])
 
@@ -91,19 +86,3 @@ export function callerOf(ctx: Ctx): Caller {
     ? {...ctx.state.caller, submission}
     : ctx.state.caller
 }
-
-/**
- * Builds the `submit` of forms that change the record of their address. `of` finds the record as far as the reader may
- * see it; the change runs in one transaction; `leadsTo` is the address afterwards; `words` is the prefix of the
- * message shown there.
- */
-export const changing =
-  (of: (ctx: Ctx, deps: Deps) => Promise<{id: string}>, leadsTo: (id: string) => string, text = '') =>
-  async (ctx: Ctx, deps: Deps, flashKey: string, act: (tx: Tx, id: string) => Promise<unknown>): Promise<Done> => {
-    const {id} = await of(ctx, deps)
-    const location = await transact(deps, callerOf(ctx), async (tx) => {
-      await act(tx, id)
-      return leadsTo(id)
-    })
-    return {location, flash: {key: text + flashKey}}
-  }

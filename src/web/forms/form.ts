@@ -49,21 +49,6 @@ export type FieldDefinition = {
   fills?: Readonly<Record<string, Record<string, string>>>
 }
 
-/** Makes the fields whose labels are `<words>.field.<name>`; `help: true` is `<words>.help.<name>`. */
-export const fieldsIn =
-  (keyPrefix: string) =>
-  (
-    name: string,
-    kind: FieldDefinition['kind'],
-    {help, ...more}: Partial<Omit<FieldDefinition, 'help'>> & {help?: string | true} = {},
-  ): FieldDefinition => ({
-    name,
-    kind,
-    label: `${keyPrefix}.field.${name}`,
-    ...(help && {help: help === true ? `${keyPrefix}.help.${name}` : help}),
-    ...more,
-  })
-
 /** Choices whose labels are `<words>.<value>`. */
 export const optionsOf = (values: readonly string[], keyPrefix: string, t: Translate): Option[] =>
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))

@@ -25,11 +25,12 @@ export const failures = (deps: Deps): Middleware<State> =>
 function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
   const t = translator(ctx.state.lang)
   if (error instanceof Refusal) {
-    const said = error.problems.map(({field, message}) => ({field, text: t(message.key, message.values)}))
+    const texts = error.problems.map(({field, message}) => ({field, text: t(message.key, message.values)}))
     const fields: Record<string, string> = {}
-    // several problems may concern no single field
-    for (const {field, text} of said) fields[field] = field === '' && fields[''] ? `${fields['']} ${text}` : text
-    const problems = [...new Set(said.map(({text}) => text))]
+    // Several problems may concern no single field. A field has its first, as on the page.
+    for (const {field, text} of texts)
+      fields[field] = field === '' && fields[''] ? `${fields['']} ${text}` : (fields[field] ?? text)
+    const problems = [...new Set(texts.map(({text}) => text))]
     return {
       status: statusOf[error.kind],
       kind: error.kind,

@@ -14,7 +14,7 @@ import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
 import {type Case, disputePath, paperPath} from './consumer.ts'
 
 export function consumerRoutes(router: Routes, deps: Deps): void {
-  router.get(paperPath(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(paperPath(':id', ':paper'), (ctx) => showPaper(ctx, deps))
   matterForms(
     router,
     deps,

@@ -25,10 +25,10 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       return {...link, onPaper: isOnPaper(ctx.state.caller.ability, act, link)}
     }
     router.get(path, async (ctx, next) => {
-      const link = await load(ctx as Ctx)
+      const link = await load(ctx)
       return act.when(link, await originOf(db, link))
         ? next()
-        : done(ctx as Ctx, linkPath(link.id), {key: 'link.problem.notNow'})
+        : done(ctx, linkPath(link.id), {key: 'link.problem.notNow'})
     })
     form(name, {
       path,

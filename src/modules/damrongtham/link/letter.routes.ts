@@ -38,10 +38,10 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   // a form that has nothing to do now leads back
   for (const name of ['new', 'correct', 'on'] as const)
     router.get(paths[name], async (ctx, next) => {
-      const occasion: Occasion = await (name === 'new' ? ofMatter : ofLink)(ctx as Ctx)
+      const occasion: Occasion = await (name === 'new' ? ofMatter : ofLink)(ctx)
       const {origin, link} = occasion
       const isPossible = !link ? isSendable(origin) : name === 'on' ? link.state === 'not-ours' : isDraft(link)
-      return isPossible ? next() : done(ctx as Ctx, back(occasion), {key: 'link.problem.notNow'})
+      return isPossible ? next() : done(ctx, back(occasion), {key: 'link.problem.notNow'})
     })
 
   const shared = (name: keyof typeof paths) => ({

@@ -121,7 +121,7 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
       keepNumbers(tx, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was: version}]),
     flash: 'outside.saidOne',
   })
-  router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, deps))
+  router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx, deps))
 }
 
 const headingField = (name: string) => field.text(60, {label: `outside.column.${name}`, optional: true})

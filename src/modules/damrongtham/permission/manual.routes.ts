@@ -18,7 +18,7 @@ const badgeOf = ({state}: ManualTable, t: Translate) => ({
 })
 
 export function manualRoutes(router: Routes, deps: Deps): void {
-  router.get(manualsPath, (ctx) => showList(ctx as Ctx, deps))
+  router.get(manualsPath, (ctx) => showList(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'manual',
     above: (_, t) => above(t),
@@ -59,7 +59,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
     page: ({id}, t) => ({...words('manual.revise', t), back: manualPath(id)}),
     run: (tx, {id}, input) => reviseManual(tx, id, input),
   })
-  router.get(manualPath(':id'), (ctx) => showManual(ctx as Ctx, deps))
+  router.get(manualPath(':id'), (ctx) => showManual(ctx, deps))
   form('withdrawal', {
     postTo: `${manualPath(':id')}/withdrawal`,
     load: editable,

@@ -32,9 +32,9 @@ const pageSize = 50
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
-  router.get(requestsPath, (ctx) => showList(ctx as Ctx, deps))
-  router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
-  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(requestsPath, (ctx) => showList(ctx, deps))
+  router.get(one, (ctx) => showRequest(ctx, deps))
+  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx, deps))
   formGroup<ManualTable>(router, deps, {
     messages: 'permission',
     keyOf: () => 'permission.receive',

@@ -30,7 +30,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => revealPetitioner(tx, deps.keys, id, input),
     respond: (revealed, matter, ctx) => showIdentity(ctx, deps, matter, revealed),
   })
-  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx as Ctx, deps))
+  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx, deps))
   form('desk.code', {
     path: below(':id', 'code'),
     fields: {reason: reasonField},

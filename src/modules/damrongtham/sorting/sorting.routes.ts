@@ -1,7 +1,7 @@
 import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import type {Ctx, Routes} from '#web'
+import type {Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {isSettled} from '../concern/concern.actions.ts'
 import {type Concern, concernChoices, concernValues, readConcern} from '../concern/concern.form.ts'
@@ -26,7 +26,7 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const topicsForHr = () => readSetting(db, 'centre.hrTopics', clock.today())
   router.get(sortingPath(':id'), async (ctx, next) => {
-    const matter = await openMatter(ctx as Ctx, deps, 'edit')
+    const matter = await openMatter(ctx, deps, 'edit')
     return maySort(matter) ? next() : ctx.redirect(matterPath(matter.id))
   })
   matterForms(

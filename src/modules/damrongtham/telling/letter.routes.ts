@@ -14,11 +14,10 @@ import {hasRevealed, tellingForLetter} from './telling.store.ts'
 import {copyPath, letterPath} from './telling.ts'
 
 export function letterRoutes(router: Routes, deps: Deps): void {
-  router.get(letterPath(':id', ':telling'), async (context) => {
-    const ctx = context as Ctx
+  router.get(letterPath(':id', ':telling'), async (ctx) => {
     await showIssued(ctx, deps, tellingLetter, (await letterAt(ctx, deps, 'read')).tellingId)
   })
-  router.get(copyPath(':id', ':telling'), async (ctx, next) => (await showCopy(ctx as Ctx, deps)) || next())
+  router.get(copyPath(':id', ':telling'), async (ctx, next) => (await showCopy(ctx, deps)) || next())
   matterForms(
     router,
     deps,

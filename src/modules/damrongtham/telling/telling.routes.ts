@@ -39,7 +39,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     ['reopening', settleable, ({state}: MatterTable) => state === 'closed'],
   ] as const)
     router.get(below(':id', name), async (ctx, next) => {
-      const matter = await load(ctx as Ctx)
+      const matter = await load(ctx)
       return (await isPossible(matter)) ? next() : ctx.redirect(matterPath(matter.id))
     })
 

@@ -68,7 +68,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     run: (tx, {docket}, {latest}) => act.noteUnsealings(tx, docket.id, latest),
     flash: 'complainant.said.noted',
   })
-  router.get(at('files/:file'), (ctx) => sendSealed(ctx as Ctx, deps))
+  router.get(at('files/:file'), (ctx) => sendSealed(ctx, deps))
   for (const [name, make] of [
     ['receipt', act.giveCode],
     ['code', act.replaceCode],

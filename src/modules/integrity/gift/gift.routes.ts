@@ -21,10 +21,10 @@ export const readerOf = (ctx: Ctx): PageReader => ({
 })
 
 export function giftRoutes(router: Routes, deps: Deps): void {
-  router.get(giftsPath, (ctx) => showGifts(ctx as Ctx, deps))
+  router.get(giftsPath, (ctx) => showGifts(ctx, deps))
   giftReportRoutes(router, deps)
-  router.get(giftPath(':id'), (ctx) => showGift(ctx as Ctx, deps))
-  router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(giftPath(':id'), (ctx) => showGift(ctx, deps))
+  router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx, deps))
   giftChangeRoutes(router, deps)
 }
 

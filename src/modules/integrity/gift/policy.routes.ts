@@ -54,8 +54,8 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   router.get(`${policyPath(':id')}/print`, async (ctx) => {
-    const {id} = await loadById(deps, policies, 'read')(ctx as Ctx)
-    await showIssued(ctx as Ctx, deps, policySheet, id)
+    const {id} = await loadById(deps, policies, 'read')(ctx)
+    await showIssued(ctx, deps, policySheet, id)
   })
 }
 

@@ -26,10 +26,10 @@ import {
 import type {PostChangeTable} from './tables.ts'
 
 export function interestRoutes(router: Routes, deps: Deps): void {
-  router.get(interestsPath, (ctx) => showList(ctx as Ctx, deps))
-  router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx as Ctx, deps))
+  router.get(interestsPath, (ctx) => showList(ctx, deps))
+  router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx, deps))
   interestFormRoutes(router, deps)
-  router.get(postChangePath(':id'), (ctx) => showPostChange(ctx as Ctx, deps))
+  router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
   postChangeFormRoutes(router, deps)
 }
 

@@ -20,7 +20,7 @@ import {formOf} from './step-form.ts'
 const one = stepPath(':id', ':step')
 
 export function stepRoutes(router: Routes, deps: Deps): void {
-  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, deps))
+  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx, deps))
   const form = docketForms(router, deps, 'docket')
   form('step', {
     path: newStepPath(':id', ':kind'),
@@ -63,7 +63,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     },
     ...unlessShutOut(({kind}: Opened & {kind: StepKind}) => `docket.said.${kind.signed ? 'proposed' : 'recorded'}`),
   })
-  router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(`${one}/paper`, (ctx) => showPaper(ctx, deps))
   for (const [name, fieldName, textField, act] of [
     ['withdrawal', 'reason', field.textarea(1000, {label: 'docket.field.withdrawnReason'}), withdrawStep],
     ['number', 'letter', field.text(120), numberStep],

@@ -8,13 +8,6 @@ import {type Ctx, type FieldDefinition, type FormState, field, formModel, transl
 import {markOf, optionsOf} from '../answer/answer.ts'
 import {type Sent, sentPath} from './sent.ts'
 
-/** The field in which a table is sent, with its limits. */
-export function tableField(label: string, mostRows?: number): FieldDefinition {
-  const {key: help, values = {}} = limitsMessage(mostRows)
-  const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
-  return {name: 'file', kind: 'file', label, help, values, limits, accept: acceptedSheets}
-}
-
 /** The field `file` of a form that takes a table. Its value is null when none was chosen. */
 export function tableUpload(label: string, mostRows?: number) {
   const {key: help, values = {}} = limitsMessage(mostRows)
