@@ -3,7 +3,6 @@ export * as field from './forms/field.ts'
 export {type Fields, type Input, parseFields, type Versioned} from './forms/field-set.ts'
 export {
   type FieldDefinition,
-  type FieldKind,
   type FormModel,
   type FormValues,
   formModel,

@@ -62,7 +62,7 @@ export const lawNumbers = {
 export type LawNumber = keyof typeof lawNumbers
 
 /** The clocks whose last day is the `dueOn` of a rule. For the others a rule holds only the number. */
-export const clockRules = {
+const clockRules = {
   tellComplainant: lawNumbers.tellComplainantDays.rule,
   findFacts: lawNumbers.factFindingDays.rule,
   decideMinor: lawNumbers.minorDays.rule,

@@ -1,7 +1,7 @@
 // Decides what to notify somebody of, and when, by comparing what waits for him with what he was already sent.
 import type {Day} from '#thai'
 
-export const kinds = ['meeting', 'decide', 'returned', 'asked', 'deadline', 'other'] as const
+const kinds = ['meeting', 'decide', 'returned', 'asked', 'deadline', 'other'] as const
 type Kind = (typeof kinds)[number]
 
 export const paces = ['now', 'day', 'week', 'never'] as const

@@ -44,6 +44,11 @@ export const formGroup =
 
     async function showForm(ctx: Ctx, state: FormState): Promise<void> {
       const record = await load(ctx)
+      const elsewhere = state.values === null && (await form.elsewhere?.(record, ctx))
+      if (elsewhere) {
+        ctx.status = 303
+        return ctx.redirect(elsewhere)
+      }
       if (state.values === null) await form.requireOpen?.(record, ctx)
       const t = translatorFor(ctx)
       const changes = await form.widgets?.(record, t, ctx, state)

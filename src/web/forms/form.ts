@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {mostFiles, uploadMegabytes} from '../http/sent.ts'
 
-export type FieldKind =
+type FieldKind =
   | 'text'
   | 'email'
   | 'tel'
