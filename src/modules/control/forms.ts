@@ -2,8 +2,8 @@
 import {can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {provinceFor} from '#modules/duties'
-import {proposal} from '#services/approvals'
-import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
+import {proposalFor} from '#services/approvals'
+import {type Crumb, type Ctx, formGroup, type Routes} from '#web'
 import {controlPath, routesTo} from './control.ts'
 
 export const firstCrumb = (t: Translate): Crumb => ({label: t('control.nav'), href: controlPath})
@@ -24,13 +24,8 @@ export const editableProvince =
     return unitId
   }
 
-const routeOptions = (t: Translate) => routesTo('decision').map(({id, label}) => ({value: id, label: t(label)}))
-
-/** The part of a form that sends a record up for approval. */
-export const proposalForm = {
-  fields: {
-    route: field.custom({kind: 'radios', options: routeOptions}, proposal.shape.route),
-    note: field.textarea(2000, {rows: 3, optional: true}),
-  },
+/** The part of a form that sends a record up for approval. The longer route is chosen at first. */
+export const proposal = {
+  ...proposalFor(routesTo('decision'), 'control.field', {rows: 3}),
   values: () => ({route: 'line'}),
 }

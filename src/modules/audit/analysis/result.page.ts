@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
+import {pagerOf} from '#web'
 import {isConsulting} from '../engagement/engagement.ts'
 import {findingPath, takesDrafts} from '../finding/finding.ts'
 import {paperPath} from '../paper/working-paper.ts'
@@ -92,11 +93,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
       all: hit.more > 0 && hit.rows.length <= rowsOfHit ? `${path}?hit=${hit.place}` : null,
       finding: findingOf(hit.place),
     })),
-    pager: {
-      more: first > 1 || last < hits.length,
-      first: first > 1 ? path : null,
-      next: last < hits.length ? `${path}?after=${last}` : null,
-    },
+    pager: pagerOf(first > 1 ? path : null, last < hits.length ? `${path}?after=${last}` : null),
     workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isKept, submission: newId()} : null,
     findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null) : null,
     toPaper: writes && isEnded ? `${toPaperPath(ledger)}?result=${result.id}` : null,

@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {takeSheet} from '#services/exports'
+import {sendSheet} from '#services/exports'
 import {planJob} from '#services/jobs'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, sendWorkbook, show} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {ticked} from '#web/fields'
 import {findingPath} from '../finding/finding.ts'
 import {paperRoute} from '../paper/paper-route.ts'
@@ -140,6 +140,5 @@ async function sendHits(ctx: Ctx, deps: Deps): Promise<void> {
   const data = await endedResult(ctx, deps)
   if (!isWhole(data.result, hitsOf(data.result))) throw conflict('analysis.problem.tooLong')
   const sheet = hitsSheet(deps.db, data, readerOf(ctx, deps))
-  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-  if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
+  await sendSheet(ctx, deps, sheet)
 }

@@ -1,6 +1,7 @@
 import type {Successor} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
 import type {PageReader} from '#web'
+import {pagerOf} from '#web'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {requestBadge} from '../request/document-request.page.ts'
 import type {RequestRow} from '../request/document-request.store.ts'
@@ -93,7 +94,7 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
     })),
     next,
     total: onFirst && next === null ? shown.length : null,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : noticesPath, next},
+    pager: pagerOf(onFirst ? null : noticesPath, next),
     empty: {why: t('auditee.none'), todo: t('auditee.noneTodo'), action: null},
   }
 }

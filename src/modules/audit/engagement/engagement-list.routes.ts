@@ -1,22 +1,21 @@
 import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, isFetched, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {agenciesById, auditUnitIds} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {ownAuditUnits} from '../own-unit.ts'
 import {engagementsPath} from './engagement.ts'
 import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
-import {
-  engagementFiltersPage,
-  engagementsPage,
-  filtersPath,
-  pageSize,
-  readEngagementFilter,
-} from './engagements.page.ts'
+import {engagementFilters, engagementsPage, pageSize, readEngagementFilter} from './engagements.page.ts'
 
 export function engagementListRoutes(router: Routes, deps: Deps): void {
-  router.get(engagementsPath, (ctx) => showEngagements(ctx, deps))
-  router.get(filtersPath, (ctx) => showFilters(ctx, deps))
+  listRoutes(router, deps, {
+    path: engagementsPath,
+    view: 'audit/engagement/index',
+    page: (ctx) => loadPage(ctx, deps),
+    filters: (ctx) => loadFilters(ctx, deps),
+  })
 }
 
 /** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */
@@ -32,7 +31,7 @@ async function requestedEngagements(ctx: Ctx, deps: Deps) {
   return {unit, unitIds, filter, before}
 }
 
-async function showEngagements(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadPage(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
   const {unit, unitIds, filter, before} = await requestedEngagements(ctx, deps)
@@ -51,13 +50,13 @@ async function showEngagements(ctx: Ctx, deps: Deps): Promise<void> {
     auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
     ownId: actor.officialId,
   }
-  show(ctx, deps, 'audit/engagement/index', engagementsPage(read, readerOf(ctx, deps)))
+  return engagementsPage(read, readerOf(ctx, deps))
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadFilters(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
   const {unit, filter} = await requestedEngagements(ctx, deps)
   const auditors = unit ? await visibleAuditors(deps.db, ability) : []
-  const read = {filter, auditors, ownId: actor.officialId, fetched: isFetched(ctx)}
-  show(ctx, deps, 'filters', engagementFiltersPage(read, translatorFor(ctx)))
+  const read = {filter, auditors, ownId: actor.officialId}
+  return engagementFilters(read, translatorFor(ctx))
 }

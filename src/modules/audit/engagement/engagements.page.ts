@@ -2,11 +2,10 @@ import {type Ability, canSome, type Translate} from '#core'
 import {cacheFor, idPattern} from '#lib'
 import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton, filtersPage} from '#web'
+import {confirmButton, pagerOf, withQuery} from '#web'
 import type {Agency} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
-import {pathWith} from '../universe/auditable.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {engagementBadge, nameOf} from './engagement.page.ts'
 import {assurancePath, engagementPath, engagementsPath} from './engagement.ts'
@@ -20,7 +19,7 @@ import {workTabs} from './work-tabs.ts'
 
 export const pageSize = 50
 
-export const filtersPath = `${engagementsPath}/filters`
+const filtersPath = `${engagementsPath}/filters`
 
 const states = [...assurancePath, 'cancelled'] as const
 
@@ -89,10 +88,10 @@ function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
     ...workTabs('engagements', ability, t),
     years: yearLinks(engagementsPath, filter.year, years),
     add: leads ? `${engagementsPath}/new` : null,
-    filters: {href: pathWith(filtersPath, fields), count: fields.length - 1},
+    filters: {href: withQuery(filtersPath, fields), count: fields.length - 1},
     chips: chipsOf(read, t),
-    clear: pathWith(engagementsPath, fieldsOf({year: filter.year})),
-    address: pathWith(engagementsPath, fields),
+    clear: withQuery(engagementsPath, fieldsOf({year: filter.year})),
+    address: withQuery(engagementsPath, fields),
     empty: {
       why: t(narrowed ? 'engagement.noneFound' : 'engagement.none', {year: filter.year}),
       todo: narrowed ? null : t('engagement.noneTodo'),
@@ -113,7 +112,7 @@ export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
     items: itemsOf(shown, read, reader),
     next,
     total: null,
-    pager: {more: next !== null || before !== null, first: before === null ? null : address, next},
+    pager: pagerOf(before === null ? null : address, next),
   }
 }
 
@@ -167,24 +166,22 @@ const auditorLabel = ({auditors, ownId}: Named, id: string, t: Translate): strin
 
 function chipsOf(read: Named, t: Translate) {
   const {state, officialId} = read.filter
-  const without = (name: string) => pathWith(engagementsPath, fieldsOf(read.filter, name))
+  const without = (name: string) => withQuery(engagementsPath, fieldsOf(read.filter, name))
   return [
     ...(state ? [{label: t(`engagement.state.${state}`), href: without('state')}] : []),
     ...(officialId ? [{label: auditorLabel(read, officialId, t), href: without('auditor')}] : []),
   ]
 }
 
-export function engagementFiltersPage(read: Named & {fetched: boolean}, t: Translate) {
-  const {filter, auditors, fetched} = read
+export function engagementFilters(read: Named, t: Translate) {
+  const {filter, auditors} = read
   const {year, state = '', officialId = ''} = filter
   const place = {
     list: t('engagement.many'),
-    action: engagementsPath,
-    back: pathWith(engagementsPath, fieldsOf(filter)),
+    back: withQuery(engagementsPath, fieldsOf(filter)),
     chosen: {state, auditor: officialId},
     count: fieldsOf(filter).length - 1,
     keep: [{name: 'year', value: String(year)}],
-    fetched,
   }
   const filters = [
     {
@@ -200,5 +197,5 @@ export function engagementFiltersPage(read: Named & {fetched: boolean}, t: Trans
       options: auditors.map(({id}) => ({value: id, label: auditorLabel(read, id, t)})),
     },
   ]
-  return filtersPage(place, filters, t)
+  return {...place, filters}
 }

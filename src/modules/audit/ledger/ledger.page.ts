@@ -7,7 +7,7 @@ import type {readingPanel} from '#services/imports'
 import type {JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, grouped} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, pagerOf} from '#web'
 import {isUnderWay, ledgerPath} from './ledger.ts'
 import {badgeOf, crumbsToLedgers, sumOf} from './ledgers.page.ts'
 import {rowColumns} from './rows.page.ts'
@@ -95,7 +95,7 @@ function rowsOf({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageRe
         text: of(row),
       })),
     })),
-    pager: {more: next !== null || first !== null, first, next},
+    pager: pagerOf(first, next),
   }
 }
 

@@ -2,9 +2,9 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
-import {readingPanel, receiveTable, sentOf} from '#services/imports'
+import {readingPanel, receiving, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {type Ctx, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Input, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
@@ -47,13 +47,10 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     values: () => ({kind: 'payments'}),
     page: (_, t) => ({title: t('ledger.add'), lead: t('table.asItIs'), verb: t('ledger.send')}),
     check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
-    handle(engagement, {kind, title}, {ctx}) {
+    ...receiving(deps, 'ledger', (engagement: EngagementRow, {kind, title}: Input<typeof uploadFields>) => {
       requireWritten(engagement)
-      return receiveTable(ctx, deps, 'ledger', {kind, title, engagementId: engagement.id})
-    },
-    redirect: ({location}) => location,
-    flash: ({flash}) => flash ?? null,
-    created: true,
+      return {kind, title, engagementId: engagement.id}
+    }),
   })
   router.get(ledgerRoute, (ctx) => showLedger(ctx, deps))
   form('tie', {

@@ -3,10 +3,9 @@
 import type {Translate} from '#core'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {pathWith} from '../universe/auditable.ts'
 import type {EarlierMatrix} from './earlier.store.ts'
 import type {LibraryRow} from './library/library.ts'
-import {matrixPath, sameRisk} from './matrix.ts'
+import {matrixPath, sameRisk, withSubject} from './matrix.ts'
 import {standingBadge} from './matrix-text.ts'
 import type {RowTexts} from './tables.ts'
 
@@ -25,7 +24,7 @@ export function libraryOffer(
   subject: string | undefined,
   t: Translate,
 ) {
-  const pathOf = (name: string) => pathWith(`${matrixPath(file.engagement.id)}/library`, [['subject', name]])
+  const pathOf = (name: string) => withSubject(`${matrixPath(file.engagement.id)}/library`, name)
   const free = library.filter(isNewTo(file))
   const offered = free.filter((row) => row.subject === subject)
   return {

@@ -1,12 +1,13 @@
 // The page of a matrix, and that of one of its rows.
+
 import {can} from '#core'
-import {confirmButton} from '#web'
+import {confirmButton, type PersonalReader} from '#web'
 import {engagementPath, hasReached} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {stateBadge, takesDrafts} from '../finding/finding.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {stateBadgeOf} from '../programme/programme.page.ts'
-import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
+import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {programmeState} from '../programme/programme-review.ts'
 import {inspects} from '../team/inspected.ts'
 import type {EarlierMatrix} from './earlier.store.ts'
@@ -18,14 +19,14 @@ import {findingLink, findingsOn, noteOf, rowLink, standingBadge, wordsShown} fro
 /** `earlier` is empty for those who may see this engagement alone. `barred`: the reader's objectivity is impaired. */
 export type MatrixRead = FileRead & {earlier: EarlierMatrix[]; barred: boolean}
 
-function mayOf({engagement, file, barred}: MatrixRead, reader: EngagementReader) {
+function mayOf({engagement, file, barred}: MatrixRead, reader: PersonalReader) {
   const edits = mayWork(file, reader) && !hasReached(engagement, 'final-report')
   const judges = edits && !barred && hasReached(engagement, 'fieldwork')
   return {edits, judges, sees: inspects(reader.ability, engagement)}
 }
 
 /** `copies`: there is an earlier matrix to copy from. */
-export function matrixPage(read: MatrixRead & {copies: boolean}, reader: EngagementReader) {
+export function matrixPage(read: MatrixRead & {copies: boolean}, reader: PersonalReader) {
   const {engagement, file, copies} = read
   const {ability, t} = reader
   const {matrix} = file
@@ -63,7 +64,7 @@ export function matrixPage(read: MatrixRead & {copies: boolean}, reader: Engagem
 }
 
 /** What is left to do. None of it but the signature holds the engagement up. */
-function noticesOf(file: EngagementFile, sees: boolean, {t}: EngagementReader) {
+function noticesOf(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
   const {engagement, matrix, findings} = file
   const lacking = matrix.filter(lacksProcedure).length
   const silent = sees && hasReached(engagement, 'fieldwork') ? matrix.filter((row) => isUnsaid(row, findings)) : []
@@ -86,7 +87,7 @@ function noticesOf(file: EngagementFile, sees: boolean, {t}: EngagementReader) {
 const isUnsaid = (row: MatrixRow, findings: EngagementFile['findings']): boolean =>
   isWeak(row) && findingsOn(row, findings).length === 0
 
-function rowShown(row: MatrixRow, read: MatrixRead, reader: EngagementReader) {
+function rowShown(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
   const {engagement, file, earlier} = read
   const {t} = reader
   const {judges, sees} = mayOf(read, reader)
@@ -116,7 +117,7 @@ function rowShown(row: MatrixRow, read: MatrixRead, reader: EngagementReader) {
   }
 }
 
-export function rowPage(row: MatrixRow, read: MatrixRead, reader: EngagementReader) {
+export function rowPage(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
   const {engagement, file} = read
   const {ability, t} = reader
   const {edits, sees} = mayOf(read, reader)

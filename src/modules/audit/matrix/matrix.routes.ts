@@ -1,9 +1,8 @@
 import {can, type Deps} from '#core'
 import {showDocument} from '#services/documents'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {matrixSheet} from '../engagement/engagement-plan.paper.ts'
-import {engagementReaderOf} from '../programme/programme-reading.ts'
 import {inspects} from '../team/inspected.ts'
 import {isBarred} from '../team/unimpaired.ts'
 import {earlierMatrices, latestWithMatrix} from './earlier.store.ts'
@@ -36,12 +35,12 @@ async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixRead> {
 async function showMatrix(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
   const copies = (await latestWithMatrix(deps.db, read.engagement)).length > 0
-  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, engagementReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, readerOf(ctx, deps)))
 }
 
 async function showRow(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
-  show(ctx, deps, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, engagementReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, readerOf(ctx, deps)))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

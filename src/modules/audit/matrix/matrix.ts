@@ -83,3 +83,6 @@ export const plannedOf = (matrix: readonly MatrixRow[]) =>
   matrix.map((row) => ({id: row.id, ...labelsOf(row), procedures: row.procedureIds.toSorted()}))
 
 export const handsOf = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => JSON.parse(hands) as string[]
+
+/** Unlike `withQuery`, it keeps the parameter when it is empty. */
+export const withSubject = (path: string, subject: string): string => `${path}?${new URLSearchParams({subject})}`

@@ -1,13 +1,9 @@
-import {confirmButton} from '#web'
+import {confirmButton, type PersonalReader} from '#web'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
-import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
+import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {meetingPath, meetingsPath} from './audit-meeting.ts'
 
-export function meetingsPage(
-  {engagement, file}: FileRead,
-  rows: readonly AuditMeetingTable[],
-  reader: EngagementReader,
-) {
+export function meetingsPage({engagement, file}: FileRead, rows: readonly AuditMeetingTable[], reader: PersonalReader) {
   const {t} = reader
   const title = t('programme.meeting.many')
   const works = mayWork(file, reader)

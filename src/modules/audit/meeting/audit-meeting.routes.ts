@@ -1,11 +1,11 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {above, assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
+import {above, assertWorks, engagementOf, fileOf} from '../programme/programme-reading.ts'
 import {changeMeeting, recordMeeting, removeMeeting} from './audit-meeting.actions.ts'
 import {meetingFields} from './audit-meeting.fields.ts'
 import {meetingsPage} from './audit-meeting.page.ts'
@@ -26,7 +26,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   /** The forms are shown only to the team, and only until the engagement is over. */
   async function fileOfTeam(engagement: EngagementRow, ctx: Ctx) {
     const file = await readEngagementFile(deps.db, engagement, deps.clock.today())
-    assertWorks({engagement, file}, engagementReaderOf(ctx, deps))
+    assertWorks({engagement, file}, readerOf(ctx, deps))
     return file
   }
   const form = formGroup<EngagementRow>(router, deps, {
@@ -79,7 +79,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
 async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
   const data = await fileOf(ctx, deps)
   const rows = await meetingsOf(deps.db, data.engagement.id)
-  show(ctx, deps, 'audit/meeting/index', meetingsPage(data, rows, engagementReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/meeting/index', meetingsPage(data, rows, readerOf(ctx, deps)))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

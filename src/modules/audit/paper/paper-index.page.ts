@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {cacheFor} from '#lib'
 import type {PageReader} from '#web'
-import {formModel} from '#web'
+import {formModel, pagerOf, withQuery} from '#web'
 import type {EngagementHead} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
@@ -38,13 +38,9 @@ export const crumbsTo = ({id, title}: Pick<EngagementTable, 'id' | 'title'>, t: 
 export function papersPage({engagement, writes, rows, counts, filter, onFirst}: IndexRead, {t}: PageReader) {
   const path = papersPath(engagement.id)
   const fields = Object.entries(filter)
-  const withFields = (more: [string, string][]) => {
-    const all = [...fields, ...more]
-    return all.length === 0 ? path : `${path}?${new URLSearchParams(all)}`
-  }
   const shown = rows.slice(0, papersPageSize)
   const last = shown.at(-1)
-  const next = rows.length > papersPageSize && last ? withFields([['after', last.referenceKey]]) : null
+  const next = rows.length > papersPageSize && last ? withQuery(path, {...filter, after: last.referenceKey}) : null
   const why = whyNotWritten(engagement)
   const total = paperStates.reduce((sum, state) => sum + counts[state], 0)
   return {
@@ -61,7 +57,7 @@ export function papersPage({engagement, writes, rows, counts, filter, onFirst}: 
     items: itemsOf(shown, t),
     next,
     total: fields.length === 0 ? total : null,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : withFields([]), next},
+    pager: pagerOf(onFirst ? null : withQuery(path, filter), next),
     add: writes ? `${path}/new` : null,
     print: total > 0 ? `${path}/print` : null,
     empty: {

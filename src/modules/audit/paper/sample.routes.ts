@@ -3,7 +3,7 @@ import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {receiveTable} from '#services/imports'
-import {type Ctx, callerOf, type Done, type Routes, translatorFor} from '#web'
+import {type Ctx, callerOf, type Done, type Routes, sendWorkbook, translatorFor} from '#web'
 import {samplePrint} from './paper-print.page.ts'
 import {paperForms, paperRoute, unitNameOf} from './paper-route.ts'
 import {paperInFile, readPaper, requireWrites} from './read-paper.ts'
@@ -86,6 +86,5 @@ async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
   })
   const after = {population: count, sampleSize: size, sampleMethod: method}
   await recordSeen(deps, ctx.state.caller, async (tx) => papers.tell(tx, paper, 'exported', {after}))
-  ctx.attachment(`${paper.reference} ${t('paper.sample.one')}.xlsx`)
-  ctx.body = Buffer.from(bytes)
+  sendWorkbook(ctx, `${paper.reference} ${t('paper.sample.one')}`, bytes)
 }

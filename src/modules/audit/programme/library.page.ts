@@ -2,11 +2,11 @@
 
 import {can, canSome, type Translate} from '#core'
 import type {PageReader} from '#web'
-import {confirmButton, formModel, type ShownForm} from '#web'
+import {confirmButton, formModel, pagerOf, type ShownForm, withQuery} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
-import {cursorOf, pathWith} from '../universe/auditable.ts'
+import {cursorOf} from '../universe/auditable.ts'
 import type {Period} from './due-days.ts'
 import {type ProcedureTexts, programmePath, sameProcedure} from './procedure.ts'
 import {pageSize} from './procedure-template.store.ts'
@@ -54,7 +54,7 @@ function tools(action: string, {filter, subjects}: Found, withState: boolean, t:
   )
   const sought = t('programme.library.search')
   const without = (name: string) =>
-    pathWith(
+    withQuery(
       action,
       filterFields(filter).filter(([each]) => each !== name),
     )
@@ -80,7 +80,7 @@ export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: Pag
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const fields = filterFields(filter)
-  const next = rows.length > pageSize && last ? pathWith(libraryPath, [...fields, ['after', cursorOf(last)]]) : null
+  const next = rows.length > pageSize && last ? withQuery(libraryPath, [...fields, ['after', cursorOf(last)]]) : null
   const narrowed = fields.length > 0
   const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${libraryPath}/new` : null
   return {
@@ -101,7 +101,7 @@ export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: Pag
     }),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : pathWith(libraryPath, fields), next},
+    pager: pagerOf(onFirst ? null : withQuery(libraryPath, fields), next),
     add,
     empty: {
       why: t(narrowed ? 'programme.library.noneFound' : 'programme.library.none'),

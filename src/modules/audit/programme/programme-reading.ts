@@ -1,20 +1,13 @@
 // What the pages of programmes, meetings and hours read of a request, and who may write there.
 
-import {type Actor, can, type Deps, type Translate} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
-import {type PageReader, readerOf} from '#web'
+import {type PersonalReader, readerOf} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
 import {programmePath} from './procedure.ts'
-
-export type EngagementReader = PageReader & {actor: Actor}
-
-export const engagementReaderOf = (ctx: Ctx, deps: Deps): EngagementReader => ({
-  ...readerOf(ctx, deps),
-  actor: ctx.state.caller.actor,
-})
 
 /** The engagement named by the address, if this reader may see it. */
 export async function engagementOf(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
@@ -35,14 +28,14 @@ export async function fileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
  * Only the team of the day and the head of the unit, and only until the engagement is over. The same rule as
  * `requireTeam`.
  */
-export function mayWork({engagement, small}: EngagementFile, {ability, actor, today}: EngagementReader): boolean {
+export function mayWork({engagement, small}: EngagementFile, {ability, actor, today}: PersonalReader): boolean {
   if (isOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
   if (can(ability, 'lead', 'Engagement', engagement)) return true
   return actor.officialId !== null && teamOf(small, today).some(({who}) => who === actor.officialId)
 }
 
 /** Forms are shown only to those who may submit them. @throws Refusal forbidden */
-export function assertWorks({engagement, file}: FileRead, reader: EngagementReader): void {
+export function assertWorks({engagement, file}: FileRead, reader: PersonalReader): void {
   if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
   assertNotOver(engagement)
   if (!mayWork(file, reader)) throw forbidden('team.problem.notMember')
@@ -54,7 +47,7 @@ export function assertNotOver(engagement: EngagementRow): void {
 
 /** As `assertWorks`, but it lets a form reach an engagement that is over, whose action answers with a conflict. */
 export function assertOnTeam(ctx: Ctx, deps: Deps, read: FileRead): FileRead {
-  const reader = engagementReaderOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
   if (!can(reader.ability, 'work', 'Engagement', read.engagement)) throw forbidden()
   if (!isOver(read.engagement)) assertWorks(read, reader)
   return read

@@ -2,7 +2,7 @@
 
 import {can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {confirmButton, formModel} from '#web'
+import {confirmButton, formModel, type PersonalReader} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import {engagementPath, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
@@ -15,7 +15,7 @@ import type {Period} from './due-days.ts'
 import {periodText} from './library.page.ts'
 import {type Progress, procedurePath, programmePath, progressOf, sameProcedure} from './procedure.ts'
 import {libraryPath} from './procedure-template.ts'
-import {above, type EngagementReader, type FileRead, mayWork} from './programme-reading.ts'
+import {above, type FileRead, mayWork} from './programme-reading.ts'
 import {signaturesOf} from './programme-review.page.ts'
 import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
 import {type ReviewParams, reviewWays, wayOf} from './review-way.ts'
@@ -47,7 +47,7 @@ type ProgrammePageData = FileRead & {
   earlier: (Earlier & {procedures: AuditProcedureTable[]; period: Period | null}) | null
 }
 
-export function programmePage({engagement, file, asked: params, earlier}: ProgrammePageData, reader: EngagementReader) {
+export function programmePage({engagement, file, asked: params, earlier}: ProgrammePageData, reader: PersonalReader) {
   const {ability, actor, t} = reader
   const {id} = engagement
   const base = programmePath(id)
@@ -111,13 +111,13 @@ const wayRow = ({way, open, reason}: ReturnType<typeof reviewWays>[number], t: T
 /**
  * Signed, and nothing prevents it from taking effect any more: the last obstacle may have been removed on another page.
  */
-const takesEffect = (file: EngagementFile, {today}: EngagementReader): boolean =>
+const takesEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
   nextState(file.engagement) === 'programme-approved' && blocksBefore('programme-approved', file, today).length === 0
 
 /**
  * A notice about the approval: returned with a reason, changed since it was signed, or signed but not yet in effect.
  */
-function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: EngagementReader) {
+function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: PersonalReader) {
   const sentBack = state === 'approved' ? undefined : returnOf(file)
   if (sentBack) {
     const title = t('programme.sentBack', {name: sentBack.name, day: sentBack.signedOn})
@@ -139,7 +139,7 @@ function procedureOf(
   row: AuditProcedureTable,
   at: number,
   {file, edits, keeps, writes}: Around,
-  {today, t}: EngagementReader,
+  {today, t}: PersonalReader,
 ) {
   const {engagement, small, papers, procedures} = file
   const path = procedurePath(engagement.id, row.id)

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import {planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
@@ -9,7 +9,7 @@ import {periodLeft} from './period.store.ts'
 import {earlierProgramme} from './procedure.store.ts'
 import {programmePage} from './programme.page.ts'
 import {programmeFormRoutes} from './programme-form.routes.ts'
-import {engagementReaderOf, fileOf} from './programme-reading.ts'
+import {fileOf} from './programme-reading.ts'
 import {requestedProgrammeReview} from './review-people.ts'
 
 const one = `${engagementsPath}/:id`
@@ -41,7 +41,7 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
           }
         : null,
     },
-    engagementReaderOf(ctx, deps),
+    readerOf(ctx, deps),
   )
   show(ctx, deps, 'audit/programme/show', page)
 }

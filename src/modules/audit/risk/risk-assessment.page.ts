@@ -1,13 +1,13 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, pagerOf, withQuery} from '#web'
 import type {Agency} from '../agencies.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {RiskAssessmentTable} from '../tables.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
-import {auditableKinds, auditablePath, pathWith, universePath} from '../universe/auditable.ts'
+import {auditableKinds, auditablePath, universePath} from '../universe/auditable.ts'
 import {pageSize, type RankedAuditable} from '../universe/auditable-list.store.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import type {Heat} from './risk-assessment.store.ts'
@@ -37,12 +37,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const more = rows.length > pageSize && last
-  const next = more
-    ? pathWith(riskPath, [
-        ['year', String(year)],
-        ['after', `${last.risk}.${last.id}.${before + shown.length}`],
-      ])
-    : null
+  const next = more ? withQuery(riskPath, {year, after: `${last.risk}.${last.id}.${before + shown.length}`}) : null
   const frozen = Boolean(assessment?.frozenAt)
   const concluded = assessment?.completedOn ?? null
   const may = !frozen && can(ability, 'conclude', 'RiskAssessment', {unitId})
@@ -66,7 +61,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     items: shown.map((row, at) => ranked(row, before + at + 1, read, t)),
     next,
     total: assessed,
-    pager: {more: next !== null || before > 0, first: before > 0 ? `${riskPath}?year=${year}` : null, next},
+    pager: pagerOf(before > 0 ? `${riskPath}?year=${year}` : null, next),
     toScore: gridPathOf(year, {show: 'none'}),
     grid: things > 0 ? gridPathOf(year) : null,
     scores: !frozen && !concluded && can(ability, 'draft', 'Auditable', {unitId}),
@@ -147,7 +142,7 @@ function heatMap({heat, agencies, basis, year}: RiskRead, t: Translate) {
       .sort((a, b) => worst(b) - worst(a))
       .map((cells) => ({
         agency: agencies.get(cells[0]?.agencyId ?? '')?.name ?? '',
-        href: pathWith(universePath, [
+        href: withQuery(universePath, [
           ['year', String(year)],
           ['agency', cells[0]?.agencyId ?? ''],
         ]),

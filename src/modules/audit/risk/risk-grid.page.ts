@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
 import type {PageReader} from '#web'
-import {type FormState, formModel} from '#web'
+import {type FormState, formModel, pagerOf} from '#web'
 import type {Agency} from '../agencies.ts'
 import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
@@ -70,11 +70,10 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
     items: rows.map((row) => itemOf(row, read, edits ? formState : null, t)),
     errors: errorsOf(rows, formState, t),
     last,
-    pager: {
-      more: last !== null || filter.after !== '',
-      first: filter.after === '' ? null : gridPathOf(year, {...filter, after: ''}),
-      next: last && gridPathOf(year, {...filter, after: last}),
-    },
+    pager: pagerOf(
+      filter.after === '' ? null : gridPathOf(year, {...filter, after: ''}),
+      last && gridPathOf(year, {...filter, after: last}),
+    ),
     empty: {
       why: things === 0 ? t('audit.universe.none', {year}) : t('risk.grid.noneFound'),
       todo: null,

@@ -1,14 +1,15 @@
 // The grid in which an auditor scores all things of a year. Its fields are named `<thing>.<factor>`, `<thing>.reason`
 // and `<thing>.was`: the mark of the row as his page showed it, which tells his changes from those of another tab.
+
 import {hash} from 'node:crypto'
 import {z} from 'zod'
 import {idPattern, invalidField, type Problem} from '#lib'
 import {arabicDigits} from '#thai'
 import type {State} from '#web'
+import {withQuery} from '#web'
 import {optionalText, zodProblems} from '#web/fields'
 import {type FactorKey, factorKeys} from '../plan/planning-basis.ts'
 import type {RiskOpinionTable} from '../tables.ts'
-import {pathWith} from '../universe/auditable.ts'
 import {gridPath, scoresOf} from './risk-assessment.ts'
 
 export const gridPageSize = 100
@@ -28,9 +29,9 @@ export const readGridFilter = ({show, q = '', thing = '', after = ''}: Record<st
 })
 
 export const gridPathOf = (year: number, filter: Partial<GridFilter> = {}): string =>
-  pathWith(gridPath, [
+  withQuery(gridPath, [
     ['year', String(year)],
-    ...Object.entries(filter).filter(([name, value]) => value !== '' && !(name === 'show' && value === 'all')),
+    ...Object.entries(filter).filter(([name, value]) => !(name === 'show' && value === 'all')),
   ])
 
 type RiskGridPayload = Record<FactorKey, number> & {reason: string | null}

@@ -1,8 +1,9 @@
 import {can} from '#core'
-import {above, type EngagementReader, type FileRead, mayWork} from '../programme/programme-reading.ts'
+import type {PersonalReader} from '#web'
+import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {hoursPath, isRemovable, sayDays, sayHours, workedBy} from './work-hours.ts'
 
-export function hoursPage({engagement, file}: FileRead, reader: EngagementReader) {
+export function hoursPage({engagement, file}: FileRead, reader: PersonalReader) {
   const {ability, actor, today, t} = reader
   const title = t('programme.hours.title')
   const works = mayWork(file, reader)

@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
-import {above, assertWorks, engagementOf, engagementReaderOf, fileOf} from '../programme/programme-reading.ts'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {above, assertWorks, engagementOf, fileOf} from '../programme/programme-reading.ts'
 import {recordHours, removeHours} from './work-hours.actions.ts'
 import {hoursFields} from './work-hours.fields.ts'
 import {hoursPage} from './work-hours.page.ts'
@@ -52,12 +52,12 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
-  show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), engagementReaderOf(ctx, deps)))
+  show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), readerOf(ctx, deps)))
 }
 
 /** Shows a form only to the team. When it is sent, the action checks that without reading the whole file. */
 async function recordsForTeam(ctx: Ctx, deps: Deps) {
   const opened = await fileOf(ctx, deps)
-  assertWorks(opened, engagementReaderOf(ctx, deps))
+  assertWorks(opened, readerOf(ctx, deps))
   return opened.file.small
 }

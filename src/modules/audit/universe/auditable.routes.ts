@@ -1,8 +1,8 @@
 import type {Translate} from '#core'
 import {can, type Deps} from '#core'
-import {takeSheet} from '#services/exports'
 import {timelineFor} from '#services/history'
-import {type Ctx, isFetched, parseFields, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, parseFields, type Routes, readerOf, show, translatorFor} from '#web'
 import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
 import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
@@ -13,17 +13,10 @@ import {addAuditable, changeAuditable, copyFromLastYear, removeAuditable} from '
 import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
 import {sameElsewhere} from './auditable.store.ts'
-import {
-  auditablePath,
-  readUniversePlace,
-  type UniversePlace,
-  universeFiltersPath,
-  universeOf,
-  universePath,
-} from './auditable.ts'
+import {auditablePath, readUniversePlace, type UniversePlace, universeOf, universePath} from './auditable.ts'
 import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
 import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
-import {universeFiltersPage, universePage} from './universe.page.ts'
+import {universeFilters, universePage} from './universe.page.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
 import {assertYearOpen, auditableForms, auditableOf, type OfYear, yearForms} from './universe-forms.ts'
 import {requestedUniverse} from './universe-params.ts'
@@ -33,14 +26,18 @@ const one = `${universePath}/:id`
 
 /** The audit universe. Register after its import, whose addresses `:id` would match too. */
 export function universeRoutes(router: Routes, deps: Deps): void {
-  router.get(universePath, (ctx) => showUniverse(ctx, deps))
-  router.get(universeFiltersPath, (ctx) => showFilters(ctx, deps))
-  router.get(`${universePath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
+  listRoutes(router, deps, {
+    path: universePath,
+    view: 'audit/universe/index',
+    page: (ctx) => loadPage(ctx, deps),
+    filters: (ctx) => loadFilters(ctx, deps),
+    sheet: (ctx) => loadSheet(ctx, deps),
+  })
   formRoutes(router, deps)
   router.get(one, (ctx) => showAuditable(ctx, deps))
 }
 
-async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadPage(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {unit, query, filter, years, basis, asks} = await requestedUniverse(ctx, deps)
   const from = readUniversePlace(query)
@@ -50,7 +47,7 @@ async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
   const stamp = filter.text === undefined ? (year?.stamp ?? null) : null
   const narrowed = Object.keys(filter).length > 1
   const drafts = can(ability, 'draft', 'Auditable', {unitId: unit.id})
-  const model = universePage(
+  return universePage(
     {
       rows: await listAuditables(deps.db, ability, asks, {from, limit: pageSize + 1, stamp}),
       trackOf: await cachedTrackRecords(deps.db, unit.id, years),
@@ -76,17 +73,15 @@ async function showUniverse(ctx: Ctx, deps: Deps): Promise<void> {
     },
     readerOf(ctx, deps),
   )
-  show(ctx, deps, 'audit/universe/index', model)
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadFilters(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {filter} = await requestedUniverse(ctx, deps)
-  const model = universeFiltersPage(filter, await agencies(deps.db, ability), isFetched(ctx), translatorFor(ctx))
-  show(ctx, deps, 'filters', model)
+  return universeFilters(filter, await agencies(deps.db, ability), translatorFor(ctx))
 }
 
-async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadSheet(ctx: Ctx, deps: Deps) {
   const {caller} = ctx.state
   const {unit, filter, asks} = await requestedUniverse(ctx, deps)
   const fetch = (from: UniversePlace | null, limit: number) =>
@@ -103,9 +98,7 @@ async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
     unitId: unit.id,
     after: {rows: count, ...filter},
   })
-  const taken = await takeSheet(deps, caller, {...sheet, eventOf}, {form: 'xlsx'})
-  ctx.attachment(`${sheet.name}.xlsx`)
-  ctx.body = taken?.bytes
+  return {...sheet, eventOf}
 }
 
 async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {

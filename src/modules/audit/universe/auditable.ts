@@ -17,7 +17,6 @@ export const auditableKinds = [
 export type AuditableKind = (typeof auditableKinds)[number]
 
 export const universePath = '/audit/universe'
-export const universeFiltersPath = `${universePath}/filters`
 export const universeOf = (year: number): string => `${universePath}?year=${year}`
 export const auditablePath = (id: string): string => `${universePath}/${id}`
 
@@ -79,9 +78,6 @@ export const filterFields = (filter: UniverseFilter, without?: keyof UniverseFil
     const value = filter[key]
     return value === undefined || key === without ? [] : [[key === 'text' ? 'q' : key, String(value)]]
   })
-
-export const pathWith = (path: string, query: [string, string][]): string =>
-  query.length === 0 ? path : `${path}?${new URLSearchParams(query)}`
 
 /** A place in the list: a sort key and an id. */
 export type UniversePlace = {sortKey: string; id: string}

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
-import {type Ctx, confirmButton, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import type {UniverseImportTable} from '../tables.ts'
 import {hiddenYear, yearField} from './auditable.fields.ts'
 import {universeOf, universePath} from './auditable.ts'
@@ -61,8 +61,7 @@ async function sendExample(ctx: Ctx): Promise<void> {
     headings: universeColumns.map(({heading}) => heading),
     rows: [],
   })
-  ctx.attachment(`${translatorFor(ctx)('audit.import.exampleName')}.xlsx`)
-  ctx.body = Buffer.from(bytes)
+  sendWorkbook(ctx, translatorFor(ctx)('audit.import.exampleName'), bytes)
 }
 
 async function importOf(ctx: Ctx, deps: Deps): Promise<UniverseImportTable> {

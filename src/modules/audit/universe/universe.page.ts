@@ -1,9 +1,10 @@
 // The page of a fiscal year's universe, with search, filters and paging.
+
 import type {Ability, Translate} from '#core'
 import {cacheFor} from '#lib'
 import {formatBaht, formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton, filtersPage, optionsOf} from '#web'
+import {confirmButton, optionsOf, pagerOf, withQuery} from '#web'
 import {type Agency, agencyOptions} from '../agencies.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {budgetSources, type PlanningBasis} from '../plan/planning-basis.ts'
@@ -13,10 +14,8 @@ import {
   auditablePath,
   cursorOf,
   filterFields,
-  pathWith,
   riskLevels,
   type UniverseFilter,
-  universeFiltersPath,
   universePath,
 } from './auditable.ts'
 import {type ListedAuditable, mostCounted, pageSize} from './auditable-list.store.ts'
@@ -54,7 +53,7 @@ function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: P
   const title = t('audit.universe.title')
   const fields = filterFields(filter)
   const narrowed = filterFields(filter, 'text').slice(1)
-  const clear = pathWith(universePath, [['year', String(filter.year)]])
+  const clear = withQuery(universePath, {year: filter.year})
   const isNarrowed = fields.length > 1
   return {
     title,
@@ -71,11 +70,11 @@ function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: P
       placeholder: t('audit.universe.search'),
       keep: filterFields(filter, 'text').map(([name, value]) => ({name, value})),
     },
-    filters: {href: pathWith(universeFiltersPath, fields), count: narrowed.length},
+    filters: {href: withQuery(`${universePath}/filters`, fields), count: narrowed.length},
     chips: chipsOf(filter, agencies, t),
     clear,
-    address: pathWith(universePath, fields),
-    workbook: pathWith(`${universePath}/export.xlsx`, fields),
+    address: withQuery(universePath, fields),
+    workbook: withQuery(`${universePath}/export.xlsx`, fields),
     empty: {
       why: t(isNarrowed ? 'audit.universe.noneFound' : 'audit.universe.none', {year: filter.year}),
       todo: t(isNarrowed ? 'audit.universe.searchOtherwise' : 'audit.universe.noneTodo'),
@@ -98,7 +97,7 @@ export function universePage(read: ListRead, reader: PageReader) {
     items: itemsOf(shown, read, reader),
     next,
     total: counted > mostCounted ? null : counted,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : address, next},
+    pager: pagerOf(onFirst ? null : address, next),
     export: shown.length > 0 ? {href: workbook, count: counted} : null,
     add: draft ? `${universePath}/new?year=${filter.year}` : null,
     duties: draft ? `${universePath}/duties?year=${filter.year}` : null,
@@ -170,7 +169,7 @@ const chipLabels = {kind: 'audit.auditable.kind', source: 'audit.source', level:
 function chipsOf(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, t: Translate) {
   const chip = (key: keyof UniverseFilter, label: string) => ({
     label,
-    href: pathWith(universePath, filterFields(filter, key)),
+    href: withQuery(universePath, filterFields(filter, key)),
   })
   const {agency} = filter
   return [
@@ -182,16 +181,14 @@ function chipsOf(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, 
   ]
 }
 
-export function universeFiltersPage(filter: UniverseFilter, agencies: Agency[], fetched: boolean, t: Translate) {
+export function universeFilters(filter: UniverseFilter, agencies: Agency[], t: Translate) {
   const {year, text, ...chosen} = filter
   const place = {
     list: t('audit.universe.title'),
-    action: universePath,
-    back: pathWith(universePath, filterFields(filter)),
+    back: withQuery(universePath, filterFields(filter)),
     chosen,
     count: Object.keys(chosen).length,
     keep: [{name: 'year', value: String(year)}, ...(text ? [{name: 'q', value: text}] : [])],
-    fetched,
   }
   const filters = [
     {name: 'agency', label: 'audit.agency', options: agencyOptions(agencies, filter.agency ?? null)},
@@ -199,5 +196,5 @@ export function universeFiltersPage(filter: UniverseFilter, agencies: Agency[], 
     {name: 'source', label: 'audit.sourceLabel', options: optionsOf(budgetSources, 'audit.source', t)},
     {name: 'level', label: 'audit.risk.level', options: optionsOf(riskLevels, 'audit.level', t)},
   ]
-  return filtersPage(place, filters, t)
+  return {...place, filters}
 }

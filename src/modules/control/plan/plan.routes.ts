@@ -1,11 +1,10 @@
 import type {Translate} from '#core'
 import {notFound} from '#lib'
-import {decisionPath} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearOf} from '#thai'
 import {type Ctx, type DefinePages, field, loadById, queryOf, readerOf} from '#web'
 import {planPath, planSubject} from '../control.ts'
-import {controlForms, editableProvince, proposalForm} from '../forms.ts'
+import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {showRecord} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
@@ -55,10 +54,9 @@ export const planRoutes: DefinePages = (router, deps) => {
     form(name, {
       path: `${one}/${path}`,
       load: editable,
-      ...proposalForm,
+      ...proposal,
       version: ({version}) => version,
       run: (tx, {id}, input, {version}) => propose(tx, deps, id, input, version),
-      redirect: decisionPath,
     })
   }
   form('revise', {

@@ -1,14 +1,13 @@
 import {z} from 'zod'
 import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
-import {decisionPath} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
 import {problemAt, ticked} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
-import {controlForms, editableProvince, proposalForm} from '../forms.ts'
+import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {showRecord} from '../page.ts'
 import {recalled, stacked} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
@@ -144,10 +143,9 @@ export const reportRoutes: DefinePages = (router, deps) => {
   form('propose', {
     path: `${one}/proposal`,
     load: editable,
-    ...proposalForm,
+    ...proposal,
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.proposeReport(tx, deps, id, input, version),
-    redirect: decisionPath,
   })
   form('send', {
     path: `${one}/sending`,

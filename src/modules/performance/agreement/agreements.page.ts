@@ -1,6 +1,6 @@
 import {canSome} from '#core'
 import type {PageReader, PersonalReader} from '#web'
-import {formModel} from '#web'
+import {formModel, pagerOf, withQuery} from '#web'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
@@ -17,10 +17,8 @@ export const listedStates = [
 ] as const satisfies AgreementState[]
 
 /** The address of the list with these filters. */
-const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string => {
-  const params = {year: String(fiscalYear), framework: framework ?? '', state: state ?? '', q: text, after}
-  return `${agreementsPath}?${new URLSearchParams(Object.entries(params).filter(([, value]) => value !== ''))}`
-}
+const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string =>
+  withQuery(agreementsPath, {year: fiscalYear, framework, state, q: text, after})
 
 type AgreementsPageData = {
   rows: readonly NamedAgreement[]
@@ -86,7 +84,7 @@ export function agreementsPage(
     })),
     next,
     total,
-    pager: {more: after !== null || more, first: after === null ? null : pathOf(filter), next},
+    pager: pagerOf(after === null ? null : pathOf(filter), next),
     empty: {
       why: t(isNarrowed ? 'agreement.list.noneFound' : 'agreement.list.none', {year: fiscalYear}),
       todo: add && !isNarrowed ? t('agreement.list.noneTodo') : null,

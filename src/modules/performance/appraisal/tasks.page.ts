@@ -1,6 +1,6 @@
 import {fullName} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, pagerOf} from '#web'
 import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {agreementPath, assessmentsPath, formPath, reviewsPath, sharePath} from './appraisal.ts'
@@ -39,7 +39,7 @@ function listPage(
     items: rows,
     next: more.next,
     total: null,
-    pager: {more: more.next !== null || more.first !== null, first: more.first, next: more.next},
+    pager: pagerOf(more.first, more.next),
     empty: {why: t(`appraisal.${text}None`), todo: null, action: null},
   }
 }

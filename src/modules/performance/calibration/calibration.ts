@@ -3,6 +3,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {cachedCounts, idPattern} from '#lib'
 import type {directoryFor} from '#modules/personnel'
+import {withQuery} from '#web'
 import {appraisalsPath} from '../round/round.ts'
 import {type Step, steps} from './step.ts'
 
@@ -49,11 +50,6 @@ export function parseQuery(query: Readonly<Record<string, string>>): Calibration
   }
 }
 
-export function pathWith(list: string, fields: Readonly<Record<string, string | null>>): string {
-  const given = Object.entries(fields).flatMap(([name, value]): [string, string][] => (value ? [[name, value]] : []))
-  return given.length === 0 ? list : `${list}?${new URLSearchParams(given)}`
-}
-
 const links = [
   {key: 'progress', href: progressPath, icon: 'clock', action: 'follow'},
   {key: 'spread', href: spreadPath, icon: 'chart', action: 'calibrate'},
@@ -65,7 +61,7 @@ const links = [
 export const followMenu = (round: string, {ability, t}: {ability: Ability; t: Translate}) =>
   links
     .filter(({action}) => action === null || canSome(ability, action, 'Appraisal'))
-    .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: pathWith(href, {round}), icon}))
+    .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: withQuery(href, {round}), icon}))
 
 /** `scores`: whether the reader may see the scores of the round. `honours`: whether names are published, or can be. */
 type Open = {scores: boolean; honours: boolean}
@@ -83,7 +79,7 @@ export function tabsOf(current: string, round: string, ability: Ability, {scores
       .filter(({open}) => open)
       .map(({href, key}) => ({
         label: t(`calibration.${key}.tab`),
-        href: pathWith(href, {round}),
+        href: withQuery(href, {round}),
         current: href === current,
       })),
   }

@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, queryOf, type Routes, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes} from '#web'
 import {coveragePath, yearReader} from '../dashboard/reading.ts'
-import {sendSheet} from '../dashboard/send-sheet.ts'
 import {yearsOfAgreements} from '../dashboard/year.store.ts'
 import {type CoverageRead, chosenIn, coveragePage} from './coverage.page.ts'
 import {agreementsIn, cascadeIn} from './coverage.store.ts'
@@ -10,15 +10,19 @@ import {coverageSheet} from './coverage-sheet.ts'
 
 /** The page that shows who carries each indicator of the province. */
 export function coverageRoutes(router: Routes, deps: Deps): void {
-  router.get(coveragePath, async (ctx) => {
-    const {read, reader} = await readCoverage(ctx, deps)
-    show(ctx, deps, 'performance/cascade/coverage', coveragePage(read, reader))
-  })
-  router.get(`${coveragePath}/export.xlsx`, async (ctx) => {
-    const {read, reader} = await readCoverage(ctx, deps)
-    const chosen = chosenIn(read)
-    if (!chosen) throw notFound()
-    await sendSheet(ctx, deps, coverageSheet(read, chosen.unitId, reader))
+  listRoutes(router, deps, {
+    path: coveragePath,
+    view: 'performance/cascade/coverage',
+    async page(ctx) {
+      const {read, reader} = await readCoverage(ctx, deps)
+      return coveragePage(read, reader)
+    },
+    async sheet(ctx) {
+      const {read, reader} = await readCoverage(ctx, deps)
+      const chosen = chosenIn(read)
+      if (!chosen) throw notFound()
+      return coverageSheet(read, chosen.unitId, reader)
+    },
   })
 }
 

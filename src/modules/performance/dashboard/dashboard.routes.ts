@@ -1,30 +1,34 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, queryOf, type Routes, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes} from '#web'
 import {type DashboardRead, dashboardPage} from './dashboard.page.ts'
 import {dashboardPaper} from './dashboard.paper.ts'
 import {dashboardSheet} from './dashboard-sheet.ts'
 import {dashboardPath, yearReader} from './reading.ts'
-import {sendSheet} from './send-sheet.ts'
 import {scoredAgreements} from './standing.ts'
 import {readAgreements, yearsOfAgreements} from './year.store.ts'
 
 export function dashboardRoutes(router: Routes, deps: Deps): void {
-  router.get(dashboardPath, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx, deps)
-    show(ctx, deps, 'performance/dashboard/show', dashboardPage(read, reader))
+  listRoutes(router, deps, {
+    path: dashboardPath,
+    view: 'performance/dashboard/show',
+    async page(ctx) {
+      const {read, reader} = await readDashboard(ctx, deps)
+      return dashboardPage(read, reader)
+    },
+    async sheet(ctx) {
+      const {read, reader} = await readDashboard(ctx, deps)
+      if (!read.chosen) throw notFound()
+      return dashboardSheet(read.scored, read.chosen.agreement.unitId, reader)
+    },
   })
   router.get(`${dashboardPath}/print`, async (ctx) => {
     const {read, reader} = await readDashboard(ctx, deps)
     if (!read.chosen) throw notFound()
     const paper = dashboardPaper(read, read.chosen, reader)
     await showDocument(ctx, deps, 'performance/dashboard/print', paper)
-  })
-  router.get(`${dashboardPath}/export.xlsx`, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx, deps)
-    if (!read.chosen) throw notFound()
-    await sendSheet(ctx, deps, dashboardSheet(read.scored, read.chosen.agreement.unitId, reader))
   })
 }
 

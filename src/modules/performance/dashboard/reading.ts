@@ -1,20 +1,15 @@
 // What the pages about a year's agreements read from a request: the year, the reader, and the names of units.
 
-import {type Ability, type Actor, canSome, type Deps, type Translate} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Day, fiscalYearOf, type Lang} from '#thai'
-import {type Ctx, queryOf, translatorFor} from '#web'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, type PersonalReader, queryOf, readerOf} from '#web'
 import {agreementsPath} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
 import type {YearAgreement} from './year.store.ts'
 
-export type YearReader = {
-  actor: Actor
-  ability: Ability
-  lang: Lang
-  today: Day
-  t: Translate
+export type YearReader = PersonalReader & {
   year: number
   /**
    * The short name of an agreement: the unit for an office, the unit and its head for a group, otherwise the person.
@@ -24,17 +19,13 @@ export type YearReader = {
 
 /** @throws Refusal not-found: the reader may see no agreement at all */
 export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
-  const {ability} = ctx.state.caller
+  const reader = readerOf(ctx, deps)
+  const {ability, today} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
-  const today = deps.clock.today()
   const asked = queryOf(ctx).year ?? ''
   const directory = await directoryFor(deps.db, ability)
   return {
-    actor: ctx.state.caller.actor,
-    ability,
-    lang: ctx.state.lang,
-    today,
-    t: translatorFor(ctx),
+    ...reader,
     year: /^2[4-7]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today),
     nameOf({level, unitId, officialId, makerName}) {
       const unit = directory.get(unitId)?.label

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {readingPanel, receiveTable, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
 import {type Ctx, formGroup, type Routes, readerOf, sendWorkbook, show} from '#web'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
@@ -38,10 +38,10 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
       template: `${importsPath(agreement.id, what)}/template.xlsx`,
       keepsWords: can(ctx.state.caller.ability, 'edit', 'TableAnswer', office),
     }),
-    handle: (_record, _input, {ctx}) => receiveTable(ctx, deps, 'agreement', ctx.params),
-    redirect: ({location}) => location,
-    flash: null,
-    created: true,
+    ...receiving(deps, 'agreement', ({agreement, what}: Awaited<ReturnType<typeof importAt>>) => ({
+      id: agreement.id,
+      what,
+    })),
   })
   router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx, deps))
   router.get(`${all}/:import`, (ctx) => showPreview(ctx, deps))

@@ -1,5 +1,6 @@
 import {can} from '#core'
 import type {PageReader} from '#web'
+import {withQuery} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
@@ -43,7 +44,7 @@ export function teamPage({assessment, chosen}: SelectionPageData, reader: PageRe
     }),
     register: assessorsPath,
     views: chosen.some(({part}) => part.accountId !== null)
-      ? `/trail?${new URLSearchParams({subject: viewSubject, id: assessment.id})}`
+      ? withQuery('/trail', {subject: viewSubject, id: assessment.id})
       : null,
   }
 }

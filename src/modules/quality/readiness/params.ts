@@ -1,7 +1,9 @@
 // What a reader asks about readiness: on which day, from how many years of records, and by which edition of the
 // standards.
+
 import type {Message} from '#lib'
 import {type Day, isDay, readThaiDate} from '#thai'
+import {withQuery} from '#web'
 import {type Edition, findEdition, standardsOn} from '../standard/standard.ts'
 
 /** One year shows how the unit works now; five years are what external assessors look back on. */
@@ -36,11 +38,11 @@ export function readinessPath(
   today: Day,
   other: {years?: number; edition?: string} = {},
 ) {
-  const fields = new URLSearchParams()
   const years = other.years ?? params.years
   const edition = other.edition ?? params.edition.edition
-  if (params.day !== today) fields.set('on', params.day)
-  if (years !== 1) fields.set('years', String(years))
-  if (edition !== standardsOn(params.day).edition) fields.set('edition', edition)
-  return fields.size === 0 ? path : `${path}?${fields}`
+  return withQuery(path, {
+    on: params.day === today ? null : params.day,
+    years: years === 1 ? null : years,
+    edition: edition === standardsOn(params.day).edition ? null : edition,
+  })
 }

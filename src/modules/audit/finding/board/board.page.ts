@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {daysBetween, grouped} from '#thai'
 import type {PageReader} from '#web'
-import {filtersPage, optionsOf} from '#web'
+import {optionsOf, pagerOf} from '#web'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import {tortsPath} from '../../tort/tort.ts'
 import {findingPath, findingsPath, stateBadge} from '../finding.ts'
@@ -91,7 +91,7 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
     items: shown.map((row) => itemOf(row, read, today, t)),
     next,
     total: narrowed ? null : counts.all,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : boardPath(fields), next},
+    pager: pagerOf(onFirst ? null : boardPath(fields), next),
     export: shown.length > 0 ? {href: boardPath(fields, '/export.xlsx'), count: narrowed ? null : counts.all} : null,
     print: boardPath([], '/report'),
     register: unit && can(ability, 'draft', 'Finding', {unitId: unit.id}) ? `${findingsPath}/others/new` : null,
@@ -152,22 +152,20 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
 /** The filter fields. The tiles and the order have links of their own. */
 const chosenOf = ({what, order, ...chosen}: BoardFilter) => chosen
 
-export function boardFiltersPage(
+export function boardFilters(
   filter: BoardFilter,
-  {agencies, severities, fetched}: {agencies: readonly Agency[]; severities: readonly string[]; fetched: boolean},
+  {agencies, severities}: {agencies: readonly Agency[]; severities: readonly string[]},
   t: Translate,
 ) {
   const chosen = chosenOf(filter)
   const place = {
     list: t('followUp.board.title'),
-    action: findingsPath,
     back: boardPath(boardFields(filter)),
     chosen,
     count: Object.keys(chosen).length,
     keep: boardFields(filter)
       .filter(([name]) => !(name in chosen))
       .map(([name, value]) => ({name, value})),
-    fetched,
   }
   const filters = [
     {name: 'agency', label: 'audit.agency', options: agencyOptions(agencies, filter.agency ?? null)},
@@ -180,7 +178,7 @@ export function boardFiltersPage(
     },
     {name: 'origin', label: 'followUp.originLabel', options: optionsOf(['own', 'others'], 'followUp.origin', t)},
   ]
-  return filtersPage(place, filters, t)
+  return {...place, filters}
 }
 
 function chipsOf({filter, agencies}: BoardRead, t: Translate) {

@@ -1,7 +1,8 @@
 import type {Deps} from '#core'
 import {forbidden} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, isFetched, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {agencies, agenciesById} from '../../agencies.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
 import {findingsPath} from '../finding.ts'
@@ -9,7 +10,7 @@ import {countReplies} from '../others/others.store.ts'
 import {severitiesOn} from '../severity.ts'
 import {findingCounts} from './board.counts.store.ts'
 import {owedFor} from './board.owed.ts'
-import {boardFiltersPage, boardPage} from './board.page.ts'
+import {boardFilters, boardPage} from './board.page.ts'
 import {findingsSheet} from './board.sheet.ts'
 import {boardPageSize, listBoard, unitsInspected} from './board.store.ts'
 import {exportFindingsJob, readBoardFilter, readCursor} from './board.ts'
@@ -19,8 +20,12 @@ import {exportFindingsJob, readBoardFilter, readCursor} from './board.ts'
  * too.
  */
 export function boardRoutes(router: Routes, deps: Deps): void {
-  router.get(findingsPath, (ctx) => showBoard(ctx, deps))
-  router.get(`${findingsPath}/filters`, (ctx) => showFilters(ctx, deps))
+  listRoutes(router, deps, {
+    path: findingsPath,
+    view: 'audit/follow-up/board',
+    page: (ctx) => loadPage(ctx, deps),
+    filters: (ctx) => loadFilters(ctx, deps),
+  })
   exportRoutes(router, deps, {
     list: findingsPath,
     title: 'followUp.board.title',
@@ -37,7 +42,7 @@ async function unitsOf(ctx: Ctx, deps: Deps): Promise<string[]> {
   return units
 }
 
-async function showBoard(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadPage(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const reader = readerOf(ctx, deps)
   const units = await unitsOf(ctx, deps)
@@ -58,16 +63,15 @@ async function showBoard(ctx: Ctx, deps: Deps): Promise<void> {
     unit: units[0] ? {id: units[0]} : null,
     severities,
   }
-  show(ctx, deps, 'audit/follow-up/board', boardPage(read, reader))
+  return boardPage(read, reader)
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadFilters(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   await unitsOf(ctx, deps)
   const read = {
     agencies: await agencies(db, ctx.state.caller.ability),
     severities: await severitiesOn(db, clock.today()),
-    fetched: isFetched(ctx),
   }
-  show(ctx, deps, 'filters', boardFiltersPage(readBoardFilter(queryOf(ctx)), read, translatorFor(ctx)))
+  return boardFilters(readBoardFilter(queryOf(ctx)), read, translatorFor(ctx))
 }

@@ -1,6 +1,8 @@
 // What can be asked of the board of open findings: filters, order and place, as they appear in the address.
+
 import {idPattern} from '#lib'
 import {isDay} from '#thai'
+import {withQuery} from '#web'
 import {findingsPath} from '../finding.ts'
 import {openStates} from '../follow-up/follow-up.ts'
 
@@ -58,8 +60,7 @@ export const boardFields = (filter: BoardFilter, without?: keyof BoardFilter): [
 /** The kind of job that writes a long board. */
 export const exportFindingsJob = 'audit.export-findings'
 
-export const boardPath = (fields: [string, string][], end = ''): string =>
-  `${findingsPath}${end}${fields.length > 0 ? `?${new URLSearchParams(fields)}` : ''}`
+export const boardPath = (fields: [string, string][], end = ''): string => withQuery(findingsPath + end, fields)
 
 /** A place in the list: the rank of its severity (0 in the other orders), its day and its id. */
 export type BoardPlace = {rank: number; day: string | null; id: string}

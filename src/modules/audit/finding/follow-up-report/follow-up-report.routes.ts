@@ -1,11 +1,10 @@
-import {z} from 'zod'
 import type {Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound, Refusal} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, formModel, queryOf, type Routes, readerOf, show} from '#web'
-import {problemAt, thaiDate, withCrossChecks, zodProblems} from '#web/fields'
+import {type Ctx, field, formModel, parseFields, queryOf, type Routes, readerOf, show} from '#web'
+import {problemAt} from '#web/fields'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
@@ -15,9 +14,7 @@ import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
 import {findingsReported} from './follow-up-report.store.ts'
 
-const period = withCrossChecks(z.object({from: thaiDate(), to: thaiDate()}), ({from, to}) =>
-  from && to && to < from ? [problemAt('to', 'audit.problem.endsBeforeItBegins')] : [],
-)
+const periodFields = {from: field.date(), to: field.date()}
 
 /**
  * The follow-up report of an engagement or of a period. Register before the routes of a single finding, whose `:id`
@@ -55,6 +52,17 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'audit/print', {...sheet, back: engagementPath(id)})
 }
 
+function readPeriod(query: Record<string, unknown>) {
+  try {
+    const period = parseFields(periodFields, query)
+    if (period.to < period.from) return {problems: [problemAt('to', 'audit.problem.endsBeforeItBegins')]}
+    return {period, problems: []}
+  } catch (error) {
+    if (error instanceof Refusal) return {problems: error.problems}
+    throw error
+  }
+}
+
 /** Shows a form for the period, or the report itself once the period is given. */
 async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, lang, t, today} = readerOf(ctx, deps)
@@ -62,12 +70,12 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   if (unitId === undefined) throw forbidden()
   const input = queryOf(ctx)
   const asked = input.from !== undefined || input.to !== undefined
-  const read = period.safeParse({...input})
-  if (asked && read.success) {
-    const found = await findingsReported(deps.db, {unitId, ...read.data})
-    const gap = await hasGap(deps.db, {unitId, from: read.data.from})
+  const {period, problems} = asked ? readPeriod(input) : {period: undefined, problems: []}
+  if (period) {
+    const found = await findingsReported(deps.db, {unitId, ...period})
+    const gap = await hasGap(deps.db, {unitId, from: period.from})
     const sheet = await sheetOf(deps, unitId, (unitName) => {
-      const of = {unitName, day: today, gap, ...read.data}
+      const of = {unitName, day: today, gap, ...period}
       return {title: followUpReportTitle(of), document: followUpReport(found, of)}
     })
     return showDocument(ctx, deps, 'audit/print', {...sheet, back: findingsPath})
@@ -78,7 +86,6 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   ] as const
   const numeric = (day: string) => formatDay(day, lang, 'numeric')
   const values = asked ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
-  const problems = asked && !read.success ? zodProblems(read.error) : []
   const title = t('followUp.report.title')
   const model = {
     title,

@@ -2,12 +2,12 @@ import {can, canSome, type Translate} from '#core'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {workTabs} from '../../engagement/work-tabs.ts'
-import {pathWith} from '../../universe/auditable.ts'
+import {withSubject} from '../matrix.ts'
 import {wordsShown} from '../matrix-text.ts'
 import type {MatrixTemplateTable} from '../tables.ts'
 import {type LibraryRow, type libraryFrom, libraryPath, templatePath} from './library.ts'
 
-export const subjectPath = (subject: string): string => pathWith(libraryPath, [['subject', subject]])
+export const subjectPath = (subject: string): string => withSubject(libraryPath, subject)
 
 /** The subjects, and the rows of one of them: by default the first. */
 export function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: string | undefined, reader: PageReader) {
@@ -20,7 +20,7 @@ export function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: str
     title: t('matrix.library.title'),
     ...workTabs('matrixLibrary', ability, t),
     lead: t('matrix.library.lead', {count: inUse.length}),
-    add: keeps ? pathWith(`${libraryPath}/new`, [['subject', subject]]) : null,
+    add: keeps ? withSubject(`${libraryPath}/new`, subject) : null,
     subject,
     subjects: [...bySubject].map(([name, some]) => ({
       label: name,

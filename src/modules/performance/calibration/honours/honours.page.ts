@@ -1,10 +1,11 @@
 import {can, translator} from '#core'
 import {postName} from '#modules/personnel'
 import {fullName} from '#thai'
+import {pagerOf, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import type {RoundRow} from '../../round/round.store.ts'
 import {appraisalsPath, roundName, roundPath, roundSubject, schemeOf} from '../../round/round.ts'
-import {type Directory, honoursPath, officeNamed, pathWith, tabsOf} from '../calibration.ts'
+import {type Directory, honoursPath, officeNamed, tabsOf} from '../calibration.ts'
 import {knowsScores, type Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
@@ -38,7 +39,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
   const keeps = can(ability, 'edit', roundSubject, round) && round.toldOn !== null
   const shown = rows.slice(0, pageSize)
   const next =
-    rows.length > pageSize ? pathWith(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null}) : null
+    rows.length > pageSize ? withQuery(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null}) : null
   return {
     title,
     crumbs: [
@@ -49,7 +50,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     ...tabsOf(honoursPath, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
-      href: pathWith(honoursPath, {round: each.id}),
+      href: withQuery(honoursPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: honours
@@ -77,7 +78,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     grades: honours
       ? publishedGrades.map((each) => ({
           label: t('calibration.honours.grade', {grade: each, count: counts.get(each) ?? 0}),
-          href: pathWith(honoursPath, {round: round.id, grade: each}),
+          href: withQuery(honoursPath, {round: round.id, grade: each}),
           current: each === grade,
         }))
       : [],
@@ -85,11 +86,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     items: shown.map((row) => ({id: row.id, ...personOf(row, directory)})),
     next,
     total: honours ? (counts.get(grade) ?? 0) : 0,
-    pager: {
-      more: params.after !== null || next !== null,
-      first: params.after === null ? null : pathWith(honoursPath, {round: round.id, grade}),
-      next,
-    },
+    pager: pagerOf(params.after === null ? null : withQuery(honoursPath, {round: round.id, grade}), next),
   }
 }
 
@@ -105,7 +102,7 @@ export function honoursSheet(
   return {
     title: thai('calibration.paper.title', {about, round: roundName(round, reader)}),
     crumbs: [],
-    back: pathWith(honoursPath, {round: round.id}),
+    back: withQuery(honoursPath, {round: round.id}),
     announcement: thai('calibration.paper.announcement', {number: honours.number, day: honours.publishedOn}),
     percents: percentsOf(honours).map(({grade, percent}) =>
       thai('calibration.paper.percent', {grade, percent: formatWeight(percent)}),

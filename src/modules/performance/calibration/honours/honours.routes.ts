@@ -2,10 +2,10 @@ import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showIssued} from '#services/documents'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, show, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import {appraisalsCrumb, bandsOf, roundName, roundSubject} from '../../round/round.ts'
-import {honoursPath, pathWith} from '../calibration.ts'
+import {honoursPath} from '../calibration.ts'
 import {editableFollowedRound, followedRound, noRoundPage, readingOf} from '../round-read.ts'
 import {publishHonours} from './honours.actions.ts'
 import {honoursFields, percentRows} from './honours.fields.ts'
@@ -26,7 +26,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     },
     above: ({round}, t) => [
       appraisalsCrumb(t),
-      {label: t('calibration.honours.title'), href: pathWith(honoursPath, {round: round.id})},
+      {label: t('calibration.honours.title'), href: withQuery(honoursPath, {round: round.id})},
     ],
   })
   form('honours', {

@@ -1,8 +1,8 @@
 import {can} from '#core'
 import {daysBetween, grouped} from '#thai'
-import {confirmButton} from '#web'
+import {confirmButton, withQuery} from '#web'
 import {appraisalsPath, roundName, roundPath, roundSubject} from '../../round/round.ts'
-import {type Directory, pathWith, progressPath, tabsOf, waitingPath} from '../calibration.ts'
+import {type Directory, progressPath, tabsOf, waitingPath} from '../calibration.ts'
 import {knowsScores, type Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {dueOn, isLate, remindable, type Step, stepOf, steps} from '../step.ts'
@@ -47,7 +47,7 @@ export function progressPage(read: ProgressRead, reading: Reading) {
       return own ? [{id, name: label, tally: tallyOf(own)}] : []
     })
     .sort((a, b) => behind(b.tally) - behind(a.tally))
-  const waitingAt = (step: Step, unit: string | null) => pathWith(waitingPath, {round: round.id, step, unit})
+  const waitingAt = (step: Step, unit: string | null) => withQuery(waitingPath, {round: round.id, step, unit})
   return {
     title,
     crumbs: [
@@ -58,7 +58,7 @@ export function progressPage(read: ProgressRead, reading: Reading) {
     ...tabsOf(progressPath, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
-      href: pathWith(progressPath, {round: each.id}),
+      href: withQuery(progressPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: t('calibration.progress.lead', {

@@ -1,9 +1,9 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, show, withQuery} from '#web'
 import {roundPath} from '../../round/round.ts'
-import {pathWith, progressPath} from '../calibration.ts'
+import {progressPath} from '../calibration.ts'
 import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
 import {remindable} from '../step.ts'
 import {progressPage} from './progress.page.ts'
@@ -23,7 +23,7 @@ export function progressRoutes(router: Routes, deps: Deps): void {
       return {id, step}
     },
     run: (tx, {id, step}) => remind(tx, id, step),
-    redirect: (_, {id}) => pathWith(progressPath, {round: id}),
+    redirect: (_, {id}) => withQuery(progressPath, {round: id}),
     flash: (count) => ({key: 'calibration.remind.said', values: {count}}),
   })
 }

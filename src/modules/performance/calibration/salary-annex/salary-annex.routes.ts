@@ -4,9 +4,9 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden} from '#lib'
 import {directoryFor, postName} from '#modules/personnel'
-import {takeSheet} from '#services/exports'
+import {sendSheet} from '#services/exports'
 import {fullName} from '#thai'
-import {type Ctx, type Routes, sendWorkbook} from '#web'
+import type {Ctx, Routes} from '#web'
 import {roundOf} from '../../round/round.routes.ts'
 import {roundSubject, salaryAnnexPath} from '../../round/round.ts'
 import {officeNamed} from '../calibration.ts'
@@ -52,6 +52,5 @@ async function sendAnnex(ctx: Ctx, deps: Deps): Promise<void> {
     })(),
     count: rows.length,
   }
-  const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx'})
-  if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
+  await sendSheet(ctx, deps, sheet)
 }

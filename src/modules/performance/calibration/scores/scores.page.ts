@@ -1,8 +1,9 @@
 import {postName} from '#modules/personnel'
 import {fullName} from '#thai'
+import {pagerOf, withQuery} from '#web'
 import {formPath} from '../../appraisal/appraisal.ts'
 import {appraisalsPath, bandsOf, roundName, roundPath} from '../../round/round.ts'
-import {type Directory, officeNamed, pathWith, scoresPath, tabsOf} from '../calibration.ts'
+import {type Directory, officeNamed, scoresPath, tabsOf} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {type OpinionRow, underScreening} from '../screening/index.ts'
@@ -40,7 +41,7 @@ export function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
   const fields = {round: round.id, unit, grade}
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
-  const next = rows.length > pageSize && last ? pathWith(scoresPath, {...fields, after: cursorOf(last)}) : null
+  const next = rows.length > pageSize && last ? withQuery(scoresPath, {...fields, after: cursorOf(last)}) : null
   const title = t('calibration.scores.title')
   const office = officeNamed(directory, unit)
   const payload = new Map(opinions.flatMap((each) => (each.appraisalId === null ? [] : [[each.appraisalId, each]])))
@@ -55,13 +56,13 @@ export function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
     lead: t('calibration.scores.lead', {round: roundName(round, reader)}),
     grades: bandsOf(round).map((band) => ({
       label: band.grade,
-      href: pathWith(scoresPath, {...fields, grade: band.grade}),
+      href: withQuery(scoresPath, {...fields, grade: band.grade}),
     })),
     chips: [
-      ...(office === null ? [] : [{label: office, href: pathWith(scoresPath, {...fields, unit: null})}]),
-      ...(grade === null ? [] : [{label: grade, href: pathWith(scoresPath, {...fields, grade: null})}]),
+      ...(office === null ? [] : [{label: office, href: withQuery(scoresPath, {...fields, unit: null})}]),
+      ...(grade === null ? [] : [{label: grade, href: withQuery(scoresPath, {...fields, grade: null})}]),
     ],
-    clear: pathWith(scoresPath, {round: round.id}),
+    clear: withQuery(scoresPath, {round: round.id}),
     items: shown.map((row) => {
       const opinion = payload.get(row.id)
       return {
@@ -83,8 +84,8 @@ export function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
     }),
     next,
     total: null,
-    pager: {more: !onFirst || next !== null, first: onFirst ? null : pathWith(scoresPath, fields), next},
-    export: shown.length > 0 ? {href: pathWith(`${scoresPath}/export.xlsx`, fields), count: null} : null,
+    pager: pagerOf(onFirst ? null : withQuery(scoresPath, fields), next),
+    export: shown.length > 0 ? {href: withQuery(`${scoresPath}/export.xlsx`, fields), count: null} : null,
     empty: {why: t('calibration.scores.none'), todo: null, action: null},
   }
 }

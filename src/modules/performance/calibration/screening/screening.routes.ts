@@ -3,11 +3,11 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {type Ctx, formGroup, optionsOf, queryOf, type Routes} from '#web'
+import {type Ctx, formGroup, optionsOf, queryOf, type Routes, withQuery} from '#web'
 import {problemAt} from '#web/fields'
 import {optionsByName} from '../../forms.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
-import {officeNamed, pathWith, screeningSubject, spreadPath} from '../calibration.ts'
+import {officeNamed, screeningSubject, spreadPath} from '../calibration.ts'
 import {editableFollowedRound, followedRound} from '../round-read.ts'
 import {answerOpinion, nameCommittee, recordOpinion} from './screening.actions.ts'
 import {answerFields, opinionFields, screeningFields} from './screening.fields.ts'
@@ -22,7 +22,7 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     flashOf: (name) => `calibration.said.${name}`,
     above: ({id}, t) => [
       appraisalsCrumb(t),
-      {label: t('calibration.spread.title'), href: pathWith(spreadPath, {round: id})},
+      {label: t('calibration.spread.title'), href: withQuery(spreadPath, {round: id})},
     ],
   })
   form('committee', {

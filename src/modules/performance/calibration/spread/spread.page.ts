@@ -1,8 +1,9 @@
 import type {PageReader} from '#web'
+import {withQuery} from '#web'
 import {formatDecimal} from '../../decimal.ts'
 import {appraisalsPath, bandsOf, roundName, roundPath, schemeOf} from '../../round/round.ts'
 import type {Band} from '../../round/scheme.ts'
-import {type Directory, type Grouping, groupings, pathWith, scoresPath, spreadPath, tabsOf} from '../calibration.ts'
+import {type Directory, type Grouping, groupings, scoresPath, spreadPath, tabsOf} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {ScreeningShown} from '../screening/index.ts'
@@ -37,7 +38,7 @@ function unitGroups({counts, directory, round}: Grouped, bands: readonly Band[])
   return [...directory.values()].flatMap(({id, label}) => {
     const own = byOffice.get(id)
     return own
-      ? [{id, name: label, href: pathWith(scoresPath, {round: round.id, unit: id}), ...spreadOf(own, bands)}]
+      ? [{id, name: label, href: withQuery(scoresPath, {round: round.id, unit: id}), ...spreadOf(own, bands)}]
       : []
   })
 }
@@ -91,7 +92,7 @@ export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Re
     ...tabsOf(spreadPath, round.id, ability, {scores: true, honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
-      href: pathWith(spreadPath, {round: each.id}),
+      href: withQuery(spreadPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: t(all.count === 0 ? 'calibration.spread.leadNone' : 'calibration.spread.lead', {
@@ -113,11 +114,11 @@ export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Re
       count: all.grades[at] ?? 0,
       percent:
         all.count === 0 ? '0' : formatDecimal(Math.round(((all.grades[at] ?? 0) * 1000) / all.count), 1, {least: 1}),
-      href: pathWith(scoresPath, {round: round.id, grade}),
+      href: withQuery(scoresPath, {round: round.id, grade}),
     })),
     by: groupings.map((by) => ({
       label: t(`calibration.spread.by.${by}`),
-      href: pathWith(spreadPath, {round: round.id, by}),
+      href: withQuery(spreadPath, {round: round.id, by}),
       current: by === params.by,
     })),
     byLabel: t('calibration.spread.byLabel'),
@@ -136,7 +137,7 @@ export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Re
       params.by === 'assessor' && groups.length === mostAssessors
         ? t('calibration.spread.most', {count: mostAssessors})
         : null,
-    export: {href: pathWith(`${spreadPath}/export.xlsx`, {round: round.id, by: params.by}), count: null},
+    export: {href: withQuery(`${spreadPath}/export.xlsx`, {round: round.id, by: params.by}), count: null},
     next: null,
     total: groups.length,
     screening: read.screening,

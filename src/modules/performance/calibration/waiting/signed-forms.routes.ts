@@ -1,14 +1,15 @@
 // Most officials have no account, and most superiors sign on paper. Here HR records many printed signatures at once.
+
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound, once} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, type Routes, withQuery} from '#web'
 import {ticked} from '#web/fields'
 import {recordReviewOnPaper, recordToldOnPaper} from '../../appraisal/appraisal.actions.ts'
 import {appraisalSubject, seenForms} from '../../appraisal/appraisal.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
-import {pathWith, signedPath, unitsOfOffice, waitingPath} from '../calibration.ts'
+import {signedPath, unitsOfOffice, waitingPath} from '../calibration.ts'
 import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
 import {recordedBy, type SignedStep} from '../step.ts'
 import {pageSize} from './waiting.page.ts'
@@ -34,12 +35,12 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
     }),
     values: async ({rows}) => ({on: deps.clock.today(), forms: (await rows()).map(seenAs)}),
     page({roundId, step, unit, after}, t) {
-      const back = pathWith(waitingPath, {round: roundId, step, unit})
+      const back = withQuery(waitingPath, {round: roundId, step, unit})
       return {
         title: t(`calibration.signed.${step}.title`),
         lead: t(`calibration.signed.${step}.lead`),
         above: [appraisalsCrumb(t), {label: t(`calibration.progress.step.${step}`), href: back}],
-        action: pathWith(signedPath, {round: roundId, step, unit, after}),
+        action: withQuery(signedPath, {round: roundId, step, unit, after}),
         back,
       }
     },
@@ -52,7 +53,7 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
         else await recordToldOnPaper(tx, id, {signed: true, on, witness: null, reason: null, version})
       return seen.length
     },
-    redirect: (_, {roundId, step}) => pathWith(waitingPath, {round: roundId, step}),
+    redirect: (_, {roundId, step}) => withQuery(waitingPath, {round: roundId, step}),
     flash: (count) => ({key: 'calibration.signed.said', values: {count}}),
   })
 }

@@ -1,8 +1,9 @@
 import {can} from '#core'
 import {fullName} from '#thai'
+import {pagerOf, withQuery} from '#web'
 import {appraisalSubject, formPath} from '../../appraisal/appraisal.ts'
 import {appraisalsPath, roundName} from '../../round/round.ts'
-import {type Directory, officeNamed, pathWith, progressPath, signedPath, waitingPath} from '../calibration.ts'
+import {type Directory, officeNamed, progressPath, signedPath, waitingPath} from '../calibration.ts'
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {dueOn, isLate, recordedBy, steps} from '../step.ts'
@@ -35,7 +36,7 @@ export function waitingPage(
   const shown = rows.slice(0, pageSize)
   const isWithoutAccount = (officialId: string | null) => officialId !== null && !withAccount.has(officialId)
   const fields = {round: round.id, step, unit}
-  const next = rows.length > pageSize ? pathWith(waitingPath, {...fields, after: shown.at(-1)?.id ?? null}) : null
+  const next = rows.length > pageSize ? withQuery(waitingPath, {...fields, after: shown.at(-1)?.id ?? null}) : null
   const office = officeNamed(directory, unit)
   const title = t(`calibration.progress.step.${step}`)
   const late = isLate(step, round, today)
@@ -43,7 +44,7 @@ export function waitingPage(
     title,
     crumbs: [
       {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: t('calibration.progress.title'), href: pathWith(progressPath, {round: round.id})},
+      {label: t('calibration.progress.title'), href: withQuery(progressPath, {round: round.id})},
       {label: title, href: null},
     ],
     lead: t(late ? 'calibration.waiting.late' : 'calibration.waiting.lead', {
@@ -53,11 +54,11 @@ export function waitingPage(
     tabsLabel: t('calibration.waiting.steps'),
     tabs: steps.map((each) => ({
       label: t(`calibration.progress.column.${each}`),
-      href: pathWith(waitingPath, {...fields, step: each}),
+      href: withQuery(waitingPath, {...fields, step: each}),
       current: each === step,
     })),
-    chips: office === null ? [] : [{label: office, href: pathWith(waitingPath, {...fields, unit: null})}],
-    clear: pathWith(waitingPath, {...fields, unit: null}),
+    chips: office === null ? [] : [{label: office, href: withQuery(waitingPath, {...fields, unit: null})}],
+    clear: withQuery(waitingPath, {...fields, unit: null}),
     items: shown.map((row) => ({
       id: row.id,
       href: readable.has(row.id) ? formPath(row.id) : null,
@@ -70,16 +71,12 @@ export function waitingPage(
     signed:
       (step === 'review' || step === 'acknowledge') &&
       shown.some((row) => can(ability, recordedBy[step], appraisalSubject, row))
-        ? {href: pathWith(signedPath, {...fields, after}), label: t(`calibration.signed.${step}.title`)}
+        ? {href: withQuery(signedPath, {...fields, after}), label: t(`calibration.signed.${step}.title`)}
         : null,
     next,
     total: null,
-    pager: {
-      more: after !== null || next !== null,
-      first: after === null ? null : pathWith(waitingPath, fields),
-      next,
-    },
-    export: shown.length > 0 ? {href: pathWith(`${waitingPath}/export.xlsx`, fields), count: null} : null,
+    pager: pagerOf(after === null ? null : withQuery(waitingPath, fields), next),
+    export: shown.length > 0 ? {href: withQuery(`${waitingPath}/export.xlsx`, fields), count: null} : null,
     empty: {why: t('calibration.waiting.none'), todo: null, action: null},
   }
 }
