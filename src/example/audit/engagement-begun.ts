@@ -21,18 +21,18 @@ import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 import {matrixPlanned} from './engagement-matrix.ts'
 import {placed} from './engagement-slots.ts'
 
-export function begin(told: Telling): void {
-  opened(told)
-  placed(told)
-  if (told.reaches('notified')) notified(told)
-  if (told.kit.procedures.length > 0 && told.reaches('notified')) programme(told)
+export function begin(scenario: Telling): void {
+  opened(scenario)
+  placed(scenario)
+  if (scenario.reaches('notified')) notified(scenario)
+  if (scenario.kit.procedures.length > 0 && scenario.reaches('notified')) programme(scenario)
 }
 
-function opened(told: Telling): void {
-  const {story, ids, kit, officials, put} = told
+function opened(scenario: Telling): void {
+  const {story, ids, kit, officials, put} = scenario
   put(-25, 'chief-auditor', async (tx) => {
     ids.agency = (await agencies(tx.db, tx.ability)).find(({name}) => name === story.agency)?.id ?? ''
-    if (story.ordered) ids.engagement = await ordered(told, tx)
+    if (story.ordered) ids.engagement = await ordered(scenario, tx)
     else {
       const items = await approvedItemsOf(tx, story.year)
       ids.engagement = await openPlanned(tx, items[story.planned ?? 0] ?? '')
@@ -43,9 +43,9 @@ function opened(told: Telling): void {
   })
   put(-24, 'auditor', async (tx) => {
     const {scope, criteria, risks} = kit
-    await planEngagement(tx, ids.engagement, {scope, criteria, risks, version: (await standing(tx, told)).version})
+    await planEngagement(tx, ids.engagement, {scope, criteria, risks, version: (await standing(tx, scenario)).version})
     if (kindOf(story) !== 'consulting') return
-    const {version} = await standing(tx, told)
+    const {version} = await standing(tx, scenario)
     const askedBy = 'พัฒนาการจังหวัดมุกดาหาร'
     await agreeAdvice(tx, ids.engagement, {askedBy, askedOn: tx.today, scope, version})
   })
@@ -76,15 +76,15 @@ async function ordered({story, ids}: Telling, tx: Parameters<typeof openSpecial>
   return id
 }
 
-const notified = (told: Telling): void =>
-  told.put(-20, 'chief-auditor', async (tx, deps) => {
-    const {version} = await standing(tx, told)
-    await issueNotice(tx, deps, told.ids.engagement, {onDay: tx.today, letter: told.letter, version})
+const notified = (scenario: Telling): void =>
+  scenario.put(-20, 'chief-auditor', async (tx, deps) => {
+    const {version} = await standing(tx, scenario)
+    await issueNotice(tx, deps, scenario.ids.engagement, {onDay: tx.today, letter: scenario.letter, version})
   })
 
 /** The auditor drafts the programme and the chief auditor approves it, because authors never do. */
-function programme(told: Telling): void {
-  const {ids, kit, officials, put, at} = told
+function programme(scenario: Telling): void {
+  const {ids, kit, officials, put, at} = scenario
   put(-15, 'auditor', async (tx) => {
     for (const [index, {subject, purpose, what, population, sample}] of kit.procedures.entries())
       ids.procedures.push(
@@ -99,12 +99,12 @@ function programme(told: Telling): void {
           version: 0,
         }),
       )
-    await matrixPlanned(tx, told)
+    await matrixPlanned(tx, scenario)
     await submitProgramme(tx, ids.engagement)
   })
-  if (told.reaches('programme-approved'))
+  if (scenario.reaches('programme-approved'))
     put(-12, 'chief-auditor', async (tx) => {
-      const file = await readEngagementFile(tx.db, await standing(tx, told), tx.today)
+      const file = await readEngagementFile(tx.db, await standing(tx, scenario), tx.today)
       const note = 'ครอบคลุมวัตถุประสงค์และความเสี่ยงที่สำคัญแล้ว'
       await reviewProgramme(tx, ids.engagement, {note, checks: [], content: fingerprint(file)})
     })

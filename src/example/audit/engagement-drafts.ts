@@ -19,19 +19,19 @@ import {textFile} from './text-file.ts'
 export const draftAt = 38
 const answeredAt = 52
 
-export function drafted(told: Telling): void {
-  const {story, ids, put} = told
+export function drafted(scenario: Telling): void {
+  const {story, ids, put} = scenario
   for (const [at, finding] of story.findings.entries()) {
-    const day = told.reaches('draft-report') ? 20 : 9
+    const day = scenario.reaches('draft-report') ? 20 : 9
     put(day, 'auditor', async (tx) => {
-      ids.findings[at] = await written(tx, told, finding)
+      ids.findings[at] = await written(tx, scenario, finding)
     })
-    if (finding.severity === 0 && told.reaches('draft-report'))
+    if (finding.severity === 0 && scenario.reaches('draft-report'))
       put(day + 2, 'auditor', async (tx, deps) => {
         const version = (await findings.locked(tx, ids.findings[at] ?? '', null)).version
         await reportUrgently(tx, deps, ids.findings[at] ?? '', {
           reportedOn: tx.today,
-          letter: `${told.letter} ลับ`,
+          letter: `${scenario.letter} ลับ`,
           version,
         })
       })
@@ -40,9 +40,9 @@ export function drafted(told: Telling): void {
 
 const satang = (baht: number | undefined): number | null => (baht === undefined ? null : baht * 100)
 
-async function written(tx: Tx, told: Telling, finding: DemoFinding): Promise<string> {
+async function written(tx: Tx, scenario: Telling, finding: DemoFinding): Promise<string> {
   const {title, severity, criteria, found, cause, effect, advice, owner, paper, dueIn, damage, toReturn} = finding
-  const {ids} = told
+  const {ids} = scenario
   const severities = await severitiesOn(tx.db, tx.today)
   return addFinding(tx, ids.engagement, {
     title,
@@ -55,7 +55,7 @@ async function written(tx: Tx, told: Telling, finding: DemoFinding): Promise<str
     effect,
     recommendation: advice,
     owner,
-    dueOn: told.later(draftAt + dueIn),
+    dueOn: scenario.later(draftAt + dueIn),
     damage: satang(damage),
     wronglyPaid: satang(toReturn),
     toReturn: satang(toReturn),
@@ -65,8 +65,8 @@ async function written(tx: Tx, told: Telling, finding: DemoFinding): Promise<str
   })
 }
 
-export function issued(told: Telling): void {
-  const {ids, put, story, letter} = told
+export function issued(scenario: Telling): void {
+  const {ids, put, story, letter} = scenario
   put(draftAt - 2, 'auditor', (tx) =>
     recordMeeting(tx, ids.engagement, {
       kind: 'closing',
@@ -78,19 +78,19 @@ export function issued(told: Telling): void {
     }),
   )
   put(draftAt, 'chief-auditor', async (tx, deps) => {
-    const {version} = await standing(tx, told)
+    const {version} = await standing(tx, scenario)
     const responseDueOn = addDays(tx.today, 22)
     await issueDraft(tx, deps, ids.engagement, {onDay: tx.today, letter: `${letter}.1`, responseDueOn, version})
   })
   for (const at of story.findings.keys()) {
-    revised(told, at, draftAt + 3)
-    answered(told, at)
+    revised(scenario, at, draftAt + 3)
+    answered(scenario, at)
   }
 }
 
 /** The contact prepares the answer and the head confirms it. Without a contact, the head does both in one step. */
-function answered(told: Telling, at: number): void {
-  const {story, ids, put, desk, reaches} = told
+function answered(scenario: Telling, at: number): void {
+  const {story, ids, put, desk, reaches} = scenario
   const finding = story.findings[at]
   if (!finding?.answer || !desk.head) return
   const {stance, action, reasons, waits, file} = finding.answer
@@ -113,5 +113,5 @@ function answered(told: Telling, at: number): void {
       const version = (await responsesOf(tx.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
       await confirmResponse(tx, ids.findings[at] ?? '', {version})
     })
-  if (reaches('final-report')) replied(told, at, day + 4)
+  if (reaches('final-report')) replied(scenario, at, day + 4)
 }

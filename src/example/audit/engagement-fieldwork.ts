@@ -10,14 +10,14 @@ import {standing, type Telling} from './engagement-deeds.ts'
 import {drafted} from './engagement-drafts.ts'
 import {testedOrders} from './engagement-ledger.ts'
 import {matrixTested} from './engagement-matrix.ts'
-import {type PaperTold, paper} from './engagement-paper.ts'
+import {type DemoPaper, paper} from './engagement-paper.ts'
 import type {DemoRequest} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 
-export function inTheField(told: Telling): void {
-  const {ids, kit, put, story} = told
+export function inTheField(scenario: Telling): void {
+  const {ids, kit, put, story} = scenario
   put(0, 'chief-auditor', async (tx) => {
-    const {version} = await standing(tx, told)
+    const {version} = await standing(tx, scenario)
     await startFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
   put(0, 'auditor', (tx) =>
@@ -30,33 +30,33 @@ export function inTheField(told: Telling): void {
       version: 0,
     }),
   )
-  for (const params of story.requests ?? usualRequests) request(told, params)
-  const done = told.reaches('draft-report')
+  for (const params of story.requests ?? usualRequests) request(scenario, params)
+  const done = scenario.reaches('draft-report')
   for (const [at, procedure] of kit.procedures.entries())
-    paper(told, {at, procedure, until: done ? 'reviewed' : underWay[at]})
-  if (story.kit === 'medicine' && !done) testedOrders(told)
-  hours(told)
-  drafted(told)
-  matrixTested(told)
+    paper(scenario, {at, procedure, until: done ? 'reviewed' : underWay[at]})
+  if (story.kit === 'medicine' && !done) testedOrders(scenario)
+  hours(scenario)
+  drafted(scenario)
+  matrixTested(scenario)
   if (!done) return
   put(30, 'chief-auditor', async (tx) => {
-    const {version} = await standing(tx, told)
+    const {version} = await standing(tx, scenario)
     await endFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
 }
 
 /** During fieldwork, each paper is at a different stage. */
-const underWay: PaperTold['until'][] = ['reviewed', 'noted', 'draft']
+const underWay: DemoPaper['until'][] = ['reviewed', 'noted', 'draft']
 
 const usualRequests: DemoRequest[] = [
   {what: 'สำเนาคำสั่งแบ่งงานและคำสั่งแต่งตั้งกรรมการที่เกี่ยวข้อง', on: -10, dueOn: 0, deliveredOn: -2},
   {what: 'เอกสารประกอบการเบิกจ่ายของรายการที่สุ่ม', on: 3, dueOn: 8, deliveredOn: 11},
 ]
 
-function request(told: Telling, {what, on, dueOn, deliveredOn}: DemoRequest): void {
-  const {ids, put, letter, desk} = told
+function request(scenario: Telling, {what, on, dueOn, deliveredOn}: DemoRequest): void {
+  const {ids, put, letter, desk} = scenario
   put(on, 'auditor', (tx) => {
-    const day = told.later(dueOn)
+    const day = scenario.later(dueOn)
     const due = day < tx.today ? tx.today : day
     return askForDocuments(tx, ids.engagement, {what, letter, askedOn: tx.today, dueOn: due})
   })

@@ -26,8 +26,8 @@ export function replied({story, ids, put}: Telling, at: number, day: number): vo
 }
 
 /** The auditor proposes an edition, and the head of the unit issues it on the next day. */
-export function revised(told: Telling, at: number, day: number): void {
-  const {story, ids, put, letter} = told
+export function revised(scenario: Telling, at: number, day: number): void {
+  const {story, ids, put, letter} = scenario
   const revision = story.findings[at]?.revised
   if (!revision) return
   const {reason, found} = revision
@@ -41,12 +41,12 @@ export function revised(told: Telling, at: number, day: number): void {
   put(day + 1, 'chief-auditor', (tx, deps) =>
     issueEdition(tx, deps, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
   )
-  if (!found) put(day + 1, 'auditor', (tx) => judgedAgain(tx, told))
+  if (!found) put(day + 1, 'auditor', (tx) => judgedAgain(tx, scenario))
 }
 
 /** What the agency has delivered so far becomes evidence of the paper. */
-export async function restOnDelivery(tx: Tx, told: Telling, paperId: string): Promise<void> {
-  const engagement = await standing(tx, told)
+export async function restOnDelivery(tx: Tx, scenario: Telling, paperId: string): Promise<void> {
+  const engagement = await standing(tx, scenario)
   const [file] = await sentFiles(tx.db, engagement, {most: 1})
   if (file?.engagementId === engagement.id) await useAsEvidence(tx, engagement.id, paperId, [file.id])
 }

@@ -3,7 +3,7 @@ import {hash} from 'node:crypto'
 import type {Tx} from '#core'
 import {newId} from '#lib'
 import {mediaTypes, writeWorkbook} from '#lib/sheets'
-import {keepResult} from '#modules/audit/analysis/analysis.actions.ts'
+import {saveResult} from '#modules/audit/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analysis/analysis.ts'
 import {putInPaper} from '#modules/audit/analysis/in-paper.actions.ts'
 import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
@@ -47,9 +47,9 @@ function ordersOf(year: number): Order[] {
   return orders
 }
 
-async function ledgerOf(tx: Tx, told: Telling): Promise<LedgerTable> {
-  const year = told.story.year - 1
-  const {id: engagementId, unitId} = await standing(tx, told)
+async function ledgerOf(tx: Tx, scenario: Telling): Promise<LedgerTable> {
+  const year = scenario.story.year - 1
+  const {id: engagementId, unitId} = await standing(tx, scenario)
   const id = newId()
   const orders = ordersOf(year)
   const title = `ใบสั่งซื้อยา ปีงบประมาณ ${year}`
@@ -98,7 +98,7 @@ async function ledgerOf(tx: Tx, told: Telling): Promise<LedgerTable> {
 }
 
 const limit = 500_000_00
-const asked: AnalysisQuery[] = [
+const queries: AnalysisQuery[] = [
   {kind: 'splitting', parameters: {limit, least: 150_000_00, days: 7}},
   {kind: 'underLimit', parameters: {limit, percent: 5}},
   {kind: 'doubles', parameters: {}},
@@ -108,12 +108,12 @@ const asked: AnalysisQuery[] = [
 ]
 
 /** The split purchase goes into the first paper, before that is signed. */
-export function testedOrders(told: Telling): void {
-  told.put(3, 'auditor', async (tx) => {
-    const ledger = await ledgerOf(tx, told)
+export function testedOrders(scenario: Telling): void {
+  scenario.put(3, 'auditor', async (tx) => {
+    const ledger = await ledgerOf(tx, scenario)
     const ids: string[] = []
-    for (const [at, outcome] of (await outcomesOf(tx.db, ledger, asked)).entries())
-      ids.push(await keepResult(tx, ledger, asked[at] as AnalysisQuery, outcome))
-    await putInPaper(tx, ledger, ids.slice(0, 1), told.ids.papers[0] ?? null)
+    for (const [at, outcome] of (await outcomesOf(tx.db, ledger, queries)).entries())
+      ids.push(await saveResult(tx, ledger, queries[at] as AnalysisQuery, outcome))
+    await putInPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
   })
 }

@@ -12,31 +12,31 @@ import {restOnDelivery} from './engagement-heard.ts'
 import type {DemoProcedure} from './engagement-kit.ts'
 import {textFile} from './text-file.ts'
 
-export type PaperTold = {at: number; procedure: DemoProcedure; until: 'draft' | 'noted' | 'reviewed' | undefined}
+export type DemoPaper = {at: number; procedure: DemoProcedure; until: 'draft' | 'noted' | 'reviewed' | undefined}
 
 /**
  * The auditor prepares the first two papers and the chief auditor reviews them. The second auditor prepares the third
  * or, if there is none, the chief.
  */
-export function paper(told: Telling, {at, procedure, until}: PaperTold): void {
-  const {ids, put} = told
-  const last = told.story.slots?.some(({who}) => who === 'second') ? 'auditor-2' : 'chief-auditor'
+export function paper(scenario: Telling, {at, procedure, until}: DemoPaper): void {
+  const {ids, put} = scenario
+  const last = scenario.story.slots?.some(({who}) => who === 'second') ? 'auditor-2' : 'chief-auditor'
   const [preparer, reviewer] = at < 2 ? ['auditor', 'chief-auditor'] : [last, 'auditor']
   const day = until === 'reviewed' ? 2 + at * 4 : 2 + at * 2
-  put(day, preparer, (tx) => written(tx, told, at, procedure))
+  put(day, preparer, (tx) => written(tx, scenario, at, procedure))
   if (until === 'draft' || until === undefined) return
   const here = async (tx: Tx) => (await papers.locked(tx, ids.papers[at] ?? '', null)).version
   const id = () => ids.papers[at] ?? ''
   put(day + 2, preparer, async (tx) => signPaper(tx, ids.engagement, id(), {version: await here(tx)}))
-  if (at === 1) noted(told, id, {day: day + 3, preparer, reviewer, clears: until === 'reviewed'})
+  if (at === 1) noted(scenario, id, {day: day + 3, preparer, reviewer, clears: until === 'reviewed'})
   if (until === 'reviewed')
     put(day + 6, reviewer, async (tx) =>
       reviewPaper(tx, ids.engagement, id(), {version: await here(tx), note: null, checklist: []}),
     )
 }
 
-async function written(tx: Tx, told: Telling, at: number, procedure: DemoProcedure): Promise<void> {
-  const {ids} = told
+async function written(tx: Tx, scenario: Telling, at: number, procedure: DemoProcedure): Promise<void> {
+  const {ids} = scenario
   const {subject, purpose, source, what, result, conclusion, drawn} = procedure
   const id = await openPaper(tx, ids.engagement, {
     reference: `A-${at + 1}`,
@@ -66,7 +66,7 @@ async function written(tx: Tx, told: Telling, at: number, procedure: DemoProcedu
     })
   }
   await addEvidence(tx, ids.engagement, id, textFile(`สรุปผล ${subject}.txt`, `${subject}\n${what}\n${result}`))
-  if (at === 0) await restOnDelivery(tx, told, id)
+  if (at === 0) await restOnDelivery(tx, scenario, id)
 }
 
 type Noted = {day: number; preparer: string; reviewer: string; clears: boolean}

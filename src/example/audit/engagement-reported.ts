@@ -12,27 +12,27 @@ import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 const proposedAt = 68
 
 /** Consulting has advice instead of findings. */
-export function advised(told: Telling): void {
-  const {ids, put} = told
+export function advised(scenario: Telling): void {
+  const {ids, put} = scenario
   put(0, 'chief-auditor', async (tx) => {
-    const {version} = await standing(tx, told)
+    const {version} = await standing(tx, scenario)
     await startFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
   put(30, 'auditor', async (tx) => {
-    const {version} = await standing(tx, told)
-    const answer = told.story.conclusion ?? ''
+    const {version} = await standing(tx, scenario)
+    const answer = scenario.story.conclusion ?? ''
     await giveAdvice(tx, ids.engagement, {answer, version})
   })
 }
 
-export function reported(told: Telling): void {
-  const {story, ids, put} = told
+export function reported(scenario: Telling): void {
+  const {story, ids, put} = scenario
   const consulting = kindOf(story) === 'consulting'
   put(proposedAt - 4, 'auditor', async (tx) => {
     if (!consulting) {
       for (const {id, version} of await objectivesOf(tx.db, ids.engagement))
         await changeObjective(tx, ids.engagement, id, {conclusion: story.conclusion ?? '', version})
-      const {version} = await standing(tx, told)
+      const {version} = await standing(tx, scenario)
       await concludeEngagement(tx, ids.engagement, {conclusion: story.conclusion ?? '', version})
     }
     await writeReport(tx, ids.engagement, {summary: story.conclusion ?? '', rating: story.rating ?? null, version: 0})
@@ -42,7 +42,7 @@ export function reported(told: Telling): void {
   put(proposedAt, 'chief-auditor', async (tx, deps) => {
     ids.report = await proposeReport(tx, deps, ids.engagement, {route: 'governor', note: null})
   })
-  if (!consulting && !told.reaches('follow-up')) return
+  if (!consulting && !scenario.reaches('follow-up')) return
   put(proposedAt + 5, 'governor', (tx, deps) =>
     sign(tx, deps, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
   )
@@ -50,21 +50,21 @@ export function reported(told: Telling): void {
     distribute(tx, ids.engagement, 'report', {
       recipients: ['ผู้ว่าราชการจังหวัดมุกดาหาร', story.agency],
       others: null,
-      letter: `${told.letter}.2`,
+      letter: `${scenario.letter}.2`,
       sentOn: tx.today,
       way: 'letter',
     }),
   )
 }
 
-export const closed = (told: Telling): void =>
-  told.put(told.story.closesOn ?? 180, 'chief-auditor', async (tx) => {
-    const {version} = await standing(tx, told)
-    await closeEngagement(tx, told.ids.engagement, {onDay: tx.today, version})
+export const closed = (scenario: Telling): void =>
+  scenario.put(scenario.story.closesOn ?? 180, 'chief-auditor', async (tx) => {
+    const {version} = await standing(tx, scenario)
+    await closeEngagement(tx, scenario.ids.engagement, {onDay: tx.today, version})
   })
 
-export const cancelled = (told: Telling, reason: string): void =>
-  told.put(-10, 'chief-auditor', async (tx) => {
-    const {version} = await standing(tx, told)
-    await cancelEngagement(tx, told.ids.engagement, {reason, version})
+export const cancelled = (scenario: Telling, reason: string): void =>
+  scenario.put(-10, 'chief-auditor', async (tx) => {
+    const {version} = await standing(tx, scenario)
+    await cancelEngagement(tx, scenario.ids.engagement, {reason, version})
   })

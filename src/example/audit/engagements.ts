@@ -31,7 +31,7 @@ export async function engagements(deps: Deps): Promise<void> {
     // an engagement can be opened only once the plan of its year is approved
     const floor = addDays(fiscalYearStart(story.planned === undefined ? year - 2 : story.year), 2)
     const desk = desks[story.agency] ?? {head: '', contact: ''}
-    told(telling(deps, story, deeds, {officials, desk, floor, letter: `มห 0017.6/${412 + at * 37}`}))
+    playScenario(telling(deps, story, deeds, {officials, desk, floor, letter: `มห 0017.6/${412 + at * 37}`}))
   }
   for (const {does} of deeds.toSorted((one, other) => (one.on < other.on ? -1 : one.on > other.on ? 1 : 0)))
     await does()
@@ -40,7 +40,7 @@ export async function engagements(deps: Deps): Promise<void> {
 }
 
 /** Plays the story as far as it goes. */
-function told(story: Telling): void {
+function playScenario(story: Telling): void {
   begin(story)
   if (story.story.cancelled) cancelled(story, story.story.cancelled)
   if (kindOf(story.story) === 'consulting') advised(story)

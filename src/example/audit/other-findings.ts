@@ -49,8 +49,8 @@ export async function otherFindings(deps: Deps): Promise<void> {
     const known = new Map((await agencies(tx.db, tx.ability)).map(({id, name}) => [name, id]))
     const severities = await severitiesOn(tx.db, today)
     const subjects = await subjectsSince(tx.db, tx.ability, 0)
-    for (const {agency, subject, replied, ago, dueIn, severity, ...said} of found) {
-      const scan = textFile('หนังสือแจ้งผลการตรวจสอบ.txt', `${said.sourceLetter}\n${said.conditionFound}`)
+    for (const {agency, subject, replied, ago, dueIn, severity, ...texts} of found) {
+      const scan = textFile('หนังสือแจ้งผลการตรวจสอบ.txt', `${texts.sourceLetter}\n${texts.conditionFound}`)
       const id = await registerFinding(
         tx,
         unit?.id ?? '',
@@ -58,7 +58,7 @@ export async function otherFindings(deps: Deps): Promise<void> {
           auditableId: subjects.find(({name}) => name === subject)?.id ?? null,
           receivedOn: addDays(today, 3 - ago),
           replyDueOn: addDays(today, (replied ? 60 : 35) - ago),
-          ...said,
+          ...texts,
           agencyId: known.get(agency) ?? '',
           issuedOn: addDays(today, -ago),
           dueOn: addDays(today, dueIn - ago),

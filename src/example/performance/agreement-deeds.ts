@@ -26,16 +26,16 @@ type AgreementDeedsInput = Pick<DemoIndicator, 'name' | 'weight' | 'measure' | '
 }
 
 /** The indicator as a form would send it. */
-export const given = ({weight, targets, ...rest}: AgreementDeedsInput): IndicatorInput => ({
+export const indicatorInput = ({weight, targets, ...rest}: AgreementDeedsInput): IndicatorInput => ({
   ...rest,
-  ...targetsGiven(targets.map(units)),
+  ...targetsOfInput(targets.map(units)),
   weight: weight * 100,
   evidence: null,
   owner: null,
   version: 0,
 })
 
-const targetsGiven = (targets: readonly number[]) =>
+const targetsOfInput = (targets: readonly number[]) =>
   Object.fromEntries(targetNames.map((name, at) => [name, targets[at] ?? null])) as Record<
     (typeof targetNames)[number],
     number | null
@@ -89,7 +89,7 @@ export async function changedInMarch(deps: Deps, year: number, id: string, accou
     const row = agreement && (await draftOf(tx.db, agreement))?.indicators.at(-1)
     if (!row) return
     const {name, weight, measure, direction, dataSource, evidence} = row
-    const eased = targetsGiven(targetsOf(row).map((target) => target + units(0.2)))
+    const eased = targetsOfInput(targetsOf(row).map((target) => target + units(0.2)))
     const input = {name, weight, measure, direction, dataSource, evidence, ...eased, owner: null, version: row.version}
     await changeIndicator(tx, id, row.id, input)
   })

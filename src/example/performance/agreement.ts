@@ -11,7 +11,7 @@ import {addIndicator} from '#modules/performance/indicator/indicator.actions.ts'
 import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
 import {unitNamed} from '#modules/personnel'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {changedInMarch, given, reported, signedBy} from './agreement-deeds.ts'
+import {changedInMarch, indicatorInput, reported, signedBy} from './agreement-deeds.ts'
 import {agencies, below, type DemoIndicator, ofProvince} from './agreement-indicators.ts'
 import {as, onDay} from './calibration-on-day.ts'
 
@@ -75,14 +75,14 @@ async function promised(deps: Deps, year: number): Promise<Promised> {
       return id
     }
     const province = await draft('ministry.province', 'จ.มห')
-    for (const each of ofProvince) await addIndicator(tx, province, given(each))
+    for (const each of ofProvince) await addIndicator(tx, province, indicatorInput(each))
     const above = new Map((await indicatorsOf(tx.db, province)).map(({id, name}) => [name, id]))
     const offices: Promised['offices'] = []
     for (const {account, unit, carries, own} of agencies) {
       const id = await draft('governor.agency', unit)
       for (const {name, weight} of carries)
         await handOn(tx, above.get(name) ?? '', {agreements: [id], weight: weight * 100})
-      for (const each of own) await addIndicator(tx, id, given(each))
+      for (const each of own) await addIndicator(tx, id, indicatorInput(each))
       offices.push({id, account})
     }
     return {province, offices}
@@ -121,7 +121,7 @@ async function carriedBelow(deps: Deps, year: number, officeId: string): Promise
     await as(then, 'hr-head', (tx) =>
       handOn(tx, above.get(carries.name) ?? '', {agreements: [id], weight: carries.weight * 100}),
     )
-    await as(then, account, (tx) => addIndicator(tx, id, given(own)))
+    await as(then, account, (tx) => addIndicator(tx, id, indicatorInput(own)))
     await signedBy(deps, day, id, ['head-of-office'], account)
   }
 }

@@ -77,12 +77,12 @@ export async function scoredBy(deps: Deps, round: AppraisalRoundTable): Promise<
     by(deps, superior, async (tx) => {
       for (const {id: shareId, appraisalId, version} of own) {
         const level = Math.min(500, (levels[turn++ % levels.length] ?? 400) + (at % 5) * 8 - 16)
-        const given = (items.get(shareId) ?? []).map((id, place) => ({
+        const itemLevels = (items.get(shareId) ?? []).map((id, place) => ({
           id,
           level: Math.min(500, level + ((place % 3) - 1) * 15),
           note: null,
         }))
-        await scoreShare(tx, {appraisalId, shareId}, {levels: given, comment: null, finished: true, version})
+        await scoreShare(tx, {appraisalId, shareId}, {levels: itemLevels, comment: null, finished: true, version})
       }
     }),
   )

@@ -7,14 +7,14 @@ import {nameCommittee, recordOpinion, screeningKind} from '#modules/performance/
 import type {Day} from '#thai'
 import {as, onDay} from './calibration-on-day.ts'
 
-export async function screenedDemo(deps: Deps, {id, endsOn}: AppraisalRoundTable, told: Day): Promise<void> {
+export async function screenedDemo(deps: Deps, {id, endsOn}: AppraisalRoundTable, toldOn: Day): Promise<void> {
   const committee = await deps.db
     .selectFrom('committee')
     .select('id')
     .where('kind', '=', screeningKind)
     .executeTakeFirst()
   const meeting =
-    committee && (await meetingsHeld(deps.db, committee.id)).find(({heldOn}) => heldOn > endsOn && heldOn <= told)
+    committee && (await meetingsHeld(deps.db, committee.id)).find(({heldOn}) => heldOn > endsOn && heldOn <= toldOn)
   if (!meeting) return
   const then = onDay(deps, meeting.heldOn)
   await as(then, 'hr-head', (tx) => nameCommittee(tx, id, {committeeId: committee.id, version: 0}))

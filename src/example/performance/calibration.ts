@@ -60,15 +60,15 @@ async function opened(deps: Deps, {id, startsOn}: AppraisalRoundTable): Promise<
 async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await opened(deps, round)
   await agreedBy(onDay(deps, addDays(round.startsOn, 20)), round)
-  const told = addDays(round.endsOn, 24)
+  const toldOn = addDays(round.endsOn, 24)
   const steps: [Day, (then: Deps) => Promise<unknown>][] = [
     [addDays(round.endsOn, 1), (then) => assessedThemselves(then, round)],
     [addDays(round.endsOn, 5), (then) => scoredBy(then, round)],
     [addDays(round.endsOn, 9), (then) => reviewed(then, round)],
-    [addDays(told, -1), () => screenedDemo(deps, round, told)],
-    [told, (then) => as(then, 'hr-head', (tx) => tellResults(tx, round.id))],
-    [addDays(told, 1), (then) => published(then, round)],
-    [addDays(told, 3), (then) => acknowledged(then, round)],
+    [addDays(toldOn, -1), () => screenedDemo(deps, round, toldOn)],
+    [toldOn, (then) => as(then, 'hr-head', (tx) => tellResults(tx, round.id))],
+    [addDays(toldOn, 1), (then) => published(then, round)],
+    [addDays(toldOn, 3), (then) => acknowledged(then, round)],
   ]
   for (const [day, act] of steps) if (day <= deps.clock.today()) await act(onDay(deps, day))
 }

@@ -16,8 +16,8 @@ import {actingOn} from '../acting.ts'
 /** Marks the steps that were due as done, except the last of them, and makes somebody responsible for each step. */
 export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
   const today = deps.clock.today()
-  const asked = addMonths(dueOn, -13)
-  const id = await actingOn(deps, asked)('chief-auditor', async (tx) => {
+  const requestedOn = addMonths(dueOn, -13)
+  const id = await actingOn(deps, requestedOn)('chief-auditor', async (tx) => {
     const unitId = (await auditUnits(tx.db))[0]?.unitId ?? ''
     return prepareExternalAssessment(tx, unitId, {kind: 'peer', form: 'full', year: fiscalYearOf(dueOn), dueOn})
   })
@@ -26,7 +26,7 @@ export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
   for (const [at, step] of steps.entries()) {
     const isDone = come.indexOf(step) >= 0 && step !== come.at(-1)
     const doneOn = isDone ? addDays(step.dueOn, -4) : null
-    await actingOn(deps, doneOn ?? asked)('chief-auditor', async (tx) => {
+    await actingOn(deps, doneOn ?? requestedOn)('chief-auditor', async (tx) => {
       const people = await colleaguesOf(tx.db, step.unitId)
       const {name, documents, dueOn: by, version} = step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null

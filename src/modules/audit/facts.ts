@@ -54,8 +54,8 @@ export const auditUnitRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts({db, clock}, which) {
     const units = await auditUnits(db, clock.today())
-    const asked = 'ids' in which ? units.filter(({id}) => which.ids.includes(id)) : units
-    const rows = 'ids' in which || which.after === null ? asked : asked.filter(({id}) => id > (which.after ?? ''))
+    const selected = 'ids' in which ? units.filter(({id}) => which.ids.includes(id)) : units
+    const rows = 'ids' in which || which.after === null ? selected : selected.filter(({id}) => id > (which.after ?? ''))
     return rows.slice(0, 'ids' in which ? rows.length : which.limit).map((unit) => ({
       id: unit.id,
       label: unit.name,

@@ -20,12 +20,12 @@ export function standings(ids: readonly string[], records: AuditorRecords, day: 
   const trainings = Map.groupBy(records.trainings, ({officialId}) => officialId)
   const acknowledgements = Map.groupBy(records.acknowledgements, ({officialId}) => officialId)
   const standingOf = (id: string): Standing => {
-    const held = (duties.get(id) ?? []).filter((duty) => isHeldOn(duty, day)).map(({kind}) => kind as DutyKind)
+    const currentDuties = (duties.get(id) ?? []).filter((duty) => isHeldOn(duty, day)).map(({kind}) => kind as DutyKind)
     const trained = (trainings.get(id) ?? []).filter(({heldOn}) => from <= heldOn && heldOn <= to && heldOn <= day)
     const acknowledged = (acknowledgements.get(id) ?? []).map(({acknowledgedOn}) => acknowledgedOn)
     return {
-      otherDuties: [...new Set(held.filter((kind) => kind !== 'committee'))],
-      committeeDuties: held.filter((kind) => kind === 'committee').length,
+      otherDuties: [...new Set(currentDuties.filter((kind) => kind !== 'committee'))],
+      committeeDuties: currentDuties.filter((kind) => kind === 'committee').length,
       trainingHours: hoursOf(trained.reduce((sum, {minutes}) => sum + minutes, 0)),
       ethicsAcknowledgedOn:
         acknowledged

@@ -31,10 +31,10 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
     matter: {$in: Object.values(matters)},
   })
 
-  const kept = {$in: provinces('control-secretary')}
-  allow('edit', reportSubject, {unitId: kept})
-  allow('edit', planSubject, {unitId: kept})
-  allow('return', assessmentSubject, {provinceId: kept})
+  const ownProvinces = {$in: provinces('control-secretary')}
+  allow('edit', reportSubject, {unitId: ownProvinces})
+  allow('edit', planSubject, {unitId: ownProvinces})
+  allow('return', assessmentSubject, {provinceId: ownProvinces})
 
   const actedFor = mandates()
     .filter(({mandate}) => standsForHead(mandate))

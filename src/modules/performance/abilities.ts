@@ -38,13 +38,13 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return
   const keepers = ['hr-head', 'hr-officer'] as const
   if (has(...keepers)) {
-    const kept = {unitId: {$in: units(...keepers)}}
-    allow(['read', 'draft', 'propose', 'report', 'reopen'], 'Agreement', kept)
+    const inOwnUnits = {unitId: {$in: units(...keepers)}}
+    allow(['read', 'draft', 'propose', 'report', 'reopen'], 'Agreement', inOwnUnits)
     // a committee may look at an office's agreement, never at one person's
-    allow('offer', 'Agreement', {...kept, ...ofOffices})
+    allow('offer', 'Agreement', {...inOwnUnits, ...ofOffices})
     // HR records what heads of agencies signed on paper; the governor's front office does so for the governor
     const ofHeads = {office: {$in: ['unit-head', 'head-of-office']}, matter: agreementMatter}
-    allow(['follow', 'record'], 'DecisionStep', {...ofHeads, ...kept})
+    allow(['follow', 'record'], 'DecisionStep', {...ofHeads, ...inOwnUnits})
   }
   const heads = ['unit-head', 'head-of-office'] as const
   if (has(...heads)) {

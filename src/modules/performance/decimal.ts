@@ -38,8 +38,8 @@ export function formatDecimal(units: number, places: number, {least = 0}: {least
   const one = 10 ** places
   const size = Math.abs(units)
   const fraction = String(size % one).padStart(places, '0')
-  const told = fraction.replace(/0+$/, '').padEnd(least, '0')
-  return `${units < 0 ? '-' : ''}${grouped(Math.floor(size / one))}${told ? `.${told}` : ''}`
+  const decimals = fraction.replace(/0+$/, '').padEnd(least, '0')
+  return `${units < 0 ? '-' : ''}${grouped(Math.floor(size / one))}${decimals ? `.${decimals}` : ''}`
 }
 
 export const formatWeight = (weight: number): string => formatDecimal(weight, weightPlaces)

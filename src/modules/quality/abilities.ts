@@ -52,8 +52,8 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
     allow('read', 'Reading', {subject: {$in: ['QualityAssessment', 'ImprovementAction']}})
   }
   if (has('external-assessor')) {
-    const asked = {id: {$in: units('external-assessor')}}
-    allow('read', 'QualityAssessment', asked)
-    allow(['score', 'conclude'], 'QualityAssessment', {...asked, onPaper: 0})
+    const assigned = {id: {$in: units('external-assessor')}}
+    allow('read', 'QualityAssessment', assigned)
+    allow(['score', 'conclude'], 'QualityAssessment', {...assigned, onPaper: 0})
   }
 }

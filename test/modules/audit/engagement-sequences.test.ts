@@ -27,7 +27,7 @@ const step = fc.record({
   days: fc.constantFrom(0, 0, 0, 0, 0, 1, 8),
 })
 
-const wayOf = {sensible, unsettling, blind: () => null}
+const reviewMethodOf = {sensible, unsettling, blind: () => null}
 
 const absences = fc.constantFrom<('first' | 'second' | 'served')[][]>(
   [],
@@ -53,7 +53,7 @@ test('no sequence of what anybody does leaves somebody reviewing himself, a clos
       for (const {kind, days, ...blind} of sequence) {
         today = addDays(today, days)
         if (scene.today !== today) scene = await sceneOf(office, id, today)
-        const {who, verb, pick, much} = {...blind, ...wayOf[kind](scene, blind)}
+        const {who, verb, pick, much} = {...blind, ...reviewMethodOf[kind](scene, blind)}
         const done = await attempt(office, who, today, async (tx, then) => {
           const made = await deeds[verb](scene, {pick, much})(tx, then)
           wrote(hands, scene, {verb, pick, much}, made, office.people[who].accountId)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {sayDays, sayHours} from '#modules/audit/schedule/work-hours.ts'
+import {formatHours, formatWorkDays} from '#modules/audit/schedule/work-hours.ts'
 import {problemsOf, read, send} from '../../support/audit-plans.ts'
 import {meeting, programmed} from '../../support/programmes.ts'
 
@@ -70,6 +70,6 @@ test('hours of longer ago than thirty days stand', async (t) => {
 })
 
 test('minutes are said as hours and as days of seven hours', (t) => {
-  t.deepEqual([105, 420, 630].map(sayHours), ['1.75', '7', '10.5'])
-  t.deepEqual([105, 420, 630].map(sayDays), ['0.3', '1', '1.5'])
+  t.deepEqual([105, 420, 630].map(formatHours), ['1.75', '7', '10.5'])
+  t.deepEqual([105, 420, 630].map(formatWorkDays), ['0.3', '1', '1.5'])
 })

@@ -4,9 +4,9 @@ import {Refusal} from '#lib'
 import type {AuditProcedureTable, SignOffTable} from '#modules/audit/engagement/tables.ts'
 import {programmeContent} from '#modules/audit/programme/programme.ts'
 import {
-  openWay,
   preparersOf,
   programmeState,
+  requireReviewMethod,
   returnOf,
   submissionOf,
 } from '#modules/audit/programme/programme-review.ts'
@@ -80,7 +80,7 @@ test('whoever had a hand in a programme approves it by no way but a second look,
         }
         let way = null
         try {
-          way = openWay(signed, params, who)
+          way = requireReviewMethod(signed, params, who)
         } catch (error) {
           if (!(error instanceof Refusal)) throw error
         }

@@ -13,7 +13,7 @@ import {
 } from '#modules/audit/plan/planning-basis.ts'
 import {workingDaysOf} from '#modules/audit/plan/working-days.ts'
 import {basisFields, checkBasis, type NewBasis, opinionFields} from '#modules/audit/risk/risk-assessment.fields.ts'
-import {meanRisk, sayRisk} from '#modules/audit/risk/risk-assessment.ts'
+import {formatRisk, meanRisk} from '#modules/audit/risk/risk-assessment.ts'
 import {calendarOf} from '#thai'
 import {readInput} from '#web/forms/field-set.ts'
 
@@ -80,7 +80,7 @@ test('what several hold is between them, whoever spoke first, and nobody’s opi
       const mean = meanRisk(risks) ?? 0
       t.true(mean >= Math.min(...risks) && mean <= Math.max(...risks))
       t.is(meanRisk([...risks].reverse()), mean)
-      t.regex(sayRisk(mean), /^\d\.\d\d$/)
+      t.regex(formatRisk(mean), /^\d\.\d\d$/)
     }),
   )
 })

@@ -20,7 +20,7 @@ import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {type Outcome, outcomesOf} from './outcome.ts'
 import {progressOf, results, resultsById, resultsOf} from './result.store.ts'
-import {askedOf, nameOf, outcomeText, sentenceOf, storedOutcome} from './result.ts'
+import {analysisQueryOf, nameOf, outcomeText, sentenceOf, storedOutcome} from './result.ts'
 import {usualFor} from './usual.store.ts'
 
 const th = translator('th')
@@ -49,15 +49,15 @@ const rowOf = ({id, unitId}: LedgerTable, {kind, parameters}: AnalysisQuery) => 
 export async function askTests(
   tx: Tx,
   ledger: LedgerTable,
-  asked: readonly AnalysisQuery<TestKind>[],
+  queries: readonly AnalysisQuery<TestKind>[],
 ): Promise<string[]> {
   await testedEngagement(tx, ledger)
-  const runs = asked.map((each) => ({...each, id: newId()}))
+  const runs = queries.map((each) => ({...each, id: newId()}))
   const ids = runs.map(({id}) => id)
   const payload = {ledgerId: ledger.id, ids}
   const jobId = await planJob(tx.db, {kind: testLedgerJob, payload, accountId: tx.actor.accountId})
   for (const run of runs) await results.insert(tx, {...rowOf(ledger, run), jobId}, run.id)
-  const analysis = asked.map((each) => (asked.length > 1 ? nameOf(each.kind, th) : sentenceOf(ledger, each, th)))
+  const analysis = queries.map((each) => (queries.length > 1 ? nameOf(each.kind, th) : sentenceOf(ledger, each, th)))
   results.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'asked', {after: {analysis}})
   return ids
 }
@@ -81,7 +81,7 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
   const ledger = await ledgers.one(deps.db, caller.ability, String(payload.ledgerId))
   if (!ledger) throw notFound()
   const rows = await resultsById(deps.db, payload.ids as string[])
-  const outcomes = await outcomesOf(deps.db, ledger, rows.map(askedOf), (share) => {
+  const outcomes = await outcomesOf(deps.db, ledger, rows.map(analysisQueryOf), (share) => {
     signal.throwIfAborted()
     progress(share)
   }).catch((error) => {
@@ -114,11 +114,11 @@ export async function sampleLedger(
   params: AnalysisQuery<SampleKind>,
 ): Promise<string> {
   const [outcome] = (await outcomesOf(deps.db, ledger, [params])) as [Outcome]
-  return transact(deps, caller, async (tx) => resultPath(ledger, await keepResult(tx, ledger, params, outcome)))
+  return transact(deps, caller, async (tx) => resultPath(ledger, await saveResult(tx, ledger, params, outcome)))
 }
 
 /** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */
-export async function keepResult(
+export async function saveResult(
   tx: Tx,
   ledger: LedgerTable,
   params: AnalysisQuery,

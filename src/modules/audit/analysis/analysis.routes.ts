@@ -18,7 +18,7 @@ import {
 } from './read-ledger.ts'
 import {resultRoutes} from './result.routes.ts'
 import {progressOf, resultsOf} from './result.store.ts'
-import {askedOf, nameOf, sentenceOf} from './result.ts'
+import {analysisQueryOf, nameOf, sentenceOf} from './result.ts'
 import {samplesPage} from './samples.page.ts'
 import {testsPage} from './tests.page.ts'
 import {usualFor} from './usual.store.ts'
@@ -124,7 +124,7 @@ async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
 async function likeOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   const {like} = queryOf(ctx)
   const found = like && (await resultsOf(deps.db, ledger.id)).find(({id}) => id === like)
-  return found ? askedOf(found) : null
+  return found ? analysisQueryOf(found) : null
 }
 
 async function showSamples(ctx: Ctx, deps: Deps): Promise<void> {

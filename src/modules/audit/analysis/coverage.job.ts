@@ -5,7 +5,7 @@ import {shapeOf} from './book.store.ts'
 import {coverageIn} from './coverage.ts'
 import {bookFor} from './outcome.ts'
 import {results, resultsById, uncountedResults} from './result.store.ts'
-import {askedOf} from './result.ts'
+import {analysisQueryOf} from './result.ts'
 
 /** Counts the rows that earlier versions' results cover. Neither rows nor parameters change, so the count is exact. */
 export const countCoverage: JobRunner = async (deps, {caller, signal}) => {
@@ -14,8 +14,10 @@ export const countCoverage: JobRunner = async (deps, {caller, signal}) => {
     if (signal.aborted) return null
     const ledger = await ledgers.one(deps.db, caller.ability, ledgerId)
     if (!ledger) continue
-    const book = await bookFor(deps.db, ledger, own.map(askedOf))
-    const counted = new Map(own.map((row) => [row.id, JSON.stringify(coverageIn(book, shapeOf(ledger), askedOf(row)))]))
+    const book = await bookFor(deps.db, ledger, own.map(analysisQueryOf))
+    const counted = new Map(
+      own.map((row) => [row.id, JSON.stringify(coverageIn(book, shapeOf(ledger), analysisQueryOf(row)))]),
+    )
     await transact(deps, caller, async (tx) => {
       for (const row of await resultsById(tx.db, [...counted.keys()]))
         await results.update(tx, row, {coverage: counted.get(row.id) ?? null})

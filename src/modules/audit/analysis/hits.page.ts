@@ -12,7 +12,7 @@ import {amountField} from './book.ts'
 import {ages} from './days.ts'
 import {expectedShare, sharesOf} from './first-digits.ts'
 import {fieldsOfTest} from './ledger-tests.ts'
-import {askedOf, hitsOf, noteOf, summaryOf} from './result.ts'
+import {analysisQueryOf, hitsOf, noteOf, summaryOf} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 
 export type ResultRead = {ledger: LedgerTable; result: LedgerResultTable}
@@ -122,7 +122,7 @@ export function partsTable(result: LedgerResultTable, t: Translate) {
     const label = (at: number) => (at === 0 ? t('analysis.part.notDue') : rangeOf('days', ages, at, t))
     return {head: head('age', 'amount'), rows: rows(label, ({amount}) => [formatBaht(amount)])}
   }
-  const {bounds = []} = askedOf(result).parameters
+  const {bounds = []} = analysisQueryOf(result).parameters
   return {
     head: head('stratum', 'amount', 'drawn'),
     rows: rows(
@@ -133,8 +133,8 @@ export function partsTable(result: LedgerResultTable, t: Translate) {
 }
 
 function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t: Translate): string {
-  const way = at === 0 ? 'upTo' : at === bounds.length ? 'above' : 'between'
-  return t(`analysis.part.${unit}.${way}`, {above: bounds[at - 1] ?? 0, upTo: bounds[at] ?? 0})
+  const range = at === 0 ? 'upTo' : at === bounds.length ? 'above' : 'between'
+  return t(`analysis.part.${unit}.${range}`, {above: bounds[at - 1] ?? 0, upTo: bounds[at] ?? 0})
 }
 
 /** Where a result comes from, and who asked for it. */

@@ -10,7 +10,7 @@ import {type Hit, isSample} from './analysis.ts'
 import {type Locale, numberedHits, type ResultRead, rowsByLine, sourceFacts} from './hits.page.ts'
 import {bookFor, findIn} from './outcome.ts'
 import {resultsById} from './result.store.ts'
-import {askedOf, coverageOf, isWhole, nameOf, noteOf, sentenceOf} from './result.ts'
+import {analysisQueryOf, coverageOf, isWhole, nameOf, noteOf, sentenceOf} from './result.ts'
 
 /** For the job that writes it. */
 export const hitsSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
@@ -25,7 +25,7 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
   const {lang, t} = locale
   const columns = rowColumns(ledger, lang, t)
   const source = [
-    sentenceOf(ledger, askedOf(result), t),
+    sentenceOf(ledger, analysisQueryOf(result), t),
     coverageOf(ledger, result, t).text,
     ...sourceFacts(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
   ]
@@ -89,11 +89,11 @@ async function* hitLines(db: Reader, read: ResultRead) {
 
 /** What was too much to keep is found again, as neither rows nor parameters change. Kept hits keep their numbers. */
 async function allHits(db: Reader, {ledger, result}: ResultRead): Promise<Iterable<Hit & {number: number}>> {
-  const kept = numberedHits(result)
-  if (isWhole(result, kept)) return kept
-  const params = askedOf(result)
+  const stored = numberedHits(result)
+  if (isWhole(result, stored)) return stored
+  const params = analysisQueryOf(result)
   const {hits} = await findIn(await bookFor(db, ledger, [params]), params)
-  const numbers = new Map(kept.map(({lines, number}) => [lines[0], number]))
-  let last = kept.length
+  const numbers = new Map(stored.map(({lines, number}) => [lines[0], number]))
+  let last = stored.length
   return Iterator.from(hits).map((hit) => ({...hit, number: numbers.get(hit.lines[0]) ?? ++last}))
 }

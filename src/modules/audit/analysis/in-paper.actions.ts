@@ -10,12 +10,21 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {openPaper, paperToWrite, writeInPaper} from '../paper/working-paper.actions.ts'
 import {paperFields} from '../paper/working-paper.fields.ts'
 import {lastReference, papers} from '../paper/working-paper.store.ts'
-import {type HeldResult, nextReference, resultsIn} from '../paper/working-paper.ts'
+import {type AttachedResult, nextReference, resultsIn} from '../paper/working-paper.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {firstHits, hitTable, numberedHits, type ResultRead, tieText} from './hits.page.ts'
-import {findingsFrom, keepLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
-import {askedOf, countsOf, coverageOf, hashOfResult, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
+import {findingsFrom, insertLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
+import {
+  analysisQueryOf,
+  countsOf,
+  coverageOf,
+  hashOfResult,
+  nameOf,
+  outcomeText,
+  remarksOf,
+  sentenceOf,
+} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 
 const t = translator('th')
@@ -34,18 +43,18 @@ export async function putInPaper(tx: Tx, ledger: LedgerTable, ids: readonly stri
   if (paperId !== null && !(await paperChoices(tx.db, engagement.id)).some(({id}) => id === paperId))
     throw invalidField('paperId', 'form.choiceUnknown')
   const {paper} = await paperToWrite(tx, engagement.id, paperId ?? (await newPaper(tx, ledger, chosen)), null)
-  const held = resultsIn(paper)
+  const attached = resultsIn(paper)
   const added = chosen
-    .filter(({id}) => !held.some((each) => each.id === id))
+    .filter(({id}) => !attached.some((each) => each.id === id))
     .map(
-      (result): HeldResult => ({
+      (result): AttachedResult => ({
         id: result.id,
         title: `${nameOf(result.kind, t)} · ${ledger.title}`,
         sha256: hashOfResult(ledger, result),
       }),
     )
   if (added.length === 0) throw invalidField('paperId', 'analysis.problem.inPaperAlready')
-  await writeInPaper(tx, paper, {ledgerResults: JSON.stringify([...held, ...added])})
+  await writeInPaper(tx, paper, {ledgerResults: JSON.stringify([...attached, ...added])})
   papers.tell(tx, paper, 'result-added', {after: {analysis: added.map(({title}) => title)}})
   return paper.id
 }
@@ -68,7 +77,7 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
     title: `${name}: ${title}`.slice(0, 240),
     purpose: t(`analysis.paper.${purpose}`, {title}),
     source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, tie: tieText(ledger, t)}),
-    workDone: each((result) => sentenceOf(ledger, askedOf(result), t)),
+    workDone: each((result) => sentenceOf(ledger, analysisQueryOf(result), t)),
     // what a sample shows is known only once its items were examined
     result:
       purpose === 'purpose'
@@ -81,10 +90,10 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
 /** Earlier signatures still name it. @throws Refusal as `paperToWrite`; conflict: it is not in the paper */
 export async function takeFromPaper(tx: Tx, engagementId: string, paperId: string, resultId: string): Promise<void> {
   const {paper} = await paperToWrite(tx, engagementId, paperId, null)
-  const held = resultsIn(paper)
-  const taken = held.find(({id}) => id === resultId)
+  const attached = resultsIn(paper)
+  const taken = attached.find(({id}) => id === resultId)
   if (!taken) throw conflict('analysis.problem.notInPaper')
-  const left = held.filter((each) => each !== taken)
+  const left = attached.filter((each) => each !== taken)
   await writeInPaper(tx, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
   papers.tell(tx, paper, 'result-removed', {before: {analysis: taken.title}})
 }
@@ -111,7 +120,7 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
     papers: cited,
   }
   const findingId = await addFinding(tx, engagement.id, {...parseFields(findingFields, draft), version: 0})
-  await keepLedgerFinding(tx.db, {findingId, resultId: result.id, hit})
+  await insertLedgerFinding(tx.db, {findingId, resultId: result.id, hit})
   return findingId
 }
 
@@ -128,15 +137,15 @@ async function wordsOfFinding(tx: Tx, read: ResultRead, hits: ReturnType<typeof 
   const how = {
     title: ledger.title,
     coverage: coverageOf(ledger, result, t).text,
-    does: sentenceOf(ledger, askedOf(result), t),
+    does: sentenceOf(ledger, analysisQueryOf(result), t),
   }
   const opening = [t('analysis.finding.opening', how), isAll ? countsOf(result, t) : t('analysis.finding.these')].join(
     ' ',
   )
-  const told = table.hits[0]?.rows[0]?.find(({text}, at) => at > 0 && text)?.text
+  const firstText = table.hits[0]?.rows[0]?.find(({text}, at) => at > 0 && text)?.text
   const name = isSample(result.kind) ? t('analysis.finding.sampled') : nameOf(result.kind, t)
   return {
-    title: `${name} (${isAll || !told ? ledger.title : told})`.slice(0, 240),
+    title: `${name} (${isAll || !firstText ? ledger.title : firstText})`.slice(0, 240),
     conditionFound: [
       [opening, ...lines].filter(Boolean).join('\n').slice(0, 7800),
       isCut ? t('analysis.finding.more') : '',

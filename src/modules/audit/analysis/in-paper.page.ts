@@ -17,10 +17,10 @@ import {
   sourceFacts,
 } from './hits.page.ts'
 import {resultsById} from './result.store.ts'
-import {askedOf, coverageOf, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
+import {analysisQueryOf, coverageOf, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
 
 /** The results that a paper holds, in its order, each with its first rows. */
-async function heldBy(
+async function attachedResults(
   db: Reader,
   ability: Ability,
   paper: WorkingPaperTable,
@@ -31,19 +31,19 @@ async function heldBy(
   if (ids.length === 0) return []
   const results = await resultsById(db, ids)
   const sources = await ledgers.all(db, ability).where('engagementId', '=', paper.engagementId).execute()
-  const held = []
+  const attached = []
   for (const result of ids.flatMap((id) => results.filter((each) => each.id === id))) {
     const ledger = sources.find(({id}) => id === result.ledgerId)
     if (!ledger) continue
     const read = {ledger, result}
     const table = await hitTable(db, read, firstHits(numberedHits(result), rowsOf(read), 10), locale)
     const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
-    held.push({
+    attached.push({
       id: result.id,
       href: resultPath(ledger, result.id),
       isSample: isSample(result.kind),
       name: nameOf(result.kind, locale.t),
-      does: sentenceOf(ledger, askedOf(result), locale.t),
+      does: sentenceOf(ledger, analysisQueryOf(result), locale.t),
       counts: [outcomeText(ledger, result, locale.t), ...remarksOf(result, locale.t)].join(' '),
       coverage: coverageOf(ledger, result, locale.t),
       facts: sourceFacts(read, locale),
@@ -52,22 +52,22 @@ async function heldBy(
       ...table,
     })
   }
-  return held
+  return attached
 }
 
 type Shown = {paper: WorkingPaperTable; writes: boolean}
 
 export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: Locale & {ability: Ability}) {
   const {t} = reader
-  return (await heldBy(db, reader.ability, paper, () => 10, reader)).map((held) => ({
-    ...held,
-    hits: held.hits.map((hit) => ({...hitOfPage(hit), all: null, finding: null})),
+  return (await attachedResults(db, reader.ability, paper, () => 10, reader)).map((result) => ({
+    ...result,
+    hits: result.hits.map((hit) => ({...hitOfPage(hit), all: null, finding: null})),
     removal: writes
       ? confirmButton(
           {
-            action: `${paperPath(paper)}/results/${held.id}/removal`,
+            action: `${paperPath(paper)}/results/${result.id}/removal`,
             label: t('analysis.paper.remove'),
-            what: t('analysis.paper.removeWhat', {name: held.name}),
+            what: t('analysis.paper.removeWhat', {name: result.name}),
           },
           t,
         )
@@ -81,12 +81,12 @@ const rowsOnPaper = 200
 export async function resultsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
   const t = translator('th')
   const rowsOf = ({result}: ResultRead) => (isSample(result.kind) ? (result.rowCount ?? 0) : rowsOnPaper)
-  const all = await heldBy(db, ability, paper, rowsOf, {lang: 'th', t})
-  return all.flatMap((held, at): DocumentBlock[] => {
-    const blank = held.isSample ? [cell('')] : []
-    const hasNotes = held.hits.some(({said}) => said.length > 0)
+  const all = await attachedResults(db, ability, paper, rowsOf, {lang: 'th', t})
+  return all.flatMap((result, at): DocumentBlock[] => {
+    const blank = result.isSample ? [cell('')] : []
+    const hasNotes = result.hits.some(({said}) => said.length > 0)
     const noted = (text: string) => (hasNotes ? [cell(text)] : [])
-    const rows = held.hits.flatMap(({place, said, rows}) =>
+    const rows = result.hits.flatMap(({place, said, rows}) =>
       rows.map((cells, row) => [
         figure(row === 0 ? String(place) : ''),
         ...cells,
@@ -96,29 +96,31 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
     )
     const head = [
       figure(t('analysis.hit.number')),
-      ...held.head,
+      ...result.head,
       ...noted(t('analysis.hit.note')),
       ...blank.map(() => cell(t('paper.sample.heading.outcome'))),
     ]
-    const same = all.findIndex(({facts}) => JSON.stringify(facts) === JSON.stringify(held.facts))
+    const same = all.findIndex(({facts}) => JSON.stringify(facts) === JSON.stringify(result.facts))
     const source =
       same < at
         ? [{label: t('analysis.source.title'), value: t('analysis.paper.sameSource', {number: same + 1})}]
-        : held.facts
+        : result.facts
     return [
-      heading(t('analysis.paper.table', {number: at + 1, name: held.name})),
+      heading(t('analysis.paper.table', {number: at + 1, name: result.name})),
       {
         kind: 'facts',
         rows: [
-          {label: t('analysis.paper.how'), value: held.does},
+          {label: t('analysis.paper.how'), value: result.does},
           ...source,
-          {label: t('analysis.paper.found'), value: held.counts},
+          {label: t('analysis.paper.found'), value: result.counts},
         ],
       },
-      ...(held.parts ? [{kind: 'table' as const, ...held.parts}] : []),
-      ...(held.parts && rows.length > 0 ? [text(t(held.isSample ? 'paper.sample.one' : 'analysis.hit.sheet'))] : []),
+      ...(result.parts ? [{kind: 'table' as const, ...result.parts}] : []),
+      ...(result.parts && rows.length > 0
+        ? [text(t(result.isSample ? 'paper.sample.one' : 'analysis.hit.sheet'))]
+        : []),
       ...(rows.length > 0 ? [{kind: 'table' as const, head, rows}] : []),
-      ...(held.cut ? [text(held.cut)] : []),
+      ...(result.cut ? [text(result.cut)] : []),
     ]
   })
 }

@@ -34,12 +34,12 @@ export type Outcome = {
 export function bookFor(
   db: Reader,
   ledger: LedgerTable,
-  asked: readonly AnalysisQuery[],
+  queries: readonly AnalysisQuery[],
   step?: (share: number) => void,
 ) {
   const shape = shapeOf(ledger)
   const amount: Column[] = shape.fields.includes(amountField(shape)) ? ['amount'] : []
-  const reads = asked.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind].reads))
+  const reads = queries.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind].reads))
   return readBook(db, ledger, [...new Set([...amount, ...reads])], step)
 }
 
@@ -53,15 +53,15 @@ const reading = 0.7
 export async function outcomesOf(
   db: Reader,
   ledger: LedgerTable,
-  asked: readonly AnalysisQuery[],
+  queries: readonly AnalysisQuery[],
   step: (share: number) => void = () => {},
 ): Promise<Outcome[]> {
-  const book = await bookFor(db, ledger, asked, (share) => step(share * reading))
+  const book = await bookFor(db, ledger, queries, (share) => step(share * reading))
   const outcomes: Outcome[] = []
-  for (const each of asked) {
+  for (const each of queries) {
     const found = await counted(book, each.kind, await findIn(book, each))
     outcomes.push({...found, coverage: coverageIn(book, shapeOf(ledger), each)})
-    step(reading + ((1 - reading) * outcomes.length) / asked.length)
+    step(reading + ((1 - reading) * outcomes.length) / queries.length)
     await yieldToEventLoop()
   }
   return outcomes
@@ -71,7 +71,7 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
   const isSummed = book.amount.length > 0 && (isSample(kind) || !ledgerTests[kind].unsummed)
   const seen = new Uint8Array(book.count + 1)
   const all = {hitCount: 0, rowCount: 0, amount: 0}
-  let kept: StoredHit[] = []
+  let topHits: StoredHit[] = []
   /** A smaller hit has no chance to be kept. */
   let least = 0
   for (const {lines, note} of hits) {
@@ -86,16 +86,16 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
     }
     if (amount >= least) {
       const first = Iterator.from(lines).take(maxStoredPerHit).toArray()
-      kept.push({lines: first, count: lines.length, amount, ...(note && {note})})
+      topHits.push({lines: first, count: lines.length, amount, ...(note && {note})})
     }
     if (++all.hitCount % hitsATime > 0) continue
-    const fewer = largest(kept)
-    if (fewer.length < kept.length) least = kept[fewer.length]?.amount ?? 0
-    kept = kept.slice(0, fewer.length + 1)
+    const fewer = largest(topHits)
+    if (fewer.length < topHits.length) least = topHits[fewer.length]?.amount ?? 0
+    topHits = topHits.slice(0, fewer.length + 1)
     await yieldToEventLoop()
   }
   const amount = isSummed && Number.isSafeInteger(all.amount) ? all.amount : null
-  return {...all, amount, summary, hits: isSample(kind) ? kept : largest(kept)}
+  return {...all, amount, summary, hits: isSample(kind) ? topHits : largest(topHits)}
 }
 
 /** Puts the largest hits first, and returns as many as may be kept. */

@@ -21,7 +21,7 @@ import {
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {findingsFrom, ListedResult, papersWith} from './result.store.ts'
 import {
-  askedOf,
+  analysisQueryOf,
   countsOf,
   coverageOf,
   hitsOf,
@@ -63,7 +63,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
   const above = isSample(kind) ? samplesPath(ledger) : testsPath(ledger)
   const hits = hitsOf(result)
   const isEnded = result.hitCount !== null
-  const isKept = isWhole(result, hits)
+  const isStored = isWhole(result, hits)
   const first = read.table.hits[0]?.place ?? 1
   const last = read.table.hits.at(-1)?.place ?? hits.length
   const findingOf = findingButtons(read, t)
@@ -75,10 +75,10 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
       {label: nameOf(kind, t), href: null},
     ],
     badge: isEnded && !isSample(kind) ? stateOf(ledger, result, t) : null,
-    lead: sentenceOf(ledger, askedOf(result), t),
+    lead: sentenceOf(ledger, analysisQueryOf(result), t),
     means: t(`analysis.kind.${kind}.means`),
     ...jobOfPage(read.progress, path, t),
-    parameters: askedOf(result).parameters,
+    parameters: analysisQueryOf(result).parameters,
     counts: isEnded ? countsOf(result, t) : null,
     coverage: isEnded ? coverageOf(ledger, result, t) : null,
     remarks: [
@@ -94,7 +94,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
       finding: findingOf(hit.place),
     })),
     pager: pagerOf(first > 1 ? path : null, last < hits.length ? `${path}?after=${last}` : null),
-    workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isKept, submission: newId()} : null,
+    workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isStored, submission: newId()} : null,
     findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null) : null,
     toPaper: writes && isEnded ? `${toPaperPath(ledger)}?result=${result.id}` : null,
     again: writes
@@ -105,7 +105,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
     others: read.others.map((other) => ({
       href: resultPath(ledger, other.id),
       at: other.recordedAt,
-      said: `${sentenceOf(ledger, askedOf(other), t)} · ${outcomeText(ledger, other, t)}`,
+      said: `${sentenceOf(ledger, analysisQueryOf(other), t)} · ${outcomeText(ledger, other, t)}`,
     })),
   }
 }

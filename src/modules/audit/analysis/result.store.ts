@@ -72,5 +72,5 @@ export const findingsFrom = (db: Reader, resultId: string) =>
     .orderBy('finding.number')
     .execute()
 
-export const keepLedgerFinding = (db: Writer, row: LedgerFindingTable) =>
+export const insertLedgerFinding = (db: Writer, row: LedgerFindingTable) =>
   db.insertInto('ledgerFinding').values(row).execute()

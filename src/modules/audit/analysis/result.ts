@@ -21,7 +21,7 @@ import {ledgerTests} from './ledger-tests.ts'
 import type {Outcome} from './outcome.ts'
 import type {LedgerResultTable} from './tables.ts'
 
-export const askedOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
+export const analysisQueryOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
   kind,
   parameters: JSON.parse(parameters),
 })
@@ -83,14 +83,16 @@ type Counted = Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amoun
 export function countsOf({kind, hitCount, rowCount, amount}: Counted, t: Translate): string {
   if (!hitCount) return t('analysis.found.none')
   const values = {hits: hitCount, rows: rowCount ?? 0}
-  const way = isSample(kind)
+  const variant = isSample(kind)
     ? 'drawn'
     : ledgerTests[kind].unsummed
       ? 'places'
       : hitCount === rowCount
         ? 'rows'
         : 'groups'
-  return [t(`analysis.found.${way}`, values), ...(amount === null ? [] : [t('analysis.found.sum', {amount})])].join(' ')
+  return [t(`analysis.found.${variant}`, values), ...(amount === null ? [] : [t('analysis.found.sum', {amount})])].join(
+    ' ',
+  )
 }
 
 type Covered = Pick<LedgerResultTable, 'kind' | 'coverage'>

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {isSample, resultPath, samplesPath} from './analysis.ts'
 import type {LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
-import {askedOf, coverageOf, nameOf} from './result.ts'
+import {analysisQueryOf, coverageOf, nameOf} from './result.ts'
 import {listHead} from './tests.page.ts'
 
 export function samplesPage(read: LedgerRead, results: readonly ListedResult[], t: Translate) {
@@ -20,7 +20,7 @@ export function samplesPage(read: LedgerRead, results: readonly ListedResult[], 
         rows: result.rowCount,
         amount: result.amount,
         coverage: coverageOf(ledger, result, t),
-        seed: askedOf(result).parameters.seed ?? '',
+        seed: analysisQueryOf(result).parameters.seed ?? '',
         by: result.recordedByName,
         at: result.recordedAt,
       })),

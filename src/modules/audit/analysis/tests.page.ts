@@ -11,7 +11,7 @@ import type {Usual} from './book.ts'
 import {ledgerTests, testsFor} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
-import {askedOf, countsOf, coverageOf, nameOf, sentenceOf, summaryOf} from './result.ts'
+import {analysisQueryOf, countsOf, coverageOf, nameOf, sentenceOf, summaryOf} from './result.ts'
 
 /** What the lists of tests and of samples share. */
 export function listHead(read: LedgerRead, which: 'tests' | 'samples', t: Translate) {
@@ -52,7 +52,7 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
   const ended = results.filter(({kind, hitCount}) => hitCount !== null && !isSample(kind))
   const rowOf = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)
-    const params = last ? askedOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
+    const params = last ? analysisQueryOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
     return {
       kind,
       name: nameOf(kind, t),

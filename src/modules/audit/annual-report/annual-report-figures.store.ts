@@ -134,7 +134,7 @@ async function work(db: Reader, {unitId, from, asOf}: Span) {
     .where('signedOn', '<=', asOf)
     .groupBy('way')
     .execute()
-  const of = (way: string) => Number(reviews.find((row) => row.way === way)?.count ?? 0)
+  const of = (method: string) => Number(reviews.find((row) => row.way === method)?.count ?? 0)
   return {
     minutes: Number(minutes ?? 0),
     colleagueReviews: of('colleague'),

@@ -2,7 +2,7 @@
 
 import type {Tx} from '#core'
 import {conflict} from '#lib'
-import {keepFollowUp} from '../finding/follow-up/follow-up.actions.ts'
+import {saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {requestedFinding} from './response.actions.ts'
 
@@ -18,7 +18,7 @@ async function findingDone(tx: Tx, id: string, version: number): Promise<Finding
 export async function confirmCompletion(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
   const finding = await findingDone(tx, id, version)
   const confirmed = {percent: 100, doneReportedOn: tx.today, doneAwaitsHeadOn: null}
-  await keepFollowUp(tx, finding, 'done-confirmed', {onDay: tx.today, words: ''}, confirmed)
+  await saveFollowUp(tx, finding, 'done-confirmed', {onDay: tx.today, words: ''}, confirmed)
 }
 
 /** Returns the report with a reason, which stays within the agency. */
@@ -28,5 +28,5 @@ export async function returnCompletion(
   {words: text, version}: {words: string; version: number},
 ): Promise<void> {
   const finding = await findingDone(tx, id, version)
-  await keepFollowUp(tx, finding, 'done-returned', {onDay: tx.today, words: text}, {doneAwaitsHeadOn: null})
+  await saveFollowUp(tx, finding, 'done-returned', {onDay: tx.today, words: text}, {doneAwaitsHeadOn: null})
 }

@@ -36,7 +36,7 @@ export type AgencyFindingRead = {
 }
 
 /** Steps whose text is meant for the agency. Of the others it learns only that they happened. */
-const toldWords = new Set<FollowUpKind>([
+const kindsWithText = new Set<FollowUpKind>([
   'progress',
   'done-returned',
   'extension-asked',
@@ -55,7 +55,7 @@ function stepOf(row: FollowUpTable, files: ReadonlyMap<string, ShownFile[]>, {t}
     what: t(`followUp.kind.${row.kind}`),
     who: own.has(row.kind) ? row.recordedByName : t('auditee.auditUnit'),
     onDay: row.onDay,
-    words: toldWords.has(row.kind) ? row.words : null,
+    words: kindsWithText.has(row.kind) ? row.words : null,
     percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
     newDueOn: row.newDueOn,
     files: own.has(row.kind) ? (files.get(row.id) ?? []) : [],

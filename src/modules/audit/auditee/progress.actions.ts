@@ -3,7 +3,7 @@ import {conflict, invalidField} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {keepFollowUp} from '../finding/follow-up/follow-up.actions.ts'
+import {saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {followUpsOf} from '../finding/follow-up/follow-up.store.ts'
 import {agencyFiles, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
@@ -40,7 +40,7 @@ export async function reportProgress(
   const finding = await findingUnderWay(tx, id)
   if (finding.verifiedOn !== null) throw conflict('auditee.problem.verifiedAlready')
   const earlier = (await followUpsOf(tx.db, id)).map((row) => row.id)
-  const row = await keepFollowUp(
+  const row = await saveFollowUp(
     tx,
     finding,
     'progress',
@@ -64,7 +64,7 @@ export async function askExtension(
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
   if (newDueOn <= tx.today) throw invalidField('newDueOn', 'auditee.problem.dayPast')
-  await keepFollowUp(
+  await saveFollowUp(
     tx,
     finding,
     'extension-asked',

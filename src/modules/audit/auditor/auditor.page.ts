@@ -121,13 +121,13 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
 
 function dutyLine(duty: AuditorDutyTable, path: string, may: boolean, today: Day, t: Translate) {
   const {id, kind, what, fromDay, toDay} = duty
-  const held = isHeldOn(duty, today)
+  const isCurrent = isHeldOn(duty, today)
   return {
     what,
     kind: t(`audit.duty.${kind}`),
     fromDay,
     toDay,
-    state: held
+    state: isCurrent
       ? {label: t('audit.duty.held'), tone: kind === 'committee' ? 'info' : 'attention'}
       : {label: t(fromDay > today ? 'audit.duty.toCome' : 'audit.duty.over'), tone: 'neutral'},
     end: may && (toDay === null || toDay >= today) ? `${path}/duties/${id}/end` : null,

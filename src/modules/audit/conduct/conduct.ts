@@ -48,10 +48,10 @@ export function conductOn({engagements, findings, looks, ...rows}: ConductRows, 
   const alive = engagements.filter(
     ({kind, cancelledOn}) => kind !== consulting && (cancelledOn === null || cancelledOn > day),
   )
-  const told = findings
+  const reported = findings
     .filter(({issuedOn}) => issuedOn !== null && issuedOn <= day)
     .map((finding) => standing(finding, looks.get(finding.id) ?? [], day))
-  const own = told.filter(({source}) => source === 'own')
+  const own = reported.filter(({source}) => source === 'own')
   return {
     ...rows,
     day,
@@ -70,12 +70,12 @@ export function conductOn({engagements, findings, looks, ...rows}: ConductRows, 
     open: own.filter(({endedOn}) => endedOn === null),
     ended: own.filter(({endedOn}) => within(endedOn)),
     serious: findings.filter(({source, seriousNotedOn}) => source === 'own' && within(seriousNotedOn)),
-    others: told.filter(({source, issuedOn}) => source !== 'own' && within(issuedOn)),
+    others: reported.filter(({source, issuedOn}) => source !== 'own' && within(issuedOn)),
   }
 }
 
-function standing(finding: FindingRow, told: Parameters<typeof standingThen>[1], day: Day): FindingStanding {
-  const then = standingThen(finding, told, day)
+function standing(finding: FindingRow, followUps: Parameters<typeof standingThen>[1], day: Day): FindingStanding {
+  const then = standingThen(finding, followUps, day)
   return {
     ...finding,
     dueThen: then.dueOn ?? null,

@@ -106,8 +106,8 @@ export async function deleteWithin(db: Writer, ids: Ids): Promise<void> {
 
 /** Working papers and ledgers that were deleted by hand, of which only the trail tells. */
 export async function removedWithin(db: Reader, {id, unitId}: {id: string; unitId: string}) {
-  const told = db.selectFrom('event').select(['event.subject', 'event.subjectId']).distinct()
-  const withItsEvent = await told
+  const eventSubjects = db.selectFrom('event').select(['event.subject', 'event.subjectId']).distinct()
+  const withItsEvent = await eventSubjects
     .innerJoin('event as its', (join) =>
       join.onRef('its.at', '=', 'event.at').onRef('its.requestId', '=', 'event.requestId'),
     )
@@ -117,7 +117,7 @@ export async function removedWithin(db: Reader, {id, unitId}: {id: string; unitI
     .where('event.subject', 'in', ['Ledger', 'WorkingPaper'])
     .execute()
   // where no event says whose a paper was, it goes with the last engagement that it may have belonged to
-  const ofNoOther = await told
+  const ofNoOther = await eventSubjects
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .where('event.subject', '=', 'WorkingPaper')
     .where('event.type', '=', 'audit.working-paper.removed')

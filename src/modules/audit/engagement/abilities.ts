@@ -42,10 +42,10 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
     allow('propose', 'AnnualAuditReport', headed)
   }
   if (has('peer-reviewer')) {
-    const asked = units('peer-reviewer')
-    allow(['read', 'review'], 'Engagement', {id: {$in: asked}})
-    allow(['read', 'review'], 'WorkingPaper', {engagementId: {$in: asked}})
-    allow('read', 'Ledger', {engagementId: {$in: asked}})
+    const reviewedIds = units('peer-reviewer')
+    allow(['read', 'review'], 'Engagement', {id: {$in: reviewedIds}})
+    allow(['read', 'review'], 'WorkingPaper', {engagementId: {$in: reviewedIds}})
+    allow('read', 'Ledger', {engagementId: {$in: reviewedIds}})
   }
   if (has(...agencySide)) {
     const agency = {agencyId: {$in: units(...agencySide)}}

@@ -92,11 +92,11 @@ async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
     .select(['editionId', 'lineageId'])
     .where('lineageId', 'in', lineages)
     .execute()
-  const held = new Set(items.map(({editionId, lineageId}) => `${editionId} ${lineageId}`))
+  const itemKeys = new Set(items.map(({editionId, lineageId}) => `${editionId} ${lineageId}`))
   return ({planId, planItemId, startedOn}: EngagementRow, today: Day): boolean => {
     const day = startedOn !== null && startedOn < today ? startedOn : today
     const inForce = editions.findLast((each) => each.planId === planId && (each.approvedOn ?? '') <= day)
-    return planItemId !== null && inForce !== undefined && held.has(`${inForce.id} ${planItemId}`)
+    return planItemId !== null && inForce !== undefined && itemKeys.has(`${inForce.id} ${planItemId}`)
   }
 }
 

@@ -70,13 +70,13 @@ function readReach(db: Reader, ability: Ability, units: readonly string[]): Reac
   const found = branches(ability, 'read', 'Engagement')
   const other = found?.find(({field}) => field !== 'unitId' && field !== 'id')
   if (!found || other) throw new Error(`Engagement cannot be listed by ${other?.field ?? 'rules of another form'}`)
-  const asked = found.flatMap(({field, values}) => (field === 'id' ? values : []))
+  const ids = found.flatMap(({field, values}) => (field === 'id' ? values : []))
   const [unit, ...more] = units
-  if (unit !== undefined && more.length === 0 && asked.length === 0)
+  if (unit !== undefined && more.length === 0 && ids.length === 0)
     return {condition: ['unit_id = ?', unit], index: byIndex(db, 'engagement_in_year')}
   const either: Condition[] = [
     ...(units.length > 0 ? [[`unit_id in (${marks(units)})`, ...units] as const] : []),
-    ...(asked.length > 0 ? [[`id in (${marks(asked)})`, ...asked] as const] : []),
+    ...(ids.length > 0 ? [[`id in (${marks(ids)})`, ...ids] as const] : []),
   ]
   const text = either.map(([each]) => each).join(' or ')
   return {condition: [text === '' ? '1 = 0' : `(${text})`, ...either.flatMap(([, ...values]) => values)], index: ''}
@@ -148,8 +148,8 @@ export async function listEngagements(
       (selected) => `select ${selected} from engagement${index} where ${where} order by id desc limit ${limit}`,
     )
   })
-  const asked = conditions.flatMap(([, ...values]) => values)
-  return askTexts(db, query, [...ofYears, planning ?? '', year, ...asked])
+  const bindings = conditions.flatMap(([, ...values]) => values)
+  return askTexts(db, query, [...ofYears, planning ?? '', year, ...bindings])
 }
 
 const latestFirst = (years: number[]) => years.sort((a, b) => b - a)

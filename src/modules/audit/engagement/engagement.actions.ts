@@ -46,11 +46,11 @@ async function open(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state
   const number = await nextNumber(tx.db, unitId, fiscalYear)
   const row = {...opened, number, state: 'planned'} as const
   const id = await engagements.add(tx, 'lead', row, 'opened', reason ? {reason} : {})
-  await keepStep(tx, id, 'planned', tx.today, null)
+  await recordStep(tx, id, 'planned', tx.today, null)
   return id
 }
 
-export const keepStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
+export const recordStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
   engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
 
 /**

@@ -159,7 +159,7 @@ function gateOf(
         ? t('engagement.gate.blocked', {count: blocks.length})
         : t(may(to) ? 'engagement.gate.free' : 'engagement.gate.freeForHead'),
     tone: blocks.length === 0 ? 'good' : 'attention',
-    blocks: sayBlocks(blocks, t),
+    blocks: describeBlocks(blocks, t),
     go:
       may(to) && blocks.length === 0
         ? {href: `${engagementPath(engagement.id)}${forms[to]}`, label: t(`engagement.go.${to}`)}
@@ -167,7 +167,7 @@ function gateOf(
   }
 }
 
-const sayBlocks = (blocks: Block[], t: Translate) =>
+const describeBlocks = (blocks: Block[], t: Translate) =>
   blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
 
 function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: Translate) {

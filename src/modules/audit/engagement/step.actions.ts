@@ -10,7 +10,7 @@ import {issueFindings} from '../finding/draft/draft.actions.ts'
 import {dropEditionsIn} from '../finding/edition/edition.actions.ts'
 import {distributions} from '../report/distribution.store.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
-import {engagementFor, keepStep} from './engagement.actions.ts'
+import {engagementFor, recordStep} from './engagement.actions.ts'
 import {engagements} from './engagement.store.ts'
 import {type Block, nextState, pathOf, stepDays} from './engagement.ts'
 import {blocksBefore} from './gates.ts'
@@ -50,7 +50,7 @@ export async function comeInto(
   if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
   const blocks = blocksBefore(to, file, tx.today)
   if (blocks.length > 0) throw blocked(blocks)
-  await keepStep(tx, engagement.id, to, onDay, null)
+  await recordStep(tx, engagement.id, to, onDay, null)
   await engagements.change(tx, engagement, {...changes, state: to}, to, {after: {day: onDay, ...more}})
 }
 
@@ -61,7 +61,7 @@ export async function comeInto(
 export async function comeBack(tx: Tx, engagement: EngagementTable, text: string | null): Promise<void> {
   if (engagement.state !== 'final-report') throw conflict('engagement.problem.notNext')
   const to = pathOf(engagement)[pathOf(engagement).indexOf('final-report') - 1] ?? engagement.state
-  await keepStep(tx, engagement.id, to, tx.today, text)
+  await recordStep(tx, engagement.id, to, tx.today, text)
   const changes = {state: to, reportSubmittedOn: null, atReport: null}
   await engagements.change(tx, engagement, changes, 'report-returned', text === null ? {} : {reason: text})
 }
@@ -86,7 +86,7 @@ export async function cancelEngagement(
   const row = await engagementFor(tx, id, 'lead', version)
   if (row.reportSubmittedOn !== null) throw conflict('engagement.problem.reported')
   await dropEditionsIn(tx, row, reason)
-  await keepStep(tx, id, 'cancelled', tx.today, reason)
+  await recordStep(tx, id, 'cancelled', tx.today, reason)
   const changes = {state: 'cancelled', cancelledOn: tx.today, cancelReason: reason} as const
   await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason})
 }
@@ -102,7 +102,7 @@ export async function issueNotice(
 ): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', version)
   await comeInto(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
-  await keepSent(tx, row, 'notice', letter, onDay)
+  await recordSent(tx, row, 'notice', letter, onDay)
   await archiveIssued(tx, deps, noticeLetter, id, {on: onDay})
 }
 
@@ -131,7 +131,7 @@ export async function issueDraft(
   if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
   await comeInto(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
   await issueFindings(tx, row, onDay)
-  await keepSent(tx, row, 'draft-report', letter, onDay)
+  await recordSent(tx, row, 'draft-report', letter, onDay)
   await archiveIssued(tx, deps, draftReportLetter, id, {on: onDay})
 }
 
@@ -140,7 +140,7 @@ export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step
   await comeInto(tx, row, 'closed', onDay, {closedOn: onDay})
 }
 
-const keepSent = async (tx: Tx, {id, agencyId}: EngagementTable, paper: string, letter: string, sentOn: Day) =>
+const recordSent = async (tx: Tx, {id, agencyId}: EngagementTable, paper: string, letter: string, sentOn: Day) =>
   distributions.insert(tx, {
     engagementId: id,
     paper,

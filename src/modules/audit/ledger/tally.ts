@@ -6,10 +6,10 @@ import {ledgerFields, moneyFields, totalField} from './ledger.ts'
 import type {RowRead, RowsRead} from './read-rows.ts'
 import type {LedgerRowTable} from './tables.ts'
 
-export function tally(ledgerId: string, {fields: given, turned}: Pick<RowsRead, 'fields' | 'turned'>) {
-  const hasSides = given.includes('debit') || given.includes('credit')
-  const isDerived = hasSides && !given.includes('amount')
-  const fields = ledgerFields.filter((field) => given.includes(field) || (isDerived && field === 'amount'))
+export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead, 'fields' | 'turned'>) {
+  const hasSides = present.includes('debit') || present.includes('credit')
+  const isDerived = hasSides && !present.includes('amount')
+  const fields = ledgerFields.filter((field) => present.includes(field) || (isDerived && field === 'amount'))
   const hash = createHash('sha256')
   const sums = {opening: 0, debit: 0, credit: 0, amount: 0}
   let rowCount = 0

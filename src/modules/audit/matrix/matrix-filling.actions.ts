@@ -22,10 +22,10 @@ function chosen<T extends {id: string}>(offered: readonly T[], ids: readonly str
 
 /** Adds the rows whose risk the matrix does not have yet. @returns them, each with the id of its copy */
 async function take<T extends RowTexts>(tx: Tx, engagement: EngagementTable, some: readonly T[]) {
-  const held = await matrixOf(tx.db, engagement.id)
+  const existing = await matrixOf(tx.db, engagement.id)
   const missing: T[] = []
   for (const each of some)
-    if (!held.some((there) => sameRisk(there, each)) && !missing.some((other) => clashes(other, each)))
+    if (!existing.some((there) => sameRisk(there, each)) && !missing.some((other) => clashes(other, each)))
       missing.push(each)
   if (missing.length === 0) throw conflict('matrix.problem.allThere')
   const ids = await appendRows(tx, engagement, missing)
@@ -85,10 +85,10 @@ async function bring(tx: Tx, engagement: EngagementTable, all: readonly Wanted[]
   const procedures = wanted.map(({procedure}) => procedure)
   const distinct = procedures.filter((each, at) => procedures.findIndex((it) => sameProcedure(it, each)) === at)
   await appendProcedures(tx, engagement, distinct, officialId)
-  const held = await proceduresInFile(tx.db, engagement.id)
+  const existing = await proceduresInFile(tx.db, engagement.id)
   for (const row of await matrixOf(tx.db, engagement.id)) {
     const its = wanted.filter(({rowIds}) => rowIds.includes(row.id))
-    const ids = its.flatMap(({procedure}) => held.find((there) => sameProcedure(there, procedure))?.id ?? [])
+    const ids = its.flatMap(({procedure}) => existing.find((there) => sameProcedure(there, procedure))?.id ?? [])
     if (ids.length > 0) await hangProcedures(tx, engagement, row, ids)
   }
 }

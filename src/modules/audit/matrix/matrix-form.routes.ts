@@ -7,7 +7,7 @@ import {severityField, titleField, wordOptions} from '../finding/finding.fields.
 import {findingPath, takesDrafts} from '../finding/finding.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {engagementOf, type FileRead} from '../programme/programme-reading.ts'
-import {keepInLibrary} from './library/library.actions.ts'
+import {saveToLibrary} from './library/library.actions.ts'
 import {libraryOf} from './library/library.store.ts'
 import {addRow, changeRow, recordResult, removeRow} from './matrix.actions.ts'
 import {checkControl, rowFields} from './matrix.fields.ts'
@@ -130,7 +130,7 @@ export function matrixFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {engagementId, id}) => removeRow(tx, engagementId, id),
     redirect: (_, {engagementId}) => matrixPath(engagementId),
   })
-  button('kept', {postTo: `${one}/library`, run: (tx, {engagementId, id}) => keepInLibrary(tx, engagementId, id)})
+  button('kept', {postTo: `${one}/library`, run: (tx, {engagementId, id}) => saveToLibrary(tx, engagementId, id)})
   button('unlinked', {
     postTo: `${one}/findings/:finding/removal`,
     run: (tx, {engagementId, id}, _, {param}) =>

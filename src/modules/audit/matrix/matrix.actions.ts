@@ -36,12 +36,12 @@ async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: st
 
 /** @returns their ids @throws Refusal invalid: more than a matrix holds */
 export async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly RowTexts[]) {
-  const held = await matrixOf(tx.db, engagement.id)
-  if (held.length + some.length > mostRows) throw invalidField('', 'matrix.problem.full', {most: mostRows})
-  const next = Math.max(0, ...held.map(({position}) => position)) + 1
+  const existing = await matrixOf(tx.db, engagement.id)
+  if (existing.length + some.length > mostRows) throw invalidField('', 'matrix.problem.full', {most: mostRows})
+  const next = Math.max(0, ...existing.map(({position}) => position)) + 1
   const own = {engagementId: engagement.id, hands: withHand(tx, {hands: '[]'}), ...afterDraft(tx, engagement, true)}
-  const given = some.map((each, at) => ({...labelsOf(each), ...own, position: next + at}))
-  return rows.addAll(tx, given, 'row-added', {unitId: engagement.unitId})
+  const newRows = some.map((each, at) => ({...labelsOf(each), ...own, position: next + at}))
+  return rows.addAll(tx, newRows, 'row-added', {unitId: engagement.unitId})
 }
 
 /** The agency has only the gaps of the draft, so the report says which rows have changed since. */
@@ -54,10 +54,10 @@ const withHand = ({actor}: Tx, row: Pick<MatrixRowTable, 'hands'>): string =>
 
 /** Makes these the procedures of a row. @returns whether they were others before */
 async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: Hung, wanted: readonly string[]) {
-  const held = (await linksWhere(tx.db, {rowId: row.id})).filter(({procedureId}) => procedureId !== null)
+  const existing = (await linksWhere(tx.db, {rowId: row.id})).filter(({procedureId}) => procedureId !== null)
   let changed = false
   for (const {id: procedureId, subject} of await proceduresInFile(tx.db, id)) {
-    const link = held.find((each) => each.procedureId === procedureId)
+    const link = existing.find((each) => each.procedureId === procedureId)
     if (wanted.includes(procedureId) === (link !== undefined)) continue
     const payload = {matrixRisk: row.risk, auditSubject: subject}
     if (link) await links.remove(tx, link, 'procedure-unlinked', {unitId, before: payload})

@@ -46,14 +46,15 @@ export type PapersQuery = {
 type Condition = readonly [text: string, ...values: string[]]
 
 function conditionsOf({engagementId, state, mine, procedure, notes: open, after}: Omit<PapersQuery, 'unitId'>) {
-  const given = (text: string, value: string | undefined): Condition[] => (value === undefined ? [] : [[text, value]])
+  const ifPresent = (text: string, value: string | undefined): Condition[] =>
+    value === undefined ? [] : [[text, value]]
   const all: Condition[] = [
     ['working_paper.engagement_id = ?', engagementId],
-    ...given('state = ?', state),
-    ...given('preparer_id = ?', mine),
-    ...given('procedure_id = ?', procedure),
+    ...ifPresent('state = ?', state),
+    ...ifPresent('preparer_id = ?', mine),
+    ...ifPresent('procedure_id = ?', procedure),
     ...(open === undefined ? [] : [[`${notes} > 0`] as const]),
-    ...given('reference_key > ?', after),
+    ...ifPresent('reference_key > ?', after),
   ]
   return {where: all.map(([text]) => text).join(' and '), values: all.flatMap(([, ...values]) => values)}
 }

@@ -1,19 +1,19 @@
 import type {Tx} from '#core'
 import {conflict, forbidden, invalidField, Refusal} from '#lib'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
-import {wayOf} from '../programme/review-way.ts'
+import {reviewMethodOf} from '../programme/review-method.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {requestedPaperReview} from './paper-review.ts'
-import {keepSignOff} from './sign-off.store.ts'
+import {insertSignOff} from './sign-off.store.ts'
 import {paperInHand, paperToWrite, writtenEngagement} from './working-paper.actions.ts'
 import {evidenceOf, notesOf, papers, signaturesOf} from './working-paper.store.ts'
 import {handsOf, missingParts, paperContent, secondLookChecklist} from './working-paper.ts'
 
 type Signing = Pick<SignOffTable, 'role' | 'way'> & Partial<Pick<SignOffTable, 'checklist' | 'note'>>
 
-async function keepSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing): Promise<void> {
+async function saveSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing): Promise<void> {
   const {id, engagementId, unitId, version} = paper
-  await keepSignOff(tx, {
+  await insertSignOff(tx, {
     checklist: null,
     note: null,
     ...signing,
@@ -42,7 +42,7 @@ export async function signPaper(
   if (!handsOf(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
   if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
   if (missingParts(paper).length > 0) throw conflict('paper.problem.incomplete')
-  await keepSignature(tx, paper, {role: 'preparer', way: 'own'})
+  await saveSignature(tx, paper, {role: 'preparer', way: 'own'})
   const prepared = {state: 'prepared', preparerId: tx.actor.accountId, preparedOn: tx.today} as const
   const after = {reference: paper.reference, signedVersion: paper.version}
   await papers.change(tx, paper, prepared, 'signed', {after})
@@ -66,22 +66,22 @@ export async function reviewPaper(
   await requireUnimpaired(tx, engagement)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
-  const way = wayOf(await requestedPaperReview(tx.db, engagement, paper, tx.today), tx.actor.accountId)
-  if (way === null) throw forbidden('paper.problem.noWay')
+  const method = reviewMethodOf(await requestedPaperReview(tx.db, engagement, paper, tx.today), tx.actor.accountId)
+  if (method === null) throw forbidden('paper.problem.noWay')
   // the ability to review excludes every preparer, so a second look at one's own work cannot go through it
-  tx.require(way === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
-  if (way === 'second-look' && secondLookChecklist.some((key) => !checklist.includes(key)))
+  tx.require(method === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
+  if (method === 'second-look' && secondLookChecklist.some((key) => !checklist.includes(key)))
     throw invalidField('checklist', 'paper.problem.checklist')
   const open = (await notesOf(tx.db, paperId)).filter(({clearedAt}) => clearedAt === null).length
   if (open > 0) throw new Refusal('conflict', {key: 'paper.problem.notesOpen', values: {count: open}})
   await assertStands(tx, paper)
-  await keepSignature(tx, paper, {
+  await saveSignature(tx, paper, {
     role: 'reviewer',
-    way,
+    way: method,
     note,
-    checklist: way === 'second-look' ? JSON.stringify(checklist) : null,
+    checklist: method === 'second-look' ? JSON.stringify(checklist) : null,
   })
-  const after = {reference: paper.reference, signedVersion: paper.version, reviewWay: way}
+  const after = {reference: paper.reference, signedVersion: paper.version, reviewWay: method}
   await papers.change(tx, paper, {state: 'reviewed', reviewerId: tx.actor.accountId}, 'reviewed', {after})
 }
 

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import type {SignOffTable} from '../engagement/tables.ts'
-import {reviewWays, wayOf} from '../programme/review-way.ts'
+import {reviewMethodOf, reviewMethods} from '../programme/review-method.ts'
 import type {PaperRead} from './read-paper.ts'
 import type {Sample} from './sample.ts'
 import {contentOfSignature, longTexts, paperContent, type SignedContent} from './working-paper.ts'
@@ -51,14 +51,14 @@ export const sampleLine = ({count, size, method, seed}: Sample, t: Translate): s
   t('paper.sample.line', {count, size, seed, method: t(`paper.sample.method.${method}`)})
 
 /** Which ways of review are open, why the others are not, and which of them this reader can take. */
-export function waysOfPage(
+export function reviewMethodRows(
   {asked: params, paper}: Pick<PaperRead, 'asked' | 'paper'>,
   accountId: string | null,
   t: Translate,
 ) {
   if (paper.state === 'reviewed') return null
-  const mine = wayOf(params, accountId)
-  return reviewWays(params).map(({way, open, reason}) => ({
+  const mine = reviewMethodOf(params, accountId)
+  return reviewMethods(params).map(({way, open, reason}) => ({
     way: t(`reviewWay.way.${way}`),
     reason: t(reason.key, reason.values),
     mine: way === mine ? t('paper.review.yourWay') : null,

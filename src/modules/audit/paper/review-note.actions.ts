@@ -1,7 +1,7 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {WorkingPaperTable} from '../engagement/tables.ts'
-import {isReviewer} from '../programme/review-way.ts'
+import {isReviewer} from '../programme/review-method.ts'
 import {requestedPaperReview} from './paper-review.ts'
 import {notes} from './review-note.store.ts'
 import {mayClear} from './review-note.ts'

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {confirmButton} from '#web'
-import {isReviewer} from '../programme/review-way.ts'
+import {isReviewer} from '../programme/review-method.ts'
 import type {PaperRead} from './read-paper.ts'
 import {mayClear} from './review-note.ts'
 import {paperPath} from './working-paper.ts'

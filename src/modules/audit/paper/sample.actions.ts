@@ -33,15 +33,15 @@ export async function samplePaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
-  {version, ...asked}: SampleParams,
+  {version, ...params}: SampleParams,
 ): Promise<void> {
-  const {lines, count} = asked
-  if (asked.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
+  const {lines, count} = params
+  if (params.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
   const {paper} = await paperToWrite(tx, engagementId, paperId, version)
   const sample: Sample = {
-    ...asked,
+    ...params,
     populationHash: lines && hashOfLines(lines),
-    drawn: drawSample(asked).map((number) => ({number, text: lines?.[number - 1] ?? null})),
+    drawn: drawSample(params).map((number) => ({number, text: lines?.[number - 1] ?? null})),
     drawnOn: tx.today,
     drawnByName: tx.actor.name,
   }

@@ -80,4 +80,4 @@ function numbersOf(seed: string): (limit: number) => number {
 export const hashOfLines = (lines: readonly string[]): string =>
   createHash('sha256').update(lines.join('\n')).digest('hex')
 
-export const sampleOf = (kept: string | null): Sample | null => (kept === null ? null : (JSON.parse(kept) as Sample))
+export const sampleOf = (json: string | null): Sample | null => (json === null ? null : (JSON.parse(json) as Sample))

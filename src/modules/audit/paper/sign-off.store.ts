@@ -5,7 +5,7 @@ import type {SignOffTable} from '../engagement/tables.ts'
 type Signed = Omit<SignOffTable, 'id' | 'accountId' | 'officialId' | 'name' | 'signedOn' | 'recordedAt'>
 
 /** Keeps the actor's signature with the text he signed. The event of what he signed tells of it. */
-export const keepSignOff = ({db, actor, today, now}: Tx, signed: Signed) =>
+export const insertSignOff = ({db, actor, today, now}: Tx, signed: Signed) =>
   db
     .insertInto('signOff')
     .values({

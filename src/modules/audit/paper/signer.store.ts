@@ -1,7 +1,7 @@
 import type {Reader} from '#core'
 import {leftService} from '#modules/personnel'
 import type {Day} from '#thai'
-import type {Signer} from '../programme/review-way.ts'
+import type {Signer} from '../programme/review-method.ts'
 
 type Role = 'chief-auditor' | 'auditor'
 

@@ -43,14 +43,14 @@ export async function programmesSigned(db: Reader, ability: Ability): Promise<Pr
     .where('subject', '=', 'programme')
     .orderBy('id')
     .execute()
-  const asked = db
+  const procedureQuery = db
     .selectFrom('auditProcedure')
     .selectAll()
     .where('engagementId', 'in', ids)
     .orderBy('position')
     .orderBy('id')
     .execute()
-  const [procedures, matrices] = await Promise.all([asked, matricesOf(db, ids)])
+  const [procedures, matrices] = await Promise.all([procedureQuery, matricesOf(db, ids)])
   return engagements.map((each) => ({
     ...each,
     procedures: procedures.filter(({engagementId}) => engagementId === each.id),

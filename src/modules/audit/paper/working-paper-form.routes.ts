@@ -2,7 +2,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden} from '#lib'
 import {type FormState, field, formGroup, type Routes, translatorFor} from '#web'
-import {wayOf} from '../programme/review-way.ts'
+import {reviewMethodOf} from '../programme/review-method.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {requestedPaperReview} from './paper-review.ts'
 import {paperForms, paperRoute, papersRoute} from './paper-route.ts'
@@ -83,7 +83,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       const file = await paperInFile(ctx, deps)
       if (!can(ability, 'review', 'Engagement', file.engagement)) throw forbidden()
       const params = await requestedPaperReview(deps.db, file.engagement, file.paper, deps.clock.today())
-      return {...file, reviewWay: wayOf(params, actor.accountId)}
+      return {...file, reviewWay: reviewMethodOf(params, actor.accountId)}
     },
     fields: {
       checklist: field.checkboxes(secondLookChecklist, 'paper.check', {

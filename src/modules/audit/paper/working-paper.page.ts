@@ -2,10 +2,10 @@ import {can, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
-import {isReviewer, wayOf} from '../programme/review-way.ts'
+import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
 import {referenceLines, referencesPath} from './cross-reference.page.ts'
 import {crumbsTo, stateBadge} from './paper-index.page.ts'
-import {sampleLine, shortHash, signaturesOfPage, waysOfPage} from './paper-signature.page.ts'
+import {reviewMethodRows, sampleLine, shortHash, signaturesOfPage} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
 import {noteLines} from './review-note.page.ts'
 import {sampleOf} from './sample.ts'
@@ -22,7 +22,7 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
   const written = whyNotWritten(engagement)
   const missing = missingParts(paper)
   const open = notes.filter(({clearedAt}) => clearedAt === null).length
-  const way = written === null && paper.state === 'prepared' ? wayOf(params, accountId) : null
+  const method = written === null && paper.state === 'prepared' ? reviewMethodOf(params, accountId) : null
   const reviewer = written === null && can(ability, 'review', 'WorkingPaper', paper)
   return {
     title,
@@ -43,13 +43,13 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
     references: referenceLines(read, {id: paper.id, writes}, t),
     addReference: writes ? `${referencesPath(engagement.id, paper.id)}/new` : null,
     signatures: signaturesOfPage(read, t),
-    ways: waysOfPage(read, accountId, t),
+    ways: reviewMethodRows(read, accountId, t),
     edit: writes ? `${path}/edit` : null,
     sign: writes && missing.length === 0 ? signButton(read, t) : null,
-    review: way !== null && open === 0 ? {href: `${path}/review`, label: t(`paper.review.${way}`)} : null,
+    review: method !== null && open === 0 ? {href: `${path}/review`, label: t(`paper.review.${method}`)} : null,
     removal: removalButton(read, t),
     print: `${path}/print`,
-    can: {write: writes, review: way !== null && open === 0},
+    can: {write: writes, review: method !== null && open === 0},
     version: paper.version,
     history: history.events,
     allHistory: history.all,

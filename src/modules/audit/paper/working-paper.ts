@@ -57,9 +57,9 @@ export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[n
   longTexts.filter((part) => paper[part] === null)
 
 /** A result of a test or sample of a ledger. Its hash covers the ledger's rows, the parameters and what was found. */
-export type HeldResult = {id: string; title: string; sha256: string}
+export type AttachedResult = {id: string; title: string; sha256: string}
 
-export const resultsIn = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): HeldResult[] =>
+export const resultsIn = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedResult[] =>
   JSON.parse(ledgerResults ?? '[]')
 
 export type SignedContent = Pick<
@@ -67,7 +67,7 @@ export type SignedContent = Pick<
   'reference' | 'title' | 'procedureId' | (typeof longTexts)[number]
 > & {
   sample: object | null
-  results?: HeldResult[]
+  results?: AttachedResult[]
   evidence: Pick<EvidenceTable, 'id' | 'name' | 'edition' | 'sha256'>[]
 }
 

@@ -18,7 +18,7 @@ import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditorNames, auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
-import {notWhole, sayRisk} from '../risk/risk-assessment.ts'
+import {formatRisk, notWhole} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {planEnded} from './annual-audit-plan.actions.ts'
 import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
@@ -196,7 +196,7 @@ function leftOutBlocks(left: LeftOut[]): DocumentBlock[] {
       rows: left.map((each) => [
         cell(each.name),
         cell(each.agencyName),
-        figure(each.risk === null ? '' : sayRisk(each.risk)),
+        figure(each.risk === null ? '' : formatRisk(each.risk)),
         cell(each.reason ?? 'ไม่ได้ระบุเหตุผล'),
       ]),
     },

@@ -23,6 +23,6 @@ export function capacityOf(
   workingDays: number,
 ): Capacity {
   const available = auditors * (workingDays - leaveDays - trainingDays - otherDays)
-  const asked = items.reduce((sum, {personDays}) => sum + personDays, 0)
-  return {available, asked, reserve: reserveDays, left: available - asked - reserveDays}
+  const planned = items.reduce((sum, {personDays}) => sum + personDays, 0)
+  return {available, asked: planned, reserve: reserveDays, left: available - planned - reserveDays}
 }

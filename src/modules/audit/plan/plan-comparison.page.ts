@@ -9,8 +9,8 @@ import type {readComparison} from './read-plan.ts'
 export function comparisonPage({now, before}: Awaited<ReturnType<typeof readComparison>>, {t}: PageReader) {
   const year = now.plan.fiscalYear
   const earlier = before?.items ?? []
-  const kept = matchItems(now.items, earlier)
-  const goesOn = new Set(kept.values())
+  const matches = matchItems(now.items, earlier)
+  const goesOn = new Set(matches.values())
   const days = (items: readonly PlanItemRow[]) => items.reduce((sum, {personDays}) => sum + personDays, 0)
   const money = (items: readonly PlanItemRow[]) => formatBaht(items.reduce((sum, {budget}) => sum + budget, 0))
   const rowOf = (item: PlanItemRow | null, last: PlanItemRow | null, change: 'kept' | 'new' | 'gone') => ({
@@ -32,7 +32,7 @@ export function comparisonPage({now, before}: Awaited<ReturnType<typeof readComp
     years: {now: t('audit.year', {year}), before: t('audit.year', {year: year - 1})},
     items: [
       ...now.items.map((item) => {
-        const last = kept.get(item) ?? null
+        const last = matches.get(item) ?? null
         return rowOf(item, last, last ? 'kept' : 'new')
       }),
       ...earlier.filter((item) => !goesOn.has(item)).map((item) => rowOf(null, item, 'gone')),

@@ -12,7 +12,7 @@ export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agency
   const capacity = capacityBars(read, t)
   const unexplained = inner?.leftOut.filter(({reason}) => reason === null).length ?? 0
   const elsewhere = items.filter(({id, agencyId}) => (things.get(id)?.agencyId ?? agencyId) !== agencyId)
-  const said: [text: string | false | null | undefined, href: string][] = [
+  const objections: [text: string | false | null | undefined, href: string][] = [
     [items.length === 0 && t('audit.problem.noItems'), `${path}#items`],
     [items.some(({agencyClosedOn}) => agencyClosedOn) && t('audit.problem.closedAgencies'), `${path}#items`],
     [capacity.tone === 'danger' && t('audit.against.capacity', {sentence: capacity.sentence}), `${path}#capacity`],
@@ -25,6 +25,6 @@ export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agency
       `${path}/items/${id}/edit`,
     ]),
   ]
-  const found = said.flatMap(([text, href]) => (text ? [{text, href}] : []))
+  const found = objections.flatMap(([text, href]) => (text ? [{text, href}] : []))
   return found.length === 0 ? null : {tone: 'attention', title: t('audit.against.title'), text: null, items: found}
 }

@@ -18,7 +18,7 @@ type Found = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: s
 /** The search and the filter by subject, which both pages have. */
 function tools(action: string, {filter, subjects}: Found, withState: boolean, t: Translate) {
   const {text, subject, withdrawn} = filter
-  const kept = (without: string) =>
+  const hiddenFields = (without: string) =>
     filterFields(filter)
       .filter(([name]) => name !== without)
       .map(([name, value]) => ({name, value}))
@@ -59,7 +59,7 @@ function tools(action: string, {filter, subjects}: Found, withState: boolean, t:
       filterFields(filter).filter(([each]) => each !== name),
     )
   return {
-    search: {action, q: text ?? '', label: sought, placeholder: sought, keep: kept('q')},
+    search: {action, q: text ?? '', label: sought, placeholder: sought, keep: hiddenFields('q')},
     filters: {
       action,
       count: (subject ? 1 : 0) + (withdrawn ? 1 : 0),

@@ -49,7 +49,7 @@ export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonl
 }
 
 /** Adds a procedure of a programme to the library, without the population it had there. @throws as `addTemplate` */
-export async function keepInLibrary(tx: Tx, engagementId: string, procedureId: string): Promise<string> {
+export async function saveToLibrary(tx: Tx, engagementId: string, procedureId: string): Promise<string> {
   const engagement = await programmeFor(tx, engagementId)
   const row = await procedures.locked(tx, procedureId, null, {engagementId})
   return addTemplate(tx, engagement.unitId, {...row, population: null})

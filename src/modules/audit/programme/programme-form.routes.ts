@@ -13,7 +13,7 @@ import {periodLeft} from './period.store.ts'
 import * as act from './procedure.actions.ts'
 import {procedureFields} from './procedure.fields.ts'
 import {programmePath} from './procedure.ts'
-import {keepInLibrary, takeFromLibrary} from './procedure-template.actions.ts'
+import {saveToLibrary, takeFromLibrary} from './procedure-template.actions.ts'
 import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
 import {
@@ -26,7 +26,7 @@ import {
   programmeCrumbs,
 } from './programme-reading.ts'
 import {effectProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
-import {checklist, editionOf, fingerprint, openWay} from './programme-review.ts'
+import {checklist, editionOf, fingerprint, requireReviewMethod} from './programme-review.ts'
 import {requestedProgrammeReview} from './review-people.ts'
 
 const base = programmePath(':id')
@@ -172,7 +172,7 @@ export function programmeFormRoutes(router: Routes, deps: Deps): void {
     postTo: `${one}/removal`,
     run: (tx, {id}, _, {param}) => act.removeProcedure(tx, id, param('procedure')),
   })
-  button('kept', {postTo: `${one}/library`, run: (tx, {id}, _, {param}) => keepInLibrary(tx, id, param('procedure'))})
+  button('kept', {postTo: `${one}/library`, run: (tx, {id}, _, {param}) => saveToLibrary(tx, id, param('procedure'))})
   button('copied', {postTo: `${base}/copy`, run: (tx, {id}) => act.copyEarlierProgramme(tx, id)})
   button('submitted', {postTo: `${base}/submission`, run: (tx, {id}) => submitProgramme(tx, id)})
   button('effected', {postTo: `${base}/effect`, run: (tx, {id}) => effectProgramme(tx, id)})
@@ -191,7 +191,7 @@ async function toReview(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
   if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden('programme.problem.notReviewer')
   const params = await requestedProgrammeReview(deps.db, file, deps.clock.today())
-  return {engagement, file, reviewWay: () => openWay(file, params, actor.accountId)}
+  return {engagement, file, reviewWay: () => requireReviewMethod(file, params, actor.accountId)}
 }
 
 function reviewLead({engagement, file, reviewWay}: Awaited<ReturnType<typeof toReview>>, t: Translate): string {

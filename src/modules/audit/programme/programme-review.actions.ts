@@ -8,18 +8,18 @@ import {hasReached, nextState} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
 import {comeInto} from '../engagement/step.actions.ts'
-import type {EngagementTable, SignOffTable, SignOffWay} from '../engagement/tables.ts'
-import {keepSignOff} from '../paper/sign-off.store.ts'
+import type {EngagementTable, SignOffMethod, SignOffTable} from '../engagement/tables.ts'
+import {insertSignOff} from '../paper/sign-off.store.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {tellOfProgramme} from './procedure.store.ts'
 import {contentOf} from './programme.ts'
-import {checklist, editionOf, fingerprint, openWay, programmeState} from './programme-review.ts'
+import {checklist, editionOf, fingerprint, programmeState, requireReviewMethod} from './programme-review.ts'
 import {requestedProgrammeReview} from './review-people.ts'
 
-type Signature = Pick<SignOffTable, 'role' | 'checklist' | 'note'> & {way: SignOffWay}
+type Signature = Pick<SignOffTable, 'role' | 'checklist' | 'note'> & {way: SignOffMethod}
 
 const sign = (tx: Tx, file: EngagementFile, signature: Signature) =>
-  keepSignOff(tx, {
+  insertSignOff(tx, {
     engagementId: file.engagement.id,
     unitId: file.engagement.unitId,
     subject: 'programme',
@@ -82,9 +82,9 @@ async function reviewed(tx: Tx, id: string, content: string) {
   const file = await readEngagementFile(tx.db, engagement, tx.today)
   await requireUnimpaired(tx, engagement)
   const params = await requestedProgrammeReview(tx.db, file, tx.today)
-  const way = openWay(file, params, tx.actor.accountId)
+  const method = requireReviewMethod(file, params, tx.actor.accountId)
   if (content !== fingerprint(file)) throw conflict('programme.problem.changedSinceSeen')
-  return {engagement, file, way}
+  return {engagement, file, way: method}
 }
 
 /** Moves the engagement to its next state if the signature is valid and no gate prevents it. */

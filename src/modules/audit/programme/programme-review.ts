@@ -6,7 +6,7 @@ import type {SignOffTable} from '../engagement/tables.ts'
 import {handsOf} from '../matrix/matrix.ts'
 import {draftersOf} from './procedure.ts'
 import {contentOf, programmeApproval, type Signed} from './programme.ts'
-import {type ReviewParams, type ReviewWay, reviewWays, wayOf} from './review-way.ts'
+import {type ReviewMethod, type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
 
 /** The checklist for a second look at one's own programme. Words `programme.check.<item>`. */
 export const checklist = ['objectives', 'risks', 'criteria', 'sample', 'evidence', 'time'] as const
@@ -60,14 +60,14 @@ export const fingerprint = (signed: Omit<Signed, 'signOffs'>): string =>
  * @throws Refusal conflict: not submitted, signed already, or too early for a second look; forbidden: wrote part of it,
  * or is not a reviewer
  */
-export function openWay(signed: Signed, params: ReviewParams, accountId: string | null): ReviewWay {
+export function requireReviewMethod(signed: Signed, params: ReviewParams, accountId: string | null): ReviewMethod {
   const state = programmeState(signed)
   if (state === 'approved') throw conflict('programme.problem.signedAlready')
   if (state !== 'submitted') throw conflict('programme.problem.notSubmitted')
-  const way = wayOf(params, accountId)
-  if (way) return way
+  const method = reviewMethodOf(params, accountId)
+  if (method) return method
   if (accountId === null || !params.preparerIds.includes(accountId)) throw forbidden('programme.problem.notReviewer')
-  const second = reviewWays(params).find((found) => found.way === 'second-look')
+  const second = reviewMethods(params).find((found) => found.way === 'second-look')
   // a second look only needs time, but everybody else is told why he may never approve it
   if (second?.reason.key === 'reviewWay.closed.tooEarly') throw new Refusal('conflict', second.reason)
   throw forbidden('programme.problem.ownProgramme')

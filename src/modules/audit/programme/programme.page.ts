@@ -18,7 +18,7 @@ import {libraryPath} from './procedure-template.ts'
 import {above, type FileRead, mayWork} from './programme-reading.ts'
 import {signaturesOf} from './programme-review.page.ts'
 import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
-import {type ReviewParams, reviewWays, wayOf} from './review-way.ts'
+import {type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
 
 const stateTones: Record<ProgrammeState, string> = {
   empty: 'neutral',
@@ -62,7 +62,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     state === 'submitted' &&
     !isOver(engagement) &&
     can(ability, 'review', 'Engagement', engagement) &&
-    wayOf(params, actor.accountId) !== null
+    reviewMethodOf(params, actor.accountId) !== null
   const writes = works && whyNotWritten(engagement) === null
   const keeps = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
@@ -88,7 +88,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     planPrint: `${engagementPath(id)}/plan/print`,
     matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
     notice: noticeOf(file, state, reader),
-    ways: state === 'submitted' ? reviewWays(params).map((found) => wayRow(found, t)) : [],
+    ways: state === 'submitted' ? reviewMethods(params).map((found) => methodRow(found, t)) : [],
     own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
     signatures: signaturesOf(file, t),
     items: file.procedures.map((row, at) => procedureOf(row, at, {file, edits, keeps, writes}, reader)),
@@ -102,7 +102,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
   }
 }
 
-const wayRow = ({way, open, reason}: ReturnType<typeof reviewWays>[number], t: Translate) => ({
+const methodRow = ({way, open, reason}: ReturnType<typeof reviewMethods>[number], t: Translate) => ({
   label: t(`reviewWay.way.${way}`),
   badge: {label: t(`reviewWay.state.${open ? 'open' : 'closed'}`), tone: open ? 'good' : 'neutral'},
   reason: t(reason.key, reason.values),

@@ -6,7 +6,7 @@ import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {officialsOf, peersOn, signersOf} from '../paper/signer.store.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {preparersOf, submissionOf} from './programme-review.ts'
-import type {ReviewParams} from './review-way.ts'
+import type {ReviewParams} from './review-method.ts'
 
 /** Takes a constant number of queries. Auditors whose objectivity is impaired in this engagement are left out. */
 export async function requestedProgrammeReview(db: Reader, file: EngagementFile, today: Day): Promise<ReviewParams> {

@@ -13,7 +13,7 @@ import {reportMatter} from './report.ts'
 const thai = translator('th')
 
 /** The papers of the distribution list, with their names among the kept ones. */
-const kept = [
+const archivedPapers = [
   ['notice', 'audit-notice'],
   ['draft-report', 'draft-report'],
   ['report', reportMatter],
@@ -26,7 +26,7 @@ export const auditMail: Dispatching = {
     if (!row || row.state === 'cancelled' || !can(ability, 'work', 'Engagement', row)) return []
     if (!can(ability, 'lead', 'Engagement', row) && !(await isMember(db, id, actor.officialId, clock.today())))
       return []
-    const issued = kept.filter(([name]) => issuedSince(row, name) !== null)
+    const issued = archivedPapers.filter(([name]) => issuedSince(row, name) !== null)
     const papers = issued.map(async ([name, kind]): Promise<Outgoing> => {
       const label = thai(`distribution.paper.${name}`)
       return {
@@ -51,13 +51,13 @@ export const auditMail: Dispatching = {
   async taken(tx, {id, paper, recipients, on: sentOn}) {
     const engagement = await engagements.locked(tx, id, null)
     const letter = (await distributionsOf(tx.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
-    const way = 'e-mail'
+    const channel = 'e-mail'
     await distributions.insertAll(
       tx,
-      recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way})),
+      recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way: channel})),
     )
     engagements.tell(tx, engagement, 'distributed', {
-      after: {issuedPaper: paper, recipients, sentOn, sendingWay: way, letter},
+      after: {issuedPaper: paper, recipients, sentOn, sendingWay: channel, letter},
     })
   },
 }

@@ -10,7 +10,7 @@ export const issuedPapers = ['notice', 'draft-report', 'report', 'follow-up-repo
 export type IssuedPaper = (typeof issuedPapers)[number]
 
 /** Words `distribution.way.<way>`. */
-export const ways = ['letter', 'circular', 'e-document', 'e-mail', 'by-hand'] as const
+export const channels = ['letter', 'circular', 'e-document', 'e-mail', 'by-hand'] as const
 
 export const isIssuedPaper = (word: string): word is IssuedPaper => (issuedPapers as readonly string[]).includes(word)
 

@@ -138,9 +138,9 @@ async function nextEdition(tx: Tx, report: EngagementReportTable, {decisionId}: 
   const {engagementId, unitId, edition, summary, rating} = report
   const next = {engagementId, unitId, edition: edition + 1, summary, rating, state: 'draft'} as const
   const {id: reportId} = await reports.insert(tx, next)
-  const kept = await ordersOf(tx.db, report.id)
+  const currentOrders = await ordersOf(tx.db, report.id)
   await orders.insertAll(
     tx,
-    kept.map(({position, agencyId, what, byWhen}) => ({reportId, position, agencyId, what, byWhen})),
+    currentOrders.map(({position, agencyId, what, byWhen}) => ({reportId, position, agencyId, what, byWhen})),
   )
 }

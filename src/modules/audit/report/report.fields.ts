@@ -2,7 +2,7 @@
 
 import {field, type Input, type Versioned} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
-import {ways} from './distribution.ts'
+import {channels} from './distribution.ts'
 
 export const reportFields = {
   summary: field.textarea(12_000, {label: 'report.summary', help: 'report.summaryHelp', rows: 12}),
@@ -31,6 +31,6 @@ export const distributionFields = {
   }),
   letter: field.text(120, {label: 'distribution.letter', help: 'finding.urgent.letterHelp'}),
   sentOn: field.date({label: 'distribution.sentOn'}),
-  way: field.select(ways, 'distribution.way', {label: 'distribution.wayLabel'}),
+  way: field.select(channels, 'distribution.way', {label: 'distribution.wayLabel'}),
 }
 export type NewDistribution = Input<typeof distributionFields>

@@ -20,8 +20,8 @@ const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
  */
 export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): string | null {
   const reviews = latestReviews(signOffs)
-  const sentences = (['peer', 'second-look'] as const).flatMap((way) => {
-    const some = reviews.filter((each) => each.way === way)
+  const sentences = (['peer', 'second-look'] as const).flatMap((method) => {
+    const some = reviews.filter((each) => each.way === method)
     if (some.length === 0) return []
     const papers = some.filter(({subject}) => subject === 'paper').length
     const things = [
@@ -30,7 +30,7 @@ export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): stri
     ].join('และ')
     const names = [...new Set(some.map(({name}) => name))].join(', ')
     return [
-      way === 'peer'
+      method === 'peer'
         ? `${things}สอบทานโดยผู้ตรวจสอบภายในจากหน่วยงานอื่น (${names})`
         : `${things}สอบทานโดยผู้จัดทำทบทวนซ้ำด้วยตนเองตามแบบตรวจรายการหลังเว้นระยะเวลา (${names}) เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้`,
     ]

@@ -8,7 +8,7 @@ import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../tab
 import {openYear} from '../universe/auditable.actions.ts'
 import {auditables, remitAnew} from '../universe/auditable.store.ts'
 import type {NewBasis, NewOpinion} from './risk-assessment.fields.ts'
-import {insertAssessment, keepOpinion, lockedAssessment, opinionsOf, riskAssessments} from './risk-assessment.store.ts'
+import {insertAssessment, lockedAssessment, opinionsOf, riskAssessments, saveOpinion} from './risk-assessment.store.ts'
 import {meanRisk} from './risk-assessment.ts'
 
 /**
@@ -27,12 +27,12 @@ export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion
   const seen = await auditables.one(tx.db, tx.ability, auditableId)
   if (!seen) throw notFound()
   const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
-  await keepScores(tx, await auditables.lockForUpdate(tx, auditableId, 'draft', null), basis, input)
+  await saveScores(tx, await auditables.lockForUpdate(tx, auditableId, 'draft', null), basis, input)
   await countYear(tx.db, seen.unitId, seen.fiscalYear)
 }
 
 /** The same for a locked item of a year that is open. The year must be counted afterwards. */
-export async function keepScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
+export async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
   const auditableId = row.id
   const {accountId, name} = tx.actor
   if (accountId === null) throw notFound()
@@ -49,7 +49,7 @@ export async function keepScores(tx: Tx, row: AuditableTable, basis: PlanningBas
     givenAt: tx.now,
   }
   const before = (await opinionsOf(tx.db, auditableId)).find((each) => each.accountId === accountId)
-  await keepOpinion(tx.db, opinion)
+  await saveOpinion(tx.db, opinion)
   const all = await opinionsOf(tx.db, auditableId)
   const risk = meanRisk(all.map((each) => each.risk))
   await auditables.change(

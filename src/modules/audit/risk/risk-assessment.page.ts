@@ -11,7 +11,7 @@ import {auditableKinds, auditablePath, universePath} from '../universe/auditable
 import {pageSize, type RankedAuditable} from '../universe/auditable-list.store.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import type {Heat} from './risk-assessment.store.ts'
-import {carryPath, notWhole, riskPath, sayRisk} from './risk-assessment.ts'
+import {carryPath, formatRisk, notWhole, riskPath} from './risk-assessment.ts'
 import {gridPathOf} from './risk-grid.ts'
 
 export type RiskRead = {
@@ -88,7 +88,7 @@ function basisFacts({scale, highFrom, factors, sources}: PlanningBasis, t: Trans
   const fact = (label: string, value: string) => ({label: t(label), value, href: null, note: null})
   return [
     fact('audit.basis.scale', `1–${scale}`),
-    fact('audit.basis.highFrom', sayRisk(highFrom)),
+    fact('audit.basis.highFrom', formatRisk(highFrom)),
     ...factors.map(({key, weight}) => fact(`audit.factor.${key}`, `${weight} %`)),
     fact('audit.basis.sources', sources.map((each) => t(`audit.source.${each}`)).join(', ')),
   ]
@@ -102,7 +102,7 @@ const ranked = (row: RankedAuditable, rank: number, {basis, agencies}: RiskRead,
   agency: agencies.get(row.agencyId)?.name ?? '',
   kind: t(`audit.auditable.kind.${row.kind}`),
   risk: riskBadge(row.risk, basis, t),
-  lastRisk: row.lastRisk === null ? null : sayRisk(row.lastRisk),
+  lastRisk: row.lastRisk === null ? null : formatRisk(row.lastRisk),
   change: changeOf(row, t),
   assessors: row.assessors,
   carried: row.assessors === 0,
@@ -124,7 +124,7 @@ export function changeOf({risk, lastRisk}: Pick<RankedAuditable, 'risk' | 'lastR
   const up = risk > lastRisk
   return {
     tone: up ? 'danger' : 'good',
-    label: t(up ? 'audit.risk.up' : 'audit.risk.down', {by: sayRisk(Math.abs(risk - lastRisk))}),
+    label: t(up ? 'audit.risk.up' : 'audit.risk.down', {by: formatRisk(Math.abs(risk - lastRisk))}),
   }
 }
 
@@ -152,7 +152,7 @@ function heatMap({heat, agencies, basis, year}: RiskRead, t: Translate) {
           const level = cell.highest === null ? 'none' : levelOf(cell.highest, basis)
           return {
             level,
-            text: cell.highest === null ? '–' : sayRisk(cell.highest),
+            text: cell.highest === null ? '–' : formatRisk(cell.highest),
             label: t(`audit.auditable.kind.${kind}`),
           }
         }),

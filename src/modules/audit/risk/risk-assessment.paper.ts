@@ -8,7 +8,7 @@ import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import {type AuditableRow, rankedOfYear} from '../universe/auditable.store.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
-import {notWhole, sayRisk} from './risk-assessment.ts'
+import {formatRisk, notWhole} from './risk-assessment.ts'
 
 /** Official papers are in Thai, whatever the reader's language. */
 const t = translator('th')
@@ -34,9 +34,9 @@ export async function riskDocument(db: Reader, unit: {id: string}, year: number)
           figure(String(at + 1)),
           cell(row.name),
           cell(row.agencyName),
-          figure(sayRisk(row.risk ?? 0)),
+          figure(formatRisk(row.risk ?? 0)),
           cell(t(`audit.level.${levelOf(row.risk ?? 0, basis)}`)),
-          figure(row.lastRisk === null ? '–' : sayRisk(row.lastRisk)),
+          figure(row.lastRisk === null ? '–' : formatRisk(row.lastRisk)),
         ]),
       },
       ...carriedBlocks(rows),
@@ -59,7 +59,7 @@ const basisFacts = ({scale, highFrom, factors}: PlanningBasis, completedOn: stri
   kind: 'facts',
   rows: [
     {label: 'สรุปผลเมื่อ', value: completedOn ? formatDay(completedOn, 'th', 'long') : 'ยังไม่ได้สรุปผล'},
-    {label: 'ระดับคะแนน', value: `1 ถึง ${scale} ความเสี่ยงสูงตั้งแต่ ${sayRisk(highFrom)}`},
+    {label: 'ระดับคะแนน', value: `1 ถึง ${scale} ความเสี่ยงสูงตั้งแต่ ${formatRisk(highFrom)}`},
     ...factors.map(({key, weight}) => ({label: t(`audit.factor.${key}`), value: `ร้อยละ ${weight}`})),
   ],
 })

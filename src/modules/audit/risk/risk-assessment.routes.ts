@@ -13,7 +13,7 @@ import {basisFields, checkBasis} from './risk-assessment.fields.ts'
 import {riskPage} from './risk-assessment.page.ts'
 import {riskDocument} from './risk-assessment.paper.ts'
 import {heatOf} from './risk-assessment.store.ts'
-import {carryPath, notWhole, riskOfYear, riskPath, sayRisk} from './risk-assessment.ts'
+import {carryPath, formatRisk, notWhole, riskOfYear, riskPath} from './risk-assessment.ts'
 import {requestedYear, riskForms, riskPanels} from './risk-forms.ts'
 import {gridPathOf} from './risk-grid.ts'
 import {opinionRoutes} from './risk-opinion.routes.ts'
@@ -74,9 +74,9 @@ function basisRoutes(router: Routes, deps: Deps): void {
     fields: basisFields,
     values: ({year, basis}) => ({
       ...basis,
-      ...Object.fromEntries(basis.factors.map(({key, weight}) => [key, sayRisk(weight)])),
+      ...Object.fromEntries(basis.factors.map(({key, weight}) => [key, formatRisk(weight)])),
       fromYear: year,
-      highFrom: sayRisk(basis.highFrom),
+      highFrom: formatRisk(basis.highFrom),
     }),
     page: async ({unit}, t) =>
       (await basesOf(deps.db, unit.id)).length > 0 ? {} : {lead: t('audit.basis.leadShipped')},

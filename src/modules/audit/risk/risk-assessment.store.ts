@@ -61,7 +61,7 @@ export async function opinionsOfYear(
 }
 
 /** A person's scores for an item. Saving them again replaces the earlier ones. */
-export const keepOpinion = (db: Writer, row: RiskOpinionTable) => {
+export const saveOpinion = (db: Writer, row: RiskOpinionTable) => {
   const {id: _, ...changes} = row
   return upsert(db, 'riskOpinion', row, ['auditableId', 'accountId'], changes).execute()
 }

@@ -28,4 +28,4 @@ export const meanRisk = (risks: readonly number[]): number | null =>
   risks.length === 0 ? null : Math.round(risks.reduce((sum, risk) => sum + risk, 0) / risks.length)
 
 /** Hundredths as people write them: `2.30`. */
-export const sayRisk = (risk: number): string => (risk / 100).toFixed(2)
+export const formatRisk = (risk: number): string => (risk / 100).toFixed(2)

@@ -9,7 +9,7 @@ import {readTrackRecords} from '../universe/track-record.store.ts'
 import {trackText} from '../universe/track-record.ts'
 import {lastScores} from './last-score.store.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
-import {carryPath, sayRisk} from './risk-assessment.ts'
+import {carryPath, formatRisk} from './risk-assessment.ts'
 import {carryScores} from './risk-carry.actions.ts'
 import {riskForms} from './risk-forms.ts'
 
@@ -48,7 +48,7 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
       const options = (await unscoredOf(record)).offered.map(({thing, last}) => ({
         value: thing.id,
         label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,
-        help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: sayRisk(last.risk)})} · ${trackText(trackOf(thing), t)}`,
+        help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: formatRisk(last.risk)})} · ${trackText(trackOf(thing), t)}`,
       }))
       return {things: {options}}
     },

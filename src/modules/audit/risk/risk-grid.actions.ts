@@ -4,7 +4,7 @@ import type {State} from '#web'
 import {countYear} from '../audit-year.store.ts'
 import {factorKeys} from '../plan/planning-basis.ts'
 import {auditables, idsOfYear} from '../universe/auditable.store.ts'
-import {keepScores, yearToScore} from './risk-assessment.actions.ts'
+import {saveScores, yearToScore} from './risk-assessment.actions.ts'
 import {opinionsOfAll} from './risk-assessment.store.ts'
 import {scoresOf} from './risk-assessment.ts'
 import {markOfOpinion, readGrid} from './risk-grid.ts'
@@ -33,7 +33,7 @@ export async function scoreGrid(tx: Tx, unitId: string, year: number, body: Stat
   if (problems.length > 0) throw invalid(problems)
   for (const {id, said} of fresh) {
     const input = {...said, reason: said.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
-    await keepScores(tx, await auditables.lockForUpdate(tx, id, 'draft', null), basis, input)
+    await saveScores(tx, await auditables.lockForUpdate(tx, id, 'draft', null), basis, input)
   }
   if (fresh.length > 0) await countYear(tx.db, unitId, year)
 }

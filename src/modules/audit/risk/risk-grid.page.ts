@@ -10,7 +10,7 @@ import {auditablePath, universePath} from '../universe/auditable.ts'
 import {trackText} from '../universe/track-record.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {changeOf} from './risk-assessment.page.ts'
-import {gridPath, riskPath, sayRisk, scoresOf} from './risk-assessment.ts'
+import {formatRisk, gridPath, riskPath, scoresOf} from './risk-assessment.ts'
 import {differing, type GridFilter, gridPathOf, gridViews, markOfOpinion} from './risk-grid.ts'
 import type {Grounded} from './risk-grounds.store.ts'
 
@@ -102,12 +102,12 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
   const own = formState ? opinions.find(({accountId}) => accountId === read.scorer) : undefined
   const differs = differing(opinions)
   const cells = (scores: Record<FactorKey, number | null> | null, marked: readonly FactorKey[] = []) =>
-    factorKeys.map((key) => ({text: sayScore(scores?.[key] ?? null), differs: marked.includes(key)}))
+    factorKeys.map((key) => ({text: formatScore(scores?.[key] ?? null), differs: marked.includes(key)}))
   const rowOf = (label: string, kind: string, risk: number | null, of: ReturnType<typeof cells>) => ({
     label,
     kind,
     cells: of,
-    risk: risk === null ? '' : sayRisk(risk),
+    risk: risk === null ? '' : formatRisk(risk),
   })
   const lines = [
     ...opinions
@@ -138,7 +138,7 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
   }
 }
 
-const sayScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
+const formatScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
 
 /** The reader's fields. A row that was refused because of another tab takes that tab's mark, so that he may overrule it. */
 function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
@@ -154,7 +154,7 @@ function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, 
     scores: factorKeys.map((key) => ({...field(key), label: t(`audit.factor.${key}`), suggested: suggested[key]})),
     reason: field('reason'),
     was: field('was'),
-    risk: own ? sayRisk(own.risk) : '',
+    risk: own ? formatRisk(own.risk) : '',
     error: [...new Set(problems.map(({message}) => t(message.key, message.values)))].join(' '),
     unsaved:
       formState.values !== null &&

@@ -126,7 +126,7 @@ const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Transl
   id: slot.id,
   title: slot.title,
   href: engagementPath(slot.engagementId),
-  when: sayWhen(span, lang),
+  when: formatSpan(span, lang),
   days: t('engagement.fact.days', {count: days}),
   tone: engagementBadge(slot, t).tone,
   despite: slot.reason === null ? null : t('schedule.despite'),
@@ -146,11 +146,11 @@ const dragOf = ({id, fromDay, toDay, personDays, version}: SlotRow) => ({
 
 const awayOf = ({leave, span}: Away, lang: Lang, t: Translate) => ({
   label: t(`schedule.leave.kind.${leave.kind}`),
-  when: sayWhen(span, lang),
+  when: formatSpan(span, lang),
 })
 
 /** `3–14 พ.ย. 2570`. A month or year that both dates share is written once. */
-function sayWhen({fromDay, toDay}: Span, lang: Lang): string {
+function formatSpan({fromDay, toDay}: Span, lang: Lang): string {
   const to = formatDay(toDay, lang, 'short')
   if (fromDay === toDay) return to
   const from =
@@ -213,7 +213,7 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
         id: leave.id,
         name: fullName(row),
         kind: t(`schedule.leave.kind.${leave.kind}`),
-        when: sayWhen(leave, lang),
+        when: formatSpan(leave, lang),
         note: leave.note,
         edit: may ? `${leavePath(leave.id)}/edit` : null,
         removal: may
@@ -221,7 +221,7 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
               {
                 action: `${leavePath(leave.id)}/removal`,
                 label: t('schedule.leave.remove'),
-                what: t('schedule.leave.removeWhat', {name: fullName(row), when: sayWhen(leave, lang)}),
+                what: t('schedule.leave.removeWhat', {name: fullName(row), when: formatSpan(leave, lang)}),
                 danger: true,
                 version: leave.version,
               },

@@ -39,11 +39,11 @@ export async function placeSlot(
   if (kind !== 'engagement' && kind !== 'item') throw invalidField('what', 'form.choiceUnknown')
   const engagementId = kind === 'item' ? await openPlanned(tx, id) : id
   const engagement = await engagementFor(tx, engagementId, 'lead', null)
-  const kept = await checkPlacing(tx, engagement, slot, {accept, reason}, null)
-  await slots.add(tx, {engagementId, ...slot, reason: kept}, 'slot-placed', {
+  const acceptedReason = await checkPlacing(tx, engagement, slot, {accept, reason}, null)
+  await slots.add(tx, {engagementId, ...slot, reason: acceptedReason}, 'slot-placed', {
     unitId: engagement.unitId,
     after: await nameOf(tx, slot),
-    ...(kept ? {reason: kept} : {}),
+    ...(acceptedReason ? {reason: acceptedReason} : {}),
   })
   await refuseImpaired(tx, engagement, slot)
   await joinTeam(tx, engagement, slot.officialId, slot)
@@ -57,12 +57,12 @@ export async function moveSlot(
   {version, accept, reason, ...slot}: Placing & Accepted & {version: number},
 ): Promise<string> {
   const {row, engagement} = await slotFor(tx, id, version)
-  const kept = await checkPlacing(tx, engagement, slot, {accept, reason}, id)
-  await slots.change(tx, row, {...slot, reason: kept}, 'slot-moved', {
+  const acceptedReason = await checkPlacing(tx, engagement, slot, {accept, reason}, id)
+  await slots.change(tx, row, {...slot, reason: acceptedReason}, 'slot-moved', {
     unitId: engagement.unitId,
     before: await nameOf(tx, row),
     after: await nameOf(tx, slot),
-    ...(kept ? {reason: kept} : {}),
+    ...(acceptedReason ? {reason: acceptedReason} : {}),
   })
   await refuseImpaired(tx, engagement, slot)
   await joinTeam(tx, engagement, slot.officialId, slot)

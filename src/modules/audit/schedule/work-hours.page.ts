@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {PersonalReader} from '#web'
 import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
-import {hoursPath, isRemovable, sayDays, sayHours, workedBy} from './work-hours.ts'
+import {formatHours, formatWorkDays, hoursPath, isRemovable, workedBy} from './work-hours.ts'
 
 export function hoursPage({engagement, file}: FileRead, reader: PersonalReader) {
   const {ability, actor, today, t} = reader
@@ -15,22 +15,22 @@ export function hoursPage({engagement, file}: FileRead, reader: PersonalReader) 
     title,
     crumbs: [...above(engagement, t), {label: title, href: null}],
     lead: t('programme.hours.lead', {
-      hours: sayHours(minutes),
-      days: sayDays(minutes),
+      hours: formatHours(minutes),
+      days: formatWorkDays(minutes),
       planned: engagement.personDays,
     }),
     add: works ? `${base}/new` : null,
     people: workedBy(file.small).map(({name, minutes: own, plannedDays}) => ({
       name,
-      hours: sayHours(own),
-      days: sayDays(own),
+      hours: formatHours(own),
+      days: formatWorkDays(own),
       planned: plannedDays,
     })),
     items: rows.map((row) => ({
       id: row.id,
       workedOn: row.fromDay,
       name: row.whoName,
-      hours: sayHours(Number(row.amount ?? 0)),
+      hours: formatHours(Number(row.amount ?? 0)),
       what: row.words,
       removal:
         works && (leads || row.who === actor.officialId) && isRemovable(row.fromDay ?? '', today)

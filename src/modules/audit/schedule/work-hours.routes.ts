@@ -5,7 +5,7 @@ import {above, assertWorks, engagementOf, fileOf} from '../programme/programme-r
 import {recordHours, removeHours} from './work-hours.actions.ts'
 import {hoursFields} from './work-hours.fields.ts'
 import {hoursPage} from './work-hours.page.ts'
-import {hoursPath, sayHours} from './work-hours.ts'
+import {formatHours, hoursPath} from './work-hours.ts'
 
 const base = hoursPath(':id')
 
@@ -44,7 +44,7 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
     async lead(_engagement, _t, ctx) {
       const row = (await recordsForTeam(ctx, deps)).hours.find(({id}) => id === ctx.params.hours)
       if (!row) throw notFound()
-      return {name: row.whoName ?? '', day: row.fromDay ?? '', hours: sayHours(Number(row.amount ?? 0))}
+      return {name: row.whoName ?? '', day: row.fromDay ?? '', hours: formatHours(Number(row.amount ?? 0))}
     },
     run: (tx, {id}, input, {param}) => removeHours(tx, id, param('hours'), input),
     flash: 'programme.hours.said.removed',

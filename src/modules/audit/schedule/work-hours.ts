@@ -12,10 +12,10 @@ const minutesOfDay = 7 * 60
 const removableDays = 30
 
 /** Hours as they are written: `1.75`. */
-export const sayHours = (minutes: number): string => String(minutes / 60)
+export const formatHours = (minutes: number): string => String(minutes / 60)
 
 /** Person-days with one decimal. Plans use whole ones. */
-export const sayDays = (minutes: number): string => String(Math.round((minutes / minutesOfDay) * 10) / 10)
+export const formatWorkDays = (minutes: number): string => String(Math.round((minutes / minutesOfDay) * 10) / 10)
 
 export const isRemovable = (workedOn: Day, today: Day): boolean => workedOn >= addDays(today, -removableDays)
 

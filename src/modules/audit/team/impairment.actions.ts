@@ -65,12 +65,12 @@ export async function discloseImpairment(
   if (impairment.kind === 'look-back') throw conflict('team.problem.lookBackAlwaysBars')
   if (impairment.disclosed) throw conflict('team.problem.disclosedAlready')
   if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
-  const disclosed = await keepDisclosure(tx, row, impairment, version, input)
+  const disclosed = await saveDisclosure(tx, row, impairment, version, input)
   engagements.tell(tx, row, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: input.disclosedOn}})
   return disclosed
 }
 
-async function keepDisclosure(
+async function saveDisclosure(
   tx: Tx,
   {id: engagementId, unitId}: {id: string; unitId: string},
   {officialId, kind, reference, what, row}: Impairment,

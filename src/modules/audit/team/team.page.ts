@@ -82,7 +82,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
   return sorted.map((each) => {
     const at = rank(each)
     const {id, who, whoName, more, words: text, fromDay, toDay, version} = each
-    const left = at === 2 && !stays.has(who) ? sayLeftOpen(leftOpenBy(read, who ?? '', today), t) : []
+    const left = at === 2 && !stays.has(who) ? describeLeftOpen(leftOpenBy(read, who ?? '', today), t) : []
     return {
       id,
       name: whoName ?? '',
@@ -113,7 +113,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
   })
 }
 
-export const sayLeftOpen = (left: LeftOpen, t: Translate): string[] =>
+export const describeLeftOpen = (left: LeftOpen, t: Translate): string[] =>
   (['procedures', 'papers', 'slots'] as const)
     .filter((kind) => left[kind] > 0)
     .map((kind) => t(`team.open.${kind}`, {count: left[kind]}))

@@ -16,7 +16,7 @@ import {keyOf} from './impairment.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
 import {assignMember, changeLead, endPeer, namePeer, removeMember} from './team.actions.ts'
 import {disclosureFields, memberFields, peerFields} from './team.fields.ts'
-import {sayLeftOpen, teamPage} from './team.page.ts'
+import {describeLeftOpen, teamPage} from './team.page.ts'
 import {membersOf, peersOf} from './team.store.ts'
 import {teamPath} from './team.ts'
 
@@ -63,7 +63,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     async page({member, ...engagement}, t, ctx) {
       const data = await readTeam(db, ctx.state.caller.ability, engagement, clock.today())
       const name = data.file.small.member.find(({id}) => id === member.id)?.whoName ?? ''
-      const what = sayLeftOpen(leftOpenBy(data, member.officialId, clock.today()), t).join(' · ')
+      const what = describeLeftOpen(leftOpenBy(data, member.officialId, clock.today()), t).join(' · ')
       const lead = `${t('team.form.removal.lead')} ${t('team.form.removal.who', {name})}`
       return {lead: what ? `${lead} ${t('team.leftOpen', {what})}` : lead}
     },

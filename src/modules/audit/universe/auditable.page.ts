@@ -6,7 +6,7 @@ import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
-import {sayRisk} from '../risk/risk-assessment.ts'
+import {formatRisk} from '../risk/risk-assessment.ts'
 import type {AuditableTable, RiskOpinionTable} from '../tables.ts'
 import type {AuditableRow} from './auditable.store.ts'
 import {auditablePath, universePath} from './auditable.ts'
@@ -21,7 +21,7 @@ export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translat
   const known = badges[risk]
   if (known) return known
   const level = levelOf(risk, basis)
-  const badge = {tone: levelTones[level], label: `${sayRisk(risk)} ${t(`audit.level.${level}`)}`}
+  const badge = {tone: levelTones[level], label: `${formatRisk(risk)} ${t(`audit.level.${level}`)}`}
   badges[risk] = badge
   return badge
 }
@@ -98,7 +98,7 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
         score: (JSON.parse(scores) as Record<string, number>)[key] ?? 0,
       })),
     })),
-    assessors: opinions.map(({accountName, risk}) => ({name: accountName, risk: sayRisk(risk)})),
+    assessors: opinions.map(({accountName, risk}) => ({name: accountName, risk: formatRisk(risk)})),
     opinions: opinions.map(({accountName, reason, evidence, givenAt}) => ({
       name: accountName,
       reason,
@@ -106,7 +106,9 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
       givenAt,
     })),
     lastYear:
-      row.lastRisk === null ? null : t('audit.risk.lastYear', {year: row.fiscalYear - 1, risk: sayRisk(row.lastRisk)}),
+      row.lastRisk === null
+        ? null
+        : t('audit.risk.lastYear', {year: row.fiscalYear - 1, risk: formatRisk(row.lastRisk)}),
     score: draft && !concluded ? `${path}/risk` : null,
     edit: draft ? `${path}/edit` : null,
     removal: draft
@@ -123,7 +125,7 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
     past: past.map((each) => ({
       year: t('audit.year', {year: each.fiscalYear}),
       href: auditablePath(each.id),
-      risk: each.risk === null ? null : sayRisk(each.risk),
+      risk: each.risk === null ? null : formatRisk(each.risk),
     })),
     plans: plans.map(({fiscalYear, href, what}) => ({year: t('audit.year', {year: fiscalYear}), href, what})),
     history: history.events,

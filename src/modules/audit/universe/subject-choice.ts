@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import {cleanLines} from '#thai'
 import type {State} from '#web'
 import type {Agency} from '../agencies.ts'
-import {sayRisk} from '../risk/risk-assessment.ts'
+import {formatRisk} from '../risk/risk-assessment.ts'
 import type {AuditableTable} from '../tables.ts'
 import type {AuditableRow} from './auditable.store.ts'
 
@@ -31,7 +31,7 @@ export function subjectField(
     optional: true,
     options: offered.map(({id, name, agencyId, risk}) => ({
       value: id,
-      label: `${risk === null ? '–' : sayRisk(risk)} · ${name} · ${byId.get(agencyId)?.name ?? ''}`,
+      label: `${risk === null ? '–' : formatRisk(risk)} · ${name} · ${byId.get(agencyId)?.name ?? ''}`,
     })),
     fills: Object.fromEntries(offered.map(({id, name, agencyId}) => [id, {what: name, agencyId}])),
   }

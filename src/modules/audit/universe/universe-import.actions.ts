@@ -49,7 +49,7 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
     from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},
     form: universeForm(unitWords(units).unit),
     async take(tx, taken, table) {
-      await keepImport(tx, {...taken, unitId, year: Number(year)}, table)
+      await saveImport(tx, {...taken, unitId, year: Number(year)}, table)
       return {location: `${universePath}/imports/${taken.id}`}
     },
   }
@@ -58,7 +58,7 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
 type Sent = Taken & {unitId: string; year: number}
 
 /** Stores what a table gives, to be checked before it is applied. @throws Refusal conflict; invalid at `file` */
-async function keepImport(tx: Tx, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
+async function saveImport(tx: Tx, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
   const before = again ? await importFor(tx, id) : null
   await openYear(tx, unitId, year)
   const known = new Set((await auditablesOfYear(tx.db, unitId, year)).map(sameness))

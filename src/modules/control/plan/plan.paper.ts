@@ -122,8 +122,9 @@ const paper = (which: Which): ApprovalKind => ({
     const plan = await plans.locked(tx, id, null)
     if (state !== 'approved' && state !== 'noted')
       return plans.change(tx, plan, {state: which === 'plan' ? 'draft' : 'approved'}, 'came-back')
-    const kept = JSON.stringify(await risksOf(tx.db, id))
-    const own = which === 'plan' ? {approvedOn: plan.approvedOn ?? on, content: kept} : {reportedOn: on, figures: kept}
+    const snapshot = JSON.stringify(await risksOf(tx.db, id))
+    const own =
+      which === 'plan' ? {approvedOn: plan.approvedOn ?? on, content: snapshot} : {reportedOn: on, figures: snapshot}
     const signed = {signedOn: on, signature: JSON.stringify(signature)}
     await plans.change(tx, plan, {state: 'approved', ...signed, ...own}, state)
   },

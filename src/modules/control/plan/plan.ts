@@ -48,4 +48,4 @@ export const gravestFirst = (risks: readonly RiskTable[]): RiskTable[] =>
   risks.toSorted((a, b) => b.likelihood * b.impact - a.likelihood * a.impact)
 
 /** The risks that a plan kept when it was approved or reported on. */
-export const risksIn = (kept: string | null): RiskTable[] => JSON.parse(kept ?? '[]')
+export const risksIn = (json: string | null): RiskTable[] => JSON.parse(json ?? '[]')

@@ -97,11 +97,11 @@ const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
 function changesShown(before: Edition, after: Edition): DocumentBlock[] {
   const rows = differences(before, after, thai).flatMap(({kind, name, fields}) =>
     fields.length > 0 && kind !== 'added'
-      ? fields.map(({label, ...said}) => [
+      ? fields.map(({label, ...change}) => [
           cell(name || thai(`agreement.difference.${kind}`)),
           cell(label),
-          cell(said.before || '-'),
-          cell(said.after || '-'),
+          cell(change.before || '-'),
+          cell(change.after || '-'),
         ])
       : [[cell(name), cell(thai(`agreement.difference.${kind}`)), cell(''), cell('')]],
   )

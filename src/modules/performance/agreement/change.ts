@@ -52,11 +52,11 @@ export const differences = (before: Edition, after: Edition, t: Translate): Diff
 ]
 
 function termsChanged(before: Edition, after: Edition, t: Translate): Difference[] {
-  const saidScale = ({scale}: Edition) => t(`agreement.scale.${scale}`)
-  const saidPeriods = ({periods}: Edition) => periods.map((months) => t('agreement.months', {months})).join(', ')
+  const scaleLabel = ({scale}: Edition) => t(`agreement.scale.${scale}`)
+  const periodsLabel = ({periods}: Edition) => periods.map((months) => t('agreement.months', {months})).join(', ')
   const fields = [
-    {label: t('agreement.field.scale'), before: saidScale(before), after: saidScale(after)},
-    {label: t('agreement.field.periods'), before: saidPeriods(before), after: saidPeriods(after)},
+    {label: t('agreement.field.scale'), before: scaleLabel(before), after: scaleLabel(after)},
+    {label: t('agreement.field.periods'), before: periodsLabel(before), after: periodsLabel(after)},
   ].filter((field) => field.before !== field.after)
   return fields.length === 0 ? [] : [{kind: 'terms', name: '', fields}]
 }

@@ -26,8 +26,8 @@ export async function changeSigned(
   const before = await indicatorsOf(tx.db, row.id)
   const {scale, periods, indicators} = editionAfter(change)
   await overwriteIndicators(tx, before, indicators)
-  const kept = [...new Set([...periods, ...(await begunPeriods(tx.db, row.id))])].sort((a, b) => a - b)
-  const agreed = {...row, scale, periods: JSON.stringify(kept), edition: change.edition}
+  const allPeriods = [...new Set([...periods, ...(await begunPeriods(tx.db, row.id))])].sort((a, b) => a - b)
+  const agreed = {...row, scale, periods: JSON.stringify(allPeriods), edition: change.edition}
   await scoreAnew(tx, agreed, indicators)
   await settleReports(tx, agreed)
   const oldEdition = JSON.stringify(editionOf(row, before))

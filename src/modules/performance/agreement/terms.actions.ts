@@ -1,7 +1,7 @@
 // Sets the parties, scale and periods of a draft, which is either a new agreement or a change of a signed one.
 import {assertUnchanged, type Tx} from '#core'
 import type {Scale} from '../framework/framework.ts'
-import {draftFor, keepDraft} from '../indicator/draft.actions.ts'
+import {draftFor, saveDraft} from '../indicator/draft.actions.ts'
 import {targetsOf} from '../indicator/indicator.ts'
 import {targetsOnScale} from '../indicator/score.ts'
 import {begunPeriods} from '../report/report.store.ts'
@@ -24,7 +24,7 @@ export async function settleTerms(tx: Tx, id: string, input: AgreementTerms): Pr
   const terms = {...(!change && partiesOf(input)), scale, periods}
   if (!change) await agreements.update(tx, agreement, terms)
   const rows = scale === agreement.scale ? indicators : indicators.map((row) => onScale(row, agreement.scale, scale))
-  await keepDraft(tx, {...draft, agreement: {...agreement, ...terms}}, rows)
+  await saveDraft(tx, {...draft, agreement: {...agreement, ...terms}}, rows)
   agreements.tell(tx, agreement, 'terms-settled', agreements.changed(agreement, terms))
 }
 

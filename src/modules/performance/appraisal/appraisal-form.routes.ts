@@ -27,7 +27,7 @@ import {
 import {crumbsOf} from './appraisal.page.ts'
 import {type AppraisalRow, grievancesOf, visibleAppraisal} from './appraisal.store.ts'
 import {appraisalSubject, formPath, grievanceSubject} from './appraisal.ts'
-import {sayScore} from './share-card.page.ts'
+import {formatScore} from './share-card.page.ts'
 
 const one = formPath(':id')
 
@@ -36,7 +36,7 @@ const openTo = (action: Action<'Appraisal'>) => ({
   requireOpen(row: AppraisalRow, ctx: Ctx) {
     if (!can(ctx.state.caller.ability, action, appraisalSubject, row)) throw forbidden()
   },
-  lead: (row: AppraisalRow) => ({name: fullName(row), score: sayScore(row.score) ?? '-', grade: row.grade ?? '-'}),
+  lead: (row: AppraisalRow) => ({name: fullName(row), score: formatScore(row.score) ?? '-', grade: row.grade ?? '-'}),
 })
 
 export function appraisalFormRoutes(router: Routes, deps: Deps): void {

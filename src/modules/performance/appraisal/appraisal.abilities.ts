@@ -6,7 +6,7 @@ const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told
 const afterForwarding = afterScoring.slice(1)
 const underReview: AppraisalState[] = ['scored', 'forwarded']
 const untold: AppraisalState[] = ['under-way', 'scored', 'forwarded', 'reviewed']
-const told: AppraisalState[] = ['told', 'acknowledged']
+const toldStates: AppraisalState[] = ['told', 'acknowledged']
 
 /** `as` gives the condition under which the reader stands at a place on the form. */
 function allowSuperior(
@@ -41,14 +41,14 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   if (actor.officialId !== null || has(...rulers)) allow('read', 'AppraisalRound', {state: {$in: publicStates}})
   if (has(...rulers)) allow('read', 'AppraisalRound', {unitId: {$in: units(...rulers)}})
   if (has(...keepers)) {
-    const kept = {unitId: {$in: units(...keepers)}}
+    const inOwnUnits = {unitId: {$in: units(...keepers)}}
     for (const subject of ['AppraisalRound', 'Appraisal', 'AppraisalGrievance', 'UnitAssessor'] as const)
-      allow(['read', 'edit'], subject, kept)
-    for (const subject of ['AppraisalResult', 'AppraisalShare'] as const) allow('read', subject, kept)
-    allow('witness', 'Appraisal', {...kept, state: 'told'})
-    allow('transcribe', 'Appraisal', {...kept, state: {$in: underReview}})
-    allow('transcribe', 'AppraisalShare', {...kept, state: {$in: ['agreeing', 'under-way']}})
-    allow('transcribe', 'AppraisalShare', {...kept, onPaper: 1})
+      allow(['read', 'edit'], subject, inOwnUnits)
+    for (const subject of ['AppraisalResult', 'AppraisalShare'] as const) allow('read', subject, inOwnUnits)
+    allow('witness', 'Appraisal', {...inOwnUnits, state: 'told'})
+    allow('transcribe', 'Appraisal', {...inOwnUnits, state: {$in: underReview}})
+    allow('transcribe', 'AppraisalShare', {...inOwnUnits, state: {$in: ['agreeing', 'under-way']}})
+    allow('transcribe', 'AppraisalShare', {...inOwnUnits, onPaper: 1})
     allow('appraise', 'Unit', {id: {$in: units(...keepers)}})
   }
   if (has('unit-head'))
@@ -67,11 +67,11 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   forbid(['review', 'transcribe', 'witness', 'edit'], 'Appraisal', own)
   forbid('edit', 'AppraisalGrievance', own)
   forbid('read', 'AppraisalResult', {...own, state: {$in: untold}})
-  allow('read', 'AppraisalResult', {...own, state: {$in: told}})
+  allow('read', 'AppraisalResult', {...own, state: {$in: toldStates}})
   allow('read', 'Appraisal', own)
   allow(['read', 'self-assess'], 'AppraisalShare', own)
   allow('develop', 'Appraisal', {...own, state: {$in: untold}})
   allow('acknowledge', 'Appraisal', {...own, state: 'told'})
-  allow('grieve', 'Appraisal', {...own, state: {$in: told}})
+  allow('grieve', 'Appraisal', {...own, state: {$in: toldStates}})
   allow('read', 'AppraisalGrievance', own)
 }

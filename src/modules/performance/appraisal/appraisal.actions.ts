@@ -14,7 +14,7 @@ import {developments, forms, grievances, reviews} from './records.store.ts'
 import type {AppraisalTable} from './tables.ts'
 
 /** @throws Refusal not-found; forbidden; conflict: `version` is not the current one */
-async function formHeld(
+async function lockForm(
   tx: Tx,
   id: string,
   action: Action<'Appraisal'>,
@@ -32,13 +32,13 @@ async function formHeld(
  * one.
  */
 export async function reviewForm(tx: Tx, id: string, input: Review): Promise<void> {
-  const form = await formHeld(tx, id, 'review', input.version)
+  const form = await lockForm(tx, id, 'review', input.version)
   await takeReview(tx, form, {...input, on: tx.today, onPaper: false})
 }
 
 /** HR records a review that was signed on the printed form. @throws Refusal invalid at `on` */
 export async function recordReviewOnPaper(tx: Tx, id: string, input: ReviewOnPaper): Promise<void> {
-  const form = await formHeld(tx, id, 'transcribe', input.version)
+  const form = await lockForm(tx, id, 'transcribe', input.version)
   if (input.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   const round = await roundById(tx.db, form.roundId)
   if (round && input.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
@@ -85,7 +85,7 @@ export async function tellResults(tx: Tx, roundId: string): Promise<number> {
 }
 
 export async function acknowledge(tx: Tx, id: string, version: number): Promise<void> {
-  const form = await formHeld(tx, id, 'acknowledge', version)
+  const form = await lockForm(tx, id, 'acknowledge', version)
   await forms.change(tx, form, {state: 'acknowledged', acknowledgedOn: tx.today}, 'acknowledged')
 }
 
@@ -94,7 +94,7 @@ export async function acknowledge(tx: Tx, id: string, version: number): Promise<
  * invalid at `on`
  */
 export async function recordToldOnPaper(tx: Tx, id: string, input: ToldOnPaper): Promise<void> {
-  const form = await formHeld(tx, id, 'witness', input.version)
+  const form = await lockForm(tx, id, 'witness', input.version)
   const {signed, on, witness, reason} = input
   if (on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   if (form.toldOn !== null && on < form.toldOn)
@@ -109,12 +109,12 @@ export async function recordToldOnPaper(tx: Tx, id: string, input: ToldOnPaper):
  * been told
  */
 export async function planDevelopment(tx: Tx, id: string, input: Development): Promise<void> {
-  const {unitId} = await formHeld(tx, id, 'develop', null)
+  const {unitId} = await lockForm(tx, id, 'develop', null)
   await developments.add(tx, {appraisalId: id, ...input}, 'development-planned', {unitId})
 }
 
 export async function dropDevelopment(tx: Tx, id: string, entryId: string): Promise<void> {
-  const {unitId} = await formHeld(tx, id, 'develop', null)
+  const {unitId} = await lockForm(tx, id, 'develop', null)
   const entry = (await developmentOf(tx.db, id)).find((each) => each.id === entryId)
   if (!entry) throw notFound()
   await developments.remove(tx, entry, 'development-dropped', {unitId})
@@ -122,7 +122,7 @@ export async function dropDevelopment(tx: Tx, id: string, entryId: string): Prom
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
 export async function fileGrievance(tx: Tx, id: string, input: GrievanceInput): Promise<void> {
-  const form = await formHeld(tx, id, 'grieve', null)
+  const form = await lockForm(tx, id, 'grieve', null)
   if (input.filedOn > tx.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
   if (form.toldOn !== null && input.filedOn < form.toldOn)
     throw invalidField('filedOn', 'appraisal.problem.beforeTold', {day: form.toldOn})

@@ -7,7 +7,8 @@ import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {appraisalSubject, formPath, grievanceSubject, resultSubject, stateTones} from './appraisal.ts'
-import {type Names, sayScore, shareShown, superiorName} from './share-card.page.ts'
+import {formatScore, type Names, shareShown, superiorName} from './share-card.page.ts'
+import {stagesOf} from './stages.page.ts'
 import type {
   AppraisalDevelopmentTable,
   AppraisalGrievanceTable,
@@ -16,7 +17,6 @@ import type {
   AppraisalShareTable,
   AppraisalTable,
 } from './tables.ts'
-import {wayOf} from './way.page.ts'
 
 export const formBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageReader, 't'>) => ({
   tone: stateTones[state],
@@ -55,7 +55,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
     crumbs: [...crumbsOf(form, reader), {label: fullName(form), href: null}],
     status: formBadge(form, reader),
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
-    way: wayOf(form, shares, reader),
+    way: stagesOf(form, shares, reader),
     print: `${path}/print`,
     review: may('review') ? `${path}/review` : null,
     reviewOnPaper: may('transcribe') && !may('review') ? `${path}/review/paper` : null,
@@ -125,7 +125,7 @@ const resultOf = (form: AppraisalRow, {t}: PageReader) => ({
   grade: form.grade,
   tiles: (['resultsScore', 'behaviourScore', 'score'] as const).map((name) => ({
     label: t(`appraisal.field.${name}`),
-    value: sayScore(form[name]) ?? '-',
+    value: formatScore(form[name]) ?? '-',
     note:
       name === 'score'
         ? form.grade

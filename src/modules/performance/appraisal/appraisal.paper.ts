@@ -8,7 +8,7 @@ import {periodName} from '../round/round.paper.ts'
 import {schemeOf} from '../round/round.ts'
 import {type FormContent, reviewerOf} from './appraisal.page.ts'
 import {formPath, resultSubject} from './appraisal.ts'
-import {sayScore, superiorName} from './share-card.page.ts'
+import {formatScore, superiorName} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 const thai = {t: translator('th')}
@@ -52,7 +52,7 @@ export function appraisalPaper({form, shares, items, reviews, development, names
       {part: 'ผลสัมฤทธิ์ของงาน', weight: formatWeight(form.resultsWeight), score: form.resultsScore},
       {part: 'พฤติกรรมการปฏิบัติราชการ', weight: formatWeight(form.behaviourWeight), score: form.behaviourScore},
       {part: 'คะแนนรวม', weight: '100', score: form.score},
-    ].map((row) => ({...row, score: (sees && sayScore(row.score)) || empty})),
+    ].map((row) => ({...row, score: (sees && formatScore(row.score)) || empty})),
     grade: sees ? form.grade : null,
     reviews: sees
       ? reviews.map((review) =>
@@ -78,7 +78,7 @@ const partsOf = ({id}: AppraisalShareTable, items: readonly AppraisalItemTable[]
         place: number,
         name: target === null ? name : `${name} (เป้าหมาย ${target})`,
         weight: formatWeight(weight),
-        selfScore: sayScore(selfScore) ?? empty,
-        score: (sees && sayScore(score)) || empty,
+        selfScore: formatScore(selfScore) ?? empty,
+        score: (sees && formatScore(score)) || empty,
       })),
   }))

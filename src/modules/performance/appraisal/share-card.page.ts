@@ -12,7 +12,7 @@ export const standingOf = ({state, selfAssessedAt}: Pick<AppraisalShareTable, 's
   state === 'under-way' && selfAssessedAt !== null ? 'self-assessed' : state
 
 /** A level or score with two decimals, as on the printed form. */
-export const sayScore = (score: number | null): string | null =>
+export const formatScore = (score: number | null): string | null =>
   score === null ? null : formatDecimal(score, 2, {least: 2})
 
 export type Names = ReadonlyMap<string, string>
@@ -107,8 +107,8 @@ function itemsShown(items: readonly AppraisalItemTable[], sees: boolean) {
         target: item.target,
         expected: item.expected === null ? null : String(item.expected),
         weight: formatWeight(item.weight),
-        selfScore: sayScore(item.selfScore),
-        score: sees ? sayScore(item.score) : null,
+        selfScore: formatScore(item.selfScore),
+        score: sees ? formatScore(item.score) : null,
         note: sees ? item.note : null,
       }))
   return {results: shown('result'), competencies: shown('competency')}

@@ -37,7 +37,7 @@ type Levels = {
 type LockedShare = {form: AppraisalTable; share: AppraisalShareTable; items: AppraisalItemTable[]}
 
 /** @throws Refusal not-found; forbidden; conflict: somebody else changed it, or it is already scored */
-async function shareHeld(
+async function lockShare(
   tx: Tx,
   {appraisalId, shareId}: Place,
   version: number,
@@ -63,7 +63,7 @@ const isFromPaper = ({ability}: Tx, share: AppraisalShareTable) =>
  * already settled
  */
 export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed, version}: Indicators): Promise<void> {
-  const {form, share, items} = await shareHeld(tx, place, version, 'assess', 'transcribe', 'self-assess')
+  const {form, share, items} = await lockShare(tx, place, version, 'assess', 'transcribe', 'self-assess')
   const fromPaper = isFromPaper(tx, share)
   const assesses = fromPaper || can(tx.ability, 'assess', shareSubject, share)
   if (!assesses && share.state !== 'agreeing') throw conflict('appraisal.problem.settled')
@@ -106,7 +106,7 @@ const aboutForm = ({unitId}: AppraisalTable) => ({subject: appraisalSubject, uni
 
 /** Records how the official rates their own work. @throws Refusal conflict: the indicators are not settled yet */
 export async function assessOneself(tx: Tx, place: Place, input: Levels): Promise<void> {
-  const {form, share} = await shareHeld(tx, place, input.version, 'self-assess')
+  const {form, share} = await lockShare(tx, place, input.version, 'self-assess')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   for (const {id, level} of input.levels) await updateItem(tx.db, id, {selfScore: level})
   const own = {selfComment: input.comment, selfAssessedAt: input.finished ? tx.now : null}
@@ -118,7 +118,7 @@ export async function assessOneself(tx: Tx, place: Place, input: Levels): Promis
  * the reviewer. @throws Refusal conflict: indicators not settled, or the time of the share is not over
  */
 export async function scoreShare(tx: Tx, place: Place, input: Levels): Promise<void> {
-  const {form, share, items} = await shareHeld(tx, place, input.version, 'assess', 'transcribe')
+  const {form, share, items} = await lockShare(tx, place, input.version, 'assess', 'transcribe')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   if (input.finished && share.endsOn > tx.today) throw conflict('appraisal.problem.notOver')
   const levels = new Map(input.levels.map(({id, ...rating}) => [id, rating]))

@@ -4,7 +4,7 @@ import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {shareSubject} from './appraisal.ts'
 import {levelField, noteField} from './share.fields.ts'
-import {sayScore} from './share-card.page.ts'
+import {formatScore} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 export type ShareRead = {
@@ -54,7 +54,7 @@ export function levelsPage(page: FormPage, record: ShareRead, assesses: boolean,
     target: item.target,
     expected: item.expected === null ? null : String(item.expected),
     weight: formatWeight(item.weight),
-    selfScore: assesses ? sayScore(item.selfScore) : null,
+    selfScore: assesses ? formatScore(item.selfScore) : null,
     level: page.form.fields[levelField(item)] ?? null,
     note: page.form.fields[noteField(item)] ?? null,
   })

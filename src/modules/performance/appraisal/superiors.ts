@@ -28,14 +28,14 @@ export type Claim = Span & {rank: number}
 export function headSpans(claims: readonly Claim[], {startsOn, endsOn}: Period): Span[] {
   const begins = [startsOn, ...claims.flatMap(({from, to}) => [from, addDays(to, 1)])]
   const days = [...new Set(begins.filter((day) => day >= startsOn && day <= endsOn))].sort()
-  const held = days.map((day, at) => {
+  const terms = days.map((day, at) => {
     const next = days[at + 1]
     return {from: day, to: next === undefined ? endsOn : addDays(next, -1), officialId: headOn(claims, day)}
   })
   const spans: Span[] = []
-  for (const [at, {from, to, officialId}] of held.entries()) {
+  for (const [at, {from, to, officialId}] of terms.entries()) {
     const filled =
-      officialId ?? held.slice(at).find((each) => each.officialId !== null)?.officialId ?? spans.at(-1)?.officialId
+      officialId ?? terms.slice(at).find((each) => each.officialId !== null)?.officialId ?? spans.at(-1)?.officialId
     if (!filled) continue
     const last = spans.at(-1)
     if (last?.officialId === filled) last.to = to
@@ -80,14 +80,14 @@ export function inCircles(assessors: ReadonlyMap<string, string | null>): Set<st
   const circling = new Set<string>()
   const done = new Set<string>()
   for (const start of assessors.keys()) {
-    const way: string[] = []
+    const chain: string[] = []
     let at: string | null = start
-    while (at !== null && !done.has(at) && !way.includes(at)) {
-      way.push(at)
+    while (at !== null && !done.has(at) && !chain.includes(at)) {
+      chain.push(at)
       at = assessors.get(at) ?? null
     }
-    if (at !== null && way.includes(at)) for (const each of way.slice(way.indexOf(at))) circling.add(each)
-    for (const each of way) done.add(each)
+    if (at !== null && chain.includes(at)) for (const each of chain.slice(chain.indexOf(at))) circling.add(each)
+    for (const each of chain) done.add(each)
   }
   return circling
 }

@@ -4,7 +4,7 @@ import {confirmButton, pagerOf} from '#web'
 import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {agreementPath, assessmentsPath, formPath, reviewsPath, sharePath} from './appraisal.ts'
-import {sayScore, standingOf} from './share-card.page.ts'
+import {formatScore, standingOf} from './share-card.page.ts'
 import {type AppraisalTasksQuery, pageSize, type ShareRow} from './tasks.store.ts'
 
 type Row = {
@@ -94,7 +94,7 @@ export function reviewsPage(found: readonly AppraisalRow[], after: string | null
     round: roundName({...row, number: row.roundNumber}, reader),
     startsOn: row.startsOn,
     endsOn: row.endsOn,
-    badge: {tone: 'info', label: [sayScore(row.score), row.grade].filter(Boolean).join(' ')},
+    badge: {tone: 'info', label: [formatScore(row.score), row.grade].filter(Boolean).join(' ')},
   }))
   const last = shown.at(-1)
   const next = found.length > pageSize && last ? `${reviewsPath}?after=${last.id}` : null

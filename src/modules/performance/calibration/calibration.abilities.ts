@@ -9,10 +9,10 @@ export const calibrationAbilities: DefineAbilities = ({actor, allow, has, units}
   if (actor.kind !== 'account') return
   const keepers = ['hr-head', 'hr-officer'] as const
   if (has(...keepers)) {
-    const kept = {unitId: {$in: units(...keepers)}}
-    allow(['follow', 'calibrate'], 'Appraisal', kept)
-    allow('remind', 'AppraisalRound', kept)
-    allow(['read', 'opine', 'edit'], 'AppraisalScreening', kept)
+    const inOwnUnits = {unitId: {$in: units(...keepers)}}
+    allow(['follow', 'calibrate'], 'Appraisal', inOwnUnits)
+    allow('remind', 'AppraisalRound', inOwnUnits)
+    allow(['read', 'opine', 'edit'], 'AppraisalScreening', inOwnUnits)
   }
   const followers = ['agency-hr-clerk', 'unit-head'] as const
   if (has(...followers)) {

@@ -8,8 +8,8 @@ const most = 12
  * Rounds that have forms, the latest first, each with its screening committee and the day its names were published. The
  * round with the id `asked` comes first, however old it is. `provincial`: only the rounds of a whole province.
  */
-export function roundsFollowed(db: Reader, ability: Ability, asked: string | null, {provincial = false} = {}) {
-  const wanted = asked ?? ''
+export function roundsFollowed(db: Reader, ability: Ability, roundId: string | null, {provincial = false} = {}) {
+  const wanted = roundId ?? ''
   return db
     .selectFrom('appraisalRound')
     .leftJoin('appraisalScreening', 'appraisalScreening.roundId', 'appraisalRound.id')

@@ -3,7 +3,7 @@ import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
-import {type Draft, draftFor, keepDraft} from '../indicator/draft.actions.ts'
+import {type Draft, draftFor, saveDraft} from '../indicator/draft.actions.ts'
 import {indicators, visibleIndicator} from '../indicator/indicator.store.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
@@ -35,7 +35,7 @@ export async function handOn(tx: Tx, indicatorId: string, {agreements, weight}: 
     const carrying = same
       ? {...same, parentId: parent.id, weight, version: same.version + 1}
       : copyOf(tx, parent, above, agreement, {weight, number: rows.length + 1})
-    await keepDraft(tx, draft, same ? rows.map((each) => (each === same ? carrying : each)) : [...rows, carrying])
+    await saveDraft(tx, draft, same ? rows.map((each) => (each === same ? carrying : each)) : [...rows, carrying])
     tx.record({
       type: 'performance.indicator.handed-on',
       subject: 'Agreement',

@@ -22,11 +22,11 @@ export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
   const reader = readerOf(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
-  const asked = queryOf(ctx).year ?? ''
+  const yearParam = queryOf(ctx).year ?? ''
   const directory = await directoryFor(deps.db, ability)
   return {
     ...reader,
-    year: /^2[4-7]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today),
+    year: /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today),
     nameOf({level, unitId, officialId, makerName}) {
       const unit = directory.get(unitId)?.label
       if (unit === undefined || level === 'person') return makerName

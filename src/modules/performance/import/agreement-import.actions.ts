@@ -7,7 +7,7 @@ import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements, visibleAgreement} from '../agreement/agreement.store.ts'
 import {isInForce, periodsOf} from '../agreement/agreement.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
-import {draftFor, draftOf, keepDraft} from '../indicator/draft.actions.ts'
+import {draftFor, draftOf, saveDraft} from '../indicator/draft.actions.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {isDropped, weightsTotal} from '../indicator/indicator.ts'
 import {recordResult} from '../indicator/result.actions.ts'
@@ -51,9 +51,9 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
       const read = await (draft ? indicatorsRead(tx, agreementId, table) : resultsRead(tx, agreementId, what, table))
       const fileName = name.slice(0, 200).trimEnd()
       const content = JSON.stringify(read)
-      const told = {unitId, after: {rows: read.rows.length, file: fileName}}
-      if (before) await imports.change(tx, before, {content}, 'read', told)
-      else await imports.add(tx, {agreementId, what, fileName, content, state: 'read'}, 'read', told, id)
+      const extras = {unitId, after: {rows: read.rows.length, file: fileName}}
+      if (before) await imports.change(tx, before, {content}, 'read', extras)
+      else await imports.add(tx, {agreementId, what, fileName, content, state: 'read'}, 'read', extras, id)
       return {location: `${href}/${id}`}
     },
   }
@@ -136,7 +136,7 @@ async function applyIndicators(tx: Tx, id: string, {scale, rows}: Extract<Import
   }
   const total = weightsTotal(wanted)
   if (total > wholeWeight) throw overWhole(total)
-  await keepDraft(tx, draft, wanted)
+  await saveDraft(tx, draft, wanted)
   return draft.agreement
 }
 

@@ -32,7 +32,7 @@ export async function draftFor(tx: Tx, id: string): Promise<Draft> {
  * Replaces the indicators of the draft and numbers them in this order.
  * @throws Refusal conflict: an indicator that would be removed is carried by a lower agreement
  */
-export async function keepDraft(
+export async function saveDraft(
   tx: Tx,
   {agreement, change, indicators}: Draft,
   wanted: IndicatorTable[],

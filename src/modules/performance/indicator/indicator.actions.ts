@@ -6,7 +6,7 @@ import {agreements} from '../agreement/agreement.store.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {type Draft, draftFor, keepDraft} from './draft.actions.ts'
+import {type Draft, draftFor, saveDraft} from './draft.actions.ts'
 import type {IndicatorInput} from './indicator.fields.ts'
 import {indicators} from './indicator.store.ts'
 import {overWhole, targetNames, targetProblems, weightsTotal} from './indicator.ts'
@@ -51,14 +51,14 @@ async function fieldsOf(tx: Tx, draft: Draft, id: string | null, input: Indicato
     weight,
     measure,
     direction,
-    targets: JSON.stringify(targetsGiven(input, agreement.scale)),
+    targets: JSON.stringify(targetsOfInput(input, agreement.scale)),
     dataSource,
     evidence,
     ownerOfficialId: (await ownerOf(tx.db, agreement.unitId, input.owner)).id,
   }
 }
 
-const targetsGiven = (input: IndicatorInput, scale: Scale): number[] =>
+const targetsOfInput = (input: IndicatorInput, scale: Scale): number[] =>
   targetNames.slice(0, levelPoints[scale].length).flatMap((name) => input[name] ?? [])
 
 /** @returns the id of the indicator @throws Refusal invalid, with every problem at its field */
@@ -72,7 +72,7 @@ export async function addIndicator(tx: Tx, agreementId: string, input: Indicator
     ...(await fieldsOf(tx, draft, null, input)),
     ...recordedBy(tx),
   }
-  await keepDraft(tx, draft, [...draft.indicators, row])
+  await saveDraft(tx, draft, [...draft.indicators, row])
   agreements.tell(tx, draft.agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
   return row.id
 }
@@ -89,7 +89,7 @@ export async function changeIndicator(tx: Tx, agreementId: string, id: string, i
   const row = drafted(draft, id, input.version)
   const fields = await fieldsOf(tx, draft, id, input)
   const changed = {...row, ...fields, version: row.version + 1}
-  await keepDraft(
+  await saveDraft(
     tx,
     draft,
     draft.indicators.map((each) => (each === row ? changed : each)),
@@ -100,7 +100,7 @@ export async function changeIndicator(tx: Tx, agreementId: string, id: string, i
 export async function removeIndicator(tx: Tx, agreementId: string, id: string, version: number): Promise<void> {
   const draft = await draftFor(tx, agreementId)
   const row = drafted(draft, id, version)
-  await keepDraft(
+  await saveDraft(
     tx,
     draft,
     draft.indicators.filter((each) => each !== row),
@@ -123,7 +123,7 @@ export async function weighIndicators(
   })
   const problem = notWholeAt(rows, weightsTotal(rows))
   if (problem) throw invalid([problem])
-  await keepDraft(tx, draft, rows)
+  await saveDraft(tx, draft, rows)
   const say = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')
   const before = {weight: say(draft.indicators)}
   const after = {weight: say(rows)}

@@ -7,7 +7,7 @@ import {targetsText} from '../agreement/change.ts'
 import {formatWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
 
-/** Events about indicators. Drafts of a signed agreement are kept elsewhere, so `keepDraft` writes the rows. */
+/** Events about indicators. Drafts of a signed agreement are kept elsewhere, so `saveDraft` writes the rows. */
 export const indicators = withEvents('indicator', {
   subject: agreementSubject,
   of: 'agreementId',

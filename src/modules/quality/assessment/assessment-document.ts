@@ -93,8 +93,8 @@ function gapsOf(by: Edition, scores: readonly PracticeScoreTable[]): DocumentBlo
   const rows = practicesOf(by).flatMap(({practice}) => {
     const row = found.get(practice.code)
     if (!row) return []
-    const told = [cell(practice.code), cell(row.gap ?? ''), cell(row.remedy ?? '')]
-    return [answered ? [...told, cell(row.answer ?? '-')] : told]
+    const cells = [cell(practice.code), cell(row.gap ?? ''), cell(row.remedy ?? '')]
+    return [answered ? [...cells, cell(row.answer ?? '-')] : cells]
   })
   const head = [cell('รหัส'), cell('สิ่งที่ยังขาด'), cell('ข้อเสนอแนะ')]
   return [

@@ -26,11 +26,11 @@ export const compared = (rows: readonly QualityAssessmentTable[], which: Compari
  */
 function standingIn(standings: Map<string, Standing>, code: string, by: Edition, theirs: Edition): number | null {
   if (theirs.edition === by.edition) return standings.get(code)?.average ?? null
-  const asked =
+  const gapCodes =
     by.comparedWith === theirs.edition ? (by.standards.find((each) => each.code === code)?.crosswalk ?? []) : []
   const same =
     theirs.comparedWith === by.edition ? theirs.standards.filter((each) => each.crosswalk.includes(code)) : []
-  const codes = [...asked, ...same.map((each) => each.code)]
+  const codes = [...gapCodes, ...same.map((each) => each.code)]
   const found = (codes.length > 0 ? codes : [code]).map((each) => standings.get(each)?.average ?? null)
   const some = found.filter((each) => each !== null)
   return some.length === 0 ? null : some.reduce((sum, each) => sum + each, 0) / some.length

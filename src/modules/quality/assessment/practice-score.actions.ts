@@ -4,7 +4,7 @@ import {edition} from '../standard/standard.ts'
 import type {PracticeText} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {isOpen} from './assessment.ts'
-import {keepDraftScores, scores, scoresOfAssessments} from './practice-score.store.ts'
+import {saveDraftScores, scores, scoresOfAssessments} from './practice-score.store.ts'
 import {lackForDraft, practicesOf, seenOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -80,7 +80,7 @@ export async function sendDraft(tx: Tx, id: string, version: number): Promise<vo
   const codes = rows.filter((each) => lackForDraft(each, scale)).map(({practice}) => practice)
   if (codes.length > 0)
     throw new Refusal('conflict', {key: 'assessment.problem.lowWithoutGap', values: {codes: codes.sort().join(', ')}})
-  await keepDraftScores(tx.db, id)
+  await saveDraftScores(tx.db, id)
   await assessments.change(tx, row, {state: 'answering'}, 'draft-sent')
 }
 

@@ -20,7 +20,7 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
         .execute()
 
 /** Keeps the scores that the unit is asked to answer. */
-export const keepDraftScores = (db: Writer, assessmentId: string) =>
+export const saveDraftScores = (db: Writer, assessmentId: string) =>
   db
     .updateTable('practiceScore')
     .set(({ref}) => ({draftScore: ref('score')}))

@@ -36,10 +36,10 @@ export const assessorsSeen: Passes = (deps) =>
 
 /** The assessment through which an account sees the page; null for everybody but external assessors. */
 function assessmentOf({grants}: Actor, path: string): string | null {
-  const asked = grants.flatMap(({role, scopeKind, scopeId}) =>
+  const assessmentIds = grants.flatMap(({role, scopeKind, scopeId}) =>
     role === 'external-assessor' && scopeKind === 'quality-assessment' ? (scopeId ?? []) : [],
   )
-  return asked.find((id) => path.includes(id)) ?? asked[0] ?? null
+  return assessmentIds.find((id) => path.includes(id)) ?? assessmentIds[0] ?? null
 }
 
 /** Pages that are in the trail already, by account, page and day. */

@@ -80,8 +80,8 @@ function work(assessor: Of, records: TieRecords, day: Day): Tie[] {
 }
 
 /** Says only that there are relatives, not who they are. */
-const kin = ({name, kin: told}: Of, {auditKin}: TieRecords): Tie[] =>
-  linesOf(told).length > 0 || auditKin.some((each) => isCalled(each, name)) ? [tie('kin')] : []
+const kin = ({name, kin: declared}: Of, {auditKin}: TieRecords): Tie[] =>
+  linesOf(declared).length > 0 || auditKin.some((each) => isCalled(each, name)) ? [tie('kin')] : []
 
 /** Two units that assess each other are not independent. */
 function eachOther({office, assessedByUsOn}: Of, records: TieRecords, day: Day): Tie[] {

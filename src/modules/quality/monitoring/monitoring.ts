@@ -30,10 +30,10 @@ export const trainingIn = (
   {conduct: {auditors, auditorRecords}}: Grounds,
   {from, to}: Pick<Quarter, 'from' | 'to'>,
 ): {id: string; name: string; minutes: number}[] => {
-  const held = auditorRecords.trainings.filter(({heldOn}) => from <= heldOn && heldOn <= to)
+  const trainings = auditorRecords.trainings.filter(({heldOn}) => from <= heldOn && heldOn <= to)
   return auditors.map(({id, name}) => ({
     id,
     name,
-    minutes: held.filter(({officialId}) => officialId === id).reduce((sum, {minutes}) => sum + minutes, 0),
+    minutes: trainings.filter(({officialId}) => officialId === id).reduce((sum, {minutes}) => sum + minutes, 0),
   }))
 }

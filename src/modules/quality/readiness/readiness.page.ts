@@ -39,7 +39,7 @@ export function readinessPage(
       typed: params.typed,
       problem: params.problem && t(params.problem.key, params.problem.values),
       action: qualityPath,
-      keep: keptFields(params),
+      keep: hiddenFields(params),
       past: day === today ? null : {on: day, back: readinessPath(qualityPath, {...params, day: today}, today)},
     },
     periods: yearChoices.map((choice) => ({
@@ -85,7 +85,7 @@ export function readinessPage(
   }
 }
 
-const keptFields = ({years, edition}: ReadinessParams) => [
+const hiddenFields = ({years, edition}: ReadinessParams) => [
   {name: 'years', value: String(years)},
   {name: 'edition', value: edition.edition},
 ]
@@ -93,12 +93,16 @@ const keptFields = ({years, edition}: ReadinessParams) => [
 /** A percentage with its bar, and the change since `earlier`. */
 function measured(percent: number | null, earlier: number | null, t: Translate) {
   const points = Math.floor(percent ?? 0) - Math.floor(earlier ?? 0)
-  const way = percent === null || earlier === null || points === 0 ? 'same' : points > 0 ? 'up' : 'down'
+  const direction = percent === null || earlier === null || points === 0 ? 'same' : points > 0 ? 'up' : 'down'
   return {
     percent,
     text: percentText(percent, t),
     width: widthOf(percent),
-    change: {label: t(`readiness.${way}`, {points: Math.abs(points)}), way, changed: way !== 'same'},
+    change: {
+      label: t(`readiness.${direction}`, {points: Math.abs(points)}),
+      way: direction,
+      changed: direction !== 'same',
+    },
   }
 }
 
@@ -128,8 +132,8 @@ export const standardsBehind = (readiness: Readiness, standard: Standard): Stand
 function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
   const collected = behind.flatMap(({seen}) => seen.filter(({percent}) => percent !== null && percent < 100))
   const names = new Set(collected.map(({collector}) => t(`readiness.collector.${collector}`)))
-  const asked = behind.filter(({asks}) => asks).map(({code}) => asksOf(code, t))
-  return [...names, ...asked]
+  const questions = behind.filter(({asks}) => asks).map(({code}) => asksOf(code, t))
+  return [...names, ...questions]
 }
 
 export const asksOf = (code: string, t: Translate): string => t(`readiness.asks.${code.replace('.', '-')}`)

@@ -29,8 +29,8 @@ const shareOf = ({shows, against, missing}: Sight): number | null => {
 
 /** The mean of the known percentages; null when none is known. */
 function meanOf(percents: readonly (number | null)[]): number | null {
-  const said = percents.filter((percent) => percent !== null)
-  return said.length === 0 ? null : said.reduce((sum, percent) => sum + percent, 0) / said.length
+  const known = percents.filter((percent) => percent !== null)
+  return known.length === 0 ? null : known.reduce((sum, percent) => sum + percent, 0) / known.length
 }
 
 /**

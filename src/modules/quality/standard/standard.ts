@@ -47,10 +47,10 @@ export function standardsOn(day: Day): Edition {
  * applicable and left out; the result is null when all are.
  */
 export function conclusionOf({levels, conclusion}: Scale, scores: readonly (number | null)[]) {
-  const given = scores.filter((score) => score !== null)
-  if (given.length === 0) return null
+  const scored = scores.filter((score) => score !== null)
+  if (scored.length === 0) return null
   const highest = Math.max(...levels.map(({score}) => score))
-  const percent = (given.reduce((sum, score) => sum + score, 0) * 100) / (given.length * highest)
+  const percent = (scored.reduce((sum, score) => sum + score, 0) * 100) / (scored.length * highest)
   const band = conclusion.bands
     .filter(({from}) => from <= percent)
     .reduce((best, each) => (each.from > best.from ? each : best))

@@ -31,10 +31,10 @@ export async function owedFor(db: Reader, ability: Ability, rows: readonly Board
 export function moneyLine({damage, toReturn, returned}: BoardRow, tort: Tort | undefined, t: Translate): string | null {
   const recovered = tort?.recovered ?? 0
   const sums = {damage, toReturn, [recovered > 0 ? 'recovered' : 'returned']: (returned ?? 0) + recovered}
-  const said = Object.entries(sums).flatMap(([part, amount]) =>
+  const labels = Object.entries(sums).flatMap(([part, amount]) =>
     amount ? [t(`others.board.${part}`, {amount, recovered})] : [],
   )
-  return said.join(' · ') || null
+  return labels.join(' · ') || null
 }
 
 /** Until somebody has judged a case, its amount is only the damage, which may have been made good in another way. */

@@ -6,13 +6,13 @@ import {addDays, type Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {engagementFor, engagementOfTeam} from '../../engagement/engagement.actions.ts'
 import {engagements} from '../../engagement/engagement.store.ts'
-import {wayOf} from '../../programme/review-way.ts'
+import {reviewMethodOf} from '../../programme/review-method.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {requireTeam} from '../../team/team.ts'
 import {requireUnimpaired} from '../../team/unimpaired.ts'
 import {editionOf, isConfirmed} from '../answer/answer.ts'
 import {findingById, findings, findingsOf} from '../finding.store.ts'
-import {keepFollowUp} from '../follow-up/follow-up.actions.ts'
+import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
 import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
@@ -110,8 +110,8 @@ async function proposedEdition(
   return locked
 }
 
-const wayFor = async (tx: Tx, {engagement, edition}: LockedEdition) =>
-  wayOf(await requestedEditionReview(tx.db, engagement, edition, tx.today), tx.actor.accountId)
+const reviewMethodFor = async (tx: Tx, {engagement, edition}: LockedEdition) =>
+  reviewMethodOf(await requestedEditionReview(tx.db, engagement, edition, tx.today), tx.actor.accountId)
 
 /** The second person issues the edition to the agency. @throws Refusal forbidden: it is not for the actor to do so */
 export async function issueEdition(
@@ -122,9 +122,9 @@ export async function issueEdition(
 ): Promise<void> {
   const locked = await proposedEdition(tx, id, 'work', version)
   if (needsGovernor(locked.engagement)) throw conflict('edition.problem.governor')
-  const way = await wayFor(tx, locked)
-  if (way === null || way === 'peer') throw forbidden('edition.problem.secondPerson')
-  await putInForce(tx, locked, {way, letter, endedByName: tx.actor.name})
+  const method = await reviewMethodFor(tx, locked)
+  if (method === null || method === 'peer') throw forbidden('edition.problem.secondPerson')
+  await putInForce(tx, locked, {way: method, letter, endedByName: tx.actor.name})
   await archiveIssued(tx, deps, editionLetter, id, {on: tx.today})
 }
 
@@ -139,7 +139,7 @@ export async function numberLetter(tx: Tx, deps: Deps, id: string, {letter}: {le
 /** Gives the edition up. The agency never learns of it. */
 export async function dropEdition(tx: Tx, id: string, {words: text, version}: {words: string; version: number}) {
   const locked = await proposedEdition(tx, id, 'work', version)
-  if ((await wayFor(tx, locked)) === null) await requireTeam(tx, locked.engagement)
+  if ((await reviewMethodFor(tx, locked)) === null) await requireTeam(tx, locked.engagement)
   await drop(tx, locked, text, tx.actor.name)
   await withdrawReturned(tx, editionSubject, id)
 }
@@ -206,10 +206,10 @@ async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEdi
   // what was reported or verified as put right was so for the earlier words
   const anew = {edition: edition.edition, doneAwaitsHeadOn: null, doneReportedOn: null, verifiedOn: null}
   if (edition.kind === 'withdrawal') {
-    await keepFollowUp(tx, finding, 'withdrawn', step, {...anew, state: 'withdrawn', extensionAskedOn: null})
+    await saveFollowUp(tx, finding, 'withdrawn', step, {...anew, state: 'withdrawn', extensionAskedOn: null})
     return
   }
-  await keepFollowUp(tx, finding, 'amended', step, {
+  await saveFollowUp(tx, finding, 'amended', step, {
     ...anew,
     ...changes,
     state: 'issued',

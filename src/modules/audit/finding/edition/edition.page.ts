@@ -4,7 +4,7 @@ import {addDays} from '#thai'
 import type {Crumb, PageReader, ShownForm} from '#web'
 import {isOver} from '../../engagement/engagement.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
-import {type ReviewParams, reviewWays, wayOf} from '../../programme/review-way.ts'
+import {type ReviewParams, reviewMethodOf, reviewMethods} from '../../programme/review-method.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
@@ -83,7 +83,7 @@ export function editionPage(read: EditionRead, {form, state}: ShownForm, reader:
   const drafts = can(ability, 'draft', 'Finding', finding) && !isOver(engagement)
   const acts = drafts && edition.state === 'proposed'
   const governor = needsGovernor(engagement)
-  const issues = acts && !governor && wayOf(params, read.accountId) !== null
+  const issues = acts && !governor && reviewMethodOf(params, read.accountId) !== null
   const title = editionName(edition, t)
   const again = drafts && edition.state === 'dropped' && edition.kind === 'amendment'
   return {
@@ -118,7 +118,7 @@ export function editionPage(read: EditionRead, {form, state}: ShownForm, reader:
 function waitsFor({engagement, edition, review: params}: EditionRead, t: Translate): string {
   if (needsGovernor(engagement)) return t('edition.waits.governor')
   if (params.byHead) return t('edition.waits.head')
-  if (reviewWays(params).some(({way, open}) => way === 'colleague' && open)) return t('edition.waits.colleague')
+  if (reviewMethods(params).some(({way, open}) => way === 'colleague' && open)) return t('edition.waits.colleague')
   return t('edition.waits.secondLook', {day: addDays(edition.proposedOn, params.secondLookDays)})
 }
 

@@ -69,8 +69,8 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const [unitId] = await unitsInspected(deps.db, ability)
   if (unitId === undefined) throw forbidden()
   const input = queryOf(ctx)
-  const asked = input.from !== undefined || input.to !== undefined
-  const {period, problems} = asked ? readPeriod(input) : {period: undefined, problems: []}
+  const isSubmitted = input.from !== undefined || input.to !== undefined
+  const {period, problems} = isSubmitted ? readPeriod(input) : {period: undefined, problems: []}
   if (period) {
     const found = await findingsReported(deps.db, {unitId, ...period})
     const gap = await hasGap(deps.db, {unitId, from: period.from})
@@ -85,7 +85,7 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
     {name: 'to', kind: 'date', label: 'followUp.report.to'},
   ] as const
   const numeric = (day: string) => formatDay(day, lang, 'numeric')
-  const values = asked ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
+  const values = isSubmitted ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
   const title = t('followUp.report.title')
   const model = {
     title,

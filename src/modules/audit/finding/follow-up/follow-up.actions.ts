@@ -47,7 +47,7 @@ function assertHeard(finding: Followed, today: Day): void {
 type Step = Pick<FollowUpTable, 'onDay' | 'words'> & Partial<Pick<FollowUpTable, 'percent' | 'newDueOn' | 'returned'>>
 
 /** Adds a step to the history of a finding and updates the finding. @returns the id of the step */
-export async function keepFollowUp(
+export async function saveFollowUp(
   tx: Tx,
   finding: FindingTable,
   kind: FollowUpKind,
@@ -88,7 +88,7 @@ export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...
   const finding = await findingToFollow(tx, id, 'follow-up', version)
   assertFollowedUp(finding)
   assertDay(finding, step.onDay, tx.today)
-  await keepFollowUp(
+  await saveFollowUp(
     tx,
     finding,
     'followed-up',
@@ -108,12 +108,12 @@ export async function decideExtension(tx: Tx, id: string, input: ExtensionDecisi
   if (finding.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
   const step = {onDay: tx.today, words: text}
   if (outcome === 'refuse' || newDueOn === null) {
-    await keepFollowUp(tx, finding, 'extension-refused', step, {extensionAskedOn: null})
+    await saveFollowUp(tx, finding, 'extension-refused', step, {extensionAskedOn: null})
     return
   }
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
-  await keepFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, {dueOn: newDueOn, extensionAskedOn: null})
+  await saveFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, {dueOn: newDueOn, extensionAskedOn: null})
 }
 
 /**
@@ -146,7 +146,7 @@ export async function verifyFinding(
   const verified = outcome === 'verified'
   if (verified && uploads.length === 0 && !(await hasEvidence(tx.db, id)))
     throw invalidField('files', 'followUp.problem.noEvidence')
-  const row = await keepFollowUp(
+  const row = await saveFollowUp(
     tx,
     finding,
     outcome,
@@ -179,7 +179,7 @@ export async function closeFinding(tx: Tx, id: string, {words: text, version}: F
     closureVerified: 1,
     extensionAskedOn: null,
   }
-  await keepFollowUp(tx, finding, 'closed', {onDay: tx.today, words: text}, closed)
+  await saveFollowUp(tx, finding, 'closed', {onDay: tx.today, words: text}, closed)
   await keepInSight(tx, finding)
 }
 
@@ -202,5 +202,5 @@ export async function reopenFinding(tx: Tx, id: string, {words: text, version}: 
     doneReportedOn: null,
     percent: null,
   }
-  await keepFollowUp(tx, finding, 'reopened', {onDay: tx.today, words: text}, reopened)
+  await saveFollowUp(tx, finding, 'reopened', {onDay: tx.today, words: text}, reopened)
 }

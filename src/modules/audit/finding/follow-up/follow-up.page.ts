@@ -22,7 +22,7 @@ type FollowUpPageData = {
 function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ability, lang, today, t}: PageReader) {
   const path = findingPath(finding.id)
   const open = isFollowedUp(finding)
-  const way = (action: Action<'Finding'>, end: string, holds: boolean) =>
+  const linkTo = (action: Action<'Finding'>, end: string, holds: boolean) =>
     holds && can(ability, action, 'Finding', finding) ? `${path}/${end}` : null
   const waiting = notHeard(finding, today)
   const due = dueWords(finding, today, t)
@@ -36,8 +36,9 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   const confirmed = responses.filter(isConfirmed)
   const response = confirmed.at(-1)
   const goesOn = open && finding.engagementState !== 'cancelled'
-  const replies = response && way('follow-up', 'reply', goesOn && mayReply(response, finding.reportSubmittedOn))
-  const asked = finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
+  const replies = response && linkTo('follow-up', 'reply', goesOn && mayReply(response, finding.reportSubmittedOn))
+  const extensionRequest =
+    finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
   return {
     badge: standingBadge(finding, t),
     facts: [
@@ -58,8 +59,11 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
     reply: replies
       ? {href: `${path}/reply`, label: t(response.reply === null ? 'finding.reply.title' : 'answer.changeReply')}
       : null,
-    extensionAsked: asked?.newDueOn
-      ? {text: t('followUp.extensionAsked', {day: formatDay(asked.newDueOn, lang, 'long')}), words: asked.words}
+    extensionAsked: extensionRequest?.newDueOn
+      ? {
+          text: t('followUp.extensionAsked', {day: formatDay(extensionRequest.newDueOn, lang, 'long')}),
+          words: extensionRequest.words,
+        }
       : null,
     steps: steps
       .filter(({kind}) => kind !== 'done-returned')
@@ -74,11 +78,11 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
         files: files.get(row.id) ?? [],
       })),
     ways: {
-      followUp: way('follow-up', 'follow-ups', open),
-      extension: way('extend', 'extension', open && finding.extensionAskedOn !== null),
-      verification: way('verify', 'verification', open && waiting === null),
-      closure: way('close', 'closure', open && finding.verifiedOn !== null),
-      reopening: way('close', 'reopening', finding.state === 'closed' && finding.engagementState !== 'closed'),
+      followUp: linkTo('follow-up', 'follow-ups', open),
+      extension: linkTo('extend', 'extension', open && finding.extensionAskedOn !== null),
+      verification: linkTo('verify', 'verification', open && waiting === null),
+      closure: linkTo('close', 'closure', open && finding.verifiedOn !== null),
+      reopening: linkTo('close', 'reopening', finding.state === 'closed' && finding.engagementState !== 'closed'),
     },
     notYet: notYetOf(open && finding.verifiedOn === null, waiting, t),
   }

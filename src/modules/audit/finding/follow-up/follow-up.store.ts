@@ -71,15 +71,15 @@ export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTabl
 export async function hasEvidence(db: Reader, findingId: string): Promise<boolean> {
   const rows = await followUpsOf(db, findingId)
   const since = rows.findLastIndex(({kind}) => kind === 'reopened')
-  const told = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
+  const progressReports = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
   const files = await filesOfRecords(
     db,
     agencyFiles,
-    told.map(({id}) => id),
+    progressReports.map(({id}) => id),
   )
   if (files.length > 0 || since >= 0) return files.length > 0
-  const given = (await responsesOf(db, findingId)).filter(isConfirmed).map(({id}) => id)
-  return (await filesOfRecords(db, answerFiles, given)).length > 0
+  const responseIds = (await responsesOf(db, findingId)).filter(isConfirmed).map(({id}) => id)
+  return (await filesOfRecords(db, answerFiles, responseIds)).length > 0
 }
 
 /** The agency's responses, the oldest first. */

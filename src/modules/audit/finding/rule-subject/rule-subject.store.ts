@@ -69,14 +69,14 @@ export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}:
 /**
  * The state of a finding on a past day, from its history. `dueOn` is undefined if a later extension or amendment has overwritten it.
  */
-export function standingThen(now: Followed, told: readonly FollowUpFacts[], day: Day): Standing {
-  const then = told.filter(({onDay}) => onDay <= day)
+export function standingThen(now: Followed, followUps: readonly FollowUpFacts[], day: Day): Standing {
+  const then = followUps.filter(({onDay}) => onDay <= day)
   const looked = then.findLast(({kind}) => kind === 'followed-up' || kind === 'verified' || kind === 'not-verified')
-  const turns = told.filter(({kind}) => kind === 'closed' || kind === 'reopened')
+  const turns = followUps.filter(({kind}) => kind === 'closed' || kind === 'reopened')
   const turn = turns.findLast(({onDay}) => onDay <= day)
   const closed = turns.length === 0 ? now.closedOn : turn?.kind === 'closed' ? turn.onDay : null
   return {
-    dueOn: dueThen(now, told, day),
+    dueOn: dueThen(now, followUps, day),
     lastFollowedUpOn:
       looked?.onDay ?? (now.lastFollowedUpOn !== null && now.lastFollowedUpOn <= day ? now.lastFollowedUpOn : null),
     closedOn: closed,
@@ -87,8 +87,8 @@ export function standingThen(now: Followed, told: readonly FollowUpFacts[], day:
 const isVerified = (then: readonly FollowUpFacts[]): boolean =>
   then.findLast(({kind}) => kind === 'verified' || kind === 'not-verified')?.kind === 'verified'
 
-function dueThen({dueOn}: Followed, told: readonly FollowUpFacts[], day: Day): Day | null | undefined {
-  const granted = told.filter(
+function dueThen({dueOn}: Followed, followUps: readonly FollowUpFacts[], day: Day): Day | null | undefined {
+  const granted = followUps.filter(
     ({kind, newDueOn}) => kind === 'extension-granted' || (kind === 'amended' && newDueOn !== null),
   )
   const last = granted.findLast(({onDay}) => onDay <= day)

@@ -38,7 +38,7 @@ export const findingRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts({db}, which, on = null) {
     const rows = await findingFacts(db, which)
-    const told =
+    const followUps =
       on === null
         ? null
         : await followUpsOf(
@@ -54,7 +54,7 @@ export const findingRuleSubject: RuleSubject = {
         ...partsOf(row),
         issuedOn: issuedOn(row, on),
         respondedOn: row.respondedOn,
-        ...(on === null ? standingOf(row) : standingThen(row, told?.get(row.id) ?? [], on)),
+        ...(on === null ? standingOf(row) : standingThen(row, followUps?.get(row.id) ?? [], on)),
       },
     }))
   },

@@ -37,7 +37,7 @@ export async function withdrawTemplate(tx: Tx, id: string, withdrawn: boolean): 
 }
 
 /** Adds a row of a matrix to the library, without its result. */
-export async function keepInLibrary(tx: Tx, engagementId: string, rowId: string): Promise<string> {
+export async function saveToLibrary(tx: Tx, engagementId: string, rowId: string): Promise<string> {
   const {unitId} = await matrixFor(tx, engagementId)
   return addTemplate(tx, unitId, await rows.locked(tx, rowId, null, {engagementId}))
 }

@@ -9,15 +9,15 @@ const ofRound = {subject: roundSubject, of: 'roundId', event: 'performance.appra
 export const screenings = withEvents('appraisalScreening', {...ofRound, unlogged: ['committeeUnitId']})
 
 /** What the committee thinks has no words in these histories: fewer people may read it. */
-const told = {
+const eventOptions = {
   as: {meetingNumber: 'meeting', answerReason: 'reason', answeredOn: 'day'},
   say: {agrees: (agrees: number) => agrees === 1},
   unlogged: ['roundId', 'appraisalId', 'meetingId', 'heldOn'],
 } as const
 
-export const opinionsOnLists = withEvents('appraisalOpinion', {...told, ...ofRound})
+export const opinionsOnLists = withEvents('appraisalOpinion', {...eventOptions, ...ofRound})
 export const opinionsOnForms = withEvents('appraisalOpinion', {
-  ...told,
+  ...eventOptions,
   subject: resultSubject,
   of: 'appraisalId',
   event: 'performance.appraisal',

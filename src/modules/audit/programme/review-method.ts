@@ -1,9 +1,9 @@
 // Who may review work: another auditor of the unit, a peer from outside, or the preparer himself in a second look.
 import type {Message} from '#lib'
 import {addDays, type Day} from '#thai'
-import type {SignOffWay} from '../engagement/tables.ts'
+import type {SignOffMethod} from '../engagement/tables.ts'
 
-export type ReviewWay = Exclude<SignOffWay, 'own'>
+export type ReviewMethod = Exclude<SignOffMethod, 'own'>
 
 /** Somebody who can sign: his account, and the official it belongs to, if any. */
 export type Signer = {accountId: string; officialId: string | null}
@@ -25,44 +25,44 @@ export type ReviewParams = {
 }
 
 /** `reason`: who can review if the way is open, otherwise why it is not. */
-export type WayFound = {way: ReviewWay; open: boolean; reason: Message}
+export type MethodStatus = {way: ReviewMethod; open: boolean; reason: Message}
 
 /**
  * All ways, open or not, with the reason. A second look is open only if all auditors in service helped to prepare the
  * work (as with a single auditor) and there is no peer. So there is always a way forward, even if it is to wait or to
  * ask a peer.
  */
-export function reviewWays(params: ReviewParams): WayFound[] {
-  if (params.preparedOn === null) return ways.map((way) => closed(way, 'notPrepared'))
+export function reviewMethods(params: ReviewParams): MethodStatus[] {
+  if (params.preparedOn === null) return methods.map((method) => closed(method, 'notPrepared'))
   return [colleague(params), peer(params), secondLook(params, params.preparedOn)]
 }
 
-const ways: readonly ReviewWay[] = ['colleague', 'peer', 'second-look']
+const methods: readonly ReviewMethod[] = ['colleague', 'peer', 'second-look']
 
-function colleague(params: ReviewParams): WayFound {
+function colleague(params: ReviewParams): MethodStatus {
   const count = colleagues(params).length
   if (count > 0) return opened('colleague', 'colleague', {count})
   if (params.barred) return closed('colleague', 'barred', {count: params.barred})
   return closed('colleague', params.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
 }
 
-function peer(params: ReviewParams): WayFound {
+function peer(params: ReviewParams): MethodStatus {
   const count = outsiders(params).length
   return count > 0 ? opened('peer', 'peer', {count}) : closed('peer', 'noPeer')
 }
 
-function secondLook(params: ReviewParams, preparedOn: Day): WayFound {
-  const way = 'second-look'
-  if (colleagues(params).length > 0) return closed(way, 'colleagueThere')
-  if (outsiders(params).length > 0) return closed(way, 'peerThere')
+function secondLook(params: ReviewParams, preparedOn: Day): MethodStatus {
+  const method = 'second-look'
+  if (colleagues(params).length > 0) return closed(method, 'colleagueThere')
+  if (outsiders(params).length > 0) return closed(method, 'peerThere')
   const from = addDays(preparedOn, params.secondLookDays)
   const values = {day: from, days: params.secondLookDays}
-  return params.today < from ? closed(way, 'tooEarly', values) : opened(way, 'secondLook', values)
+  return params.today < from ? closed(method, 'tooEarly', values) : opened(method, 'secondLook', values)
 }
 
 /** The way that is open to this person, or null. */
-export function wayOf(params: ReviewParams, accountId: string | null): ReviewWay | null {
-  const open = (way: ReviewWay) => reviewWays(params).some((found) => found.way === way && found.open)
+export function reviewMethodOf(params: ReviewParams, accountId: string | null): ReviewMethod | null {
+  const open = (method: ReviewMethod) => reviewMethods(params).some((found) => found.way === method && found.open)
   const among = (some: readonly {accountId: string}[]) => some.some((each) => each.accountId === accountId)
   if (among(colleagues(params)) && open('colleague')) return 'colleague'
   if (among(outsiders(params)) && open('peer')) return 'peer'
@@ -87,14 +87,14 @@ const outsiders = ({peers, auditors, preparerIds}: ReviewParams) =>
     ({accountId}) => !preparerIds.includes(accountId) && !auditors.some((each) => each.accountId === accountId),
   )
 
-const opened = (way: ReviewWay, key: string, values: Message['values'] = {}): WayFound => ({
-  way,
+const opened = (method: ReviewMethod, key: string, values: Message['values'] = {}): MethodStatus => ({
+  way: method,
   open: true,
   reason: {key: `reviewWay.open.${key}`, values},
 })
 
-const closed = (way: ReviewWay, key: string, values: Message['values'] = {}): WayFound => ({
-  way,
+const closed = (method: ReviewMethod, key: string, values: Message['values'] = {}): MethodStatus => ({
+  way: method,
   open: false,
   reason: {key: `reviewWay.closed.${key}`, values},
 })

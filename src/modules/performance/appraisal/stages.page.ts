@@ -7,8 +7,8 @@ import type {AppraisalShareTable} from './tables.ts'
 
 const [first, ...others] = steps
 /** The official's own step comes after the first of the steps that `progress.ts` counts. */
-const way = [first, 'self', ...others] as const
-type Place = (typeof way)[number]
+const stages = [first, 'self', ...others] as const
+type Place = (typeof stages)[number]
 
 /** Null when no step is left. */
 function placeOf({state}: AppraisalRow, shares: readonly AppraisalShareTable[]): Place | null {
@@ -20,11 +20,11 @@ function placeOf({state}: AppraisalRow, shares: readonly AppraisalShareTable[]):
   return step === 'score' && waits ? 'self' : step
 }
 
-export function wayOf(form: AppraisalRow, shares: readonly AppraisalShareTable[], {t}: PageReader) {
+export function stagesOf(form: AppraisalRow, shares: readonly AppraisalShareTable[], {t}: PageReader) {
   const place = placeOf(form, shares)
-  const at = place === null ? way.length : way.indexOf(place)
+  const at = place === null ? stages.length : stages.indexOf(place)
   const assessedHimself = shares.every(({selfAssessedAt}) => selfAssessedAt !== null)
-  return way.map((step, index) => ({
+  return stages.map((step, index) => ({
     place: String(index + 1),
     label: t(`appraisal.way.${step}`),
     done: index < at && (step !== 'self' || assessedHimself),
