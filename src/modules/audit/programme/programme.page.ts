@@ -2,7 +2,7 @@
 
 import {can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {confirmButton, formModel} from '#web'
+import {confirmButton, formModel, type PersonalReader} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import {engagementPath, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
@@ -15,10 +15,10 @@ import type {Period} from './due-days.ts'
 import {periodText} from './library.page.ts'
 import {type Progress, procedurePath, programmePath, progressOf, sameProcedure} from './procedure.ts'
 import {libraryPath} from './procedure-template.ts'
-import {above, type EngagementReader, type FileRead, mayWork} from './programme-reading.ts'
+import {above, type FileRead, mayWork} from './programme-reading.ts'
 import {signaturesOf} from './programme-review.page.ts'
 import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
-import {type ReviewParams, reviewWays, wayOf} from './review-way.ts'
+import {type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
 
 const stateTones: Record<ProgrammeState, string> = {
   empty: 'neutral',
@@ -47,7 +47,7 @@ type ProgrammePageData = FileRead & {
   earlier: (Earlier & {procedures: AuditProcedureTable[]; period: Period | null}) | null
 }
 
-export function programmePage({engagement, file, asked: params, earlier}: ProgrammePageData, reader: EngagementReader) {
+export function programmePage({engagement, file, asked: params, earlier}: ProgrammePageData, reader: PersonalReader) {
   const {ability, actor, t} = reader
   const {id} = engagement
   const base = programmePath(id)
@@ -62,7 +62,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     state === 'submitted' &&
     !isOver(engagement) &&
     can(ability, 'review', 'Engagement', engagement) &&
-    wayOf(params, actor.accountId) !== null
+    reviewMethodOf(params, actor.accountId) !== null
   const writes = works && whyNotWritten(engagement) === null
   const keeps = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
@@ -88,7 +88,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     planPrint: `${engagementPath(id)}/plan/print`,
     matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
     notice: noticeOf(file, state, reader),
-    ways: state === 'submitted' ? reviewWays(params).map((found) => wayRow(found, t)) : [],
+    ways: state === 'submitted' ? reviewMethods(params).map((found) => methodRow(found, t)) : [],
     own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
     signatures: signaturesOf(file, t),
     items: file.procedures.map((row, at) => procedureOf(row, at, {file, edits, keeps, writes}, reader)),
@@ -102,7 +102,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
   }
 }
 
-const wayRow = ({way, open, reason}: ReturnType<typeof reviewWays>[number], t: Translate) => ({
+const methodRow = ({way, open, reason}: ReturnType<typeof reviewMethods>[number], t: Translate) => ({
   label: t(`reviewWay.way.${way}`),
   badge: {label: t(`reviewWay.state.${open ? 'open' : 'closed'}`), tone: open ? 'good' : 'neutral'},
   reason: t(reason.key, reason.values),
@@ -111,13 +111,13 @@ const wayRow = ({way, open, reason}: ReturnType<typeof reviewWays>[number], t: T
 /**
  * Signed, and nothing prevents it from taking effect any more: the last obstacle may have been removed on another page.
  */
-const takesEffect = (file: EngagementFile, {today}: EngagementReader): boolean =>
+const takesEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
   nextState(file.engagement) === 'programme-approved' && blocksBefore('programme-approved', file, today).length === 0
 
 /**
  * A notice about the approval: returned with a reason, changed since it was signed, or signed but not yet in effect.
  */
-function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: EngagementReader) {
+function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: PersonalReader) {
   const sentBack = state === 'approved' ? undefined : returnOf(file)
   if (sentBack) {
     const title = t('programme.sentBack', {name: sentBack.name, day: sentBack.signedOn})
@@ -139,7 +139,7 @@ function procedureOf(
   row: AuditProcedureTable,
   at: number,
   {file, edits, keeps, writes}: Around,
-  {today, t}: EngagementReader,
+  {today, t}: PersonalReader,
 ) {
   const {engagement, small, papers, procedures} = file
   const path = procedurePath(engagement.id, row.id)

@@ -1,17 +1,17 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, pagerOf, withQuery} from '#web'
 import type {Agency} from '../agencies.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {RiskAssessmentTable} from '../tables.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
-import {auditableKinds, auditablePath, pathWith, universePath} from '../universe/auditable.ts'
+import {auditableKinds, auditablePath, universePath} from '../universe/auditable.ts'
 import {pageSize, type RankedAuditable} from '../universe/auditable-list.store.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import type {Heat} from './risk-assessment.store.ts'
-import {carryPath, notWhole, riskPath, sayRisk} from './risk-assessment.ts'
+import {carryPath, formatRisk, notWhole, riskPath} from './risk-assessment.ts'
 import {gridPathOf} from './risk-grid.ts'
 
 export type RiskRead = {
@@ -37,12 +37,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const more = rows.length > pageSize && last
-  const next = more
-    ? pathWith(riskPath, [
-        ['year', String(year)],
-        ['after', `${last.risk}.${last.id}.${before + shown.length}`],
-      ])
-    : null
+  const next = more ? withQuery(riskPath, {year, after: `${last.risk}.${last.id}.${before + shown.length}`}) : null
   const frozen = Boolean(assessment?.frozenAt)
   const concluded = assessment?.completedOn ?? null
   const may = !frozen && can(ability, 'conclude', 'RiskAssessment', {unitId})
@@ -66,7 +61,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     items: shown.map((row, at) => ranked(row, before + at + 1, read, t)),
     next,
     total: assessed,
-    pager: {more: next !== null || before > 0, first: before > 0 ? `${riskPath}?year=${year}` : null, next},
+    pager: pagerOf(before > 0 ? `${riskPath}?year=${year}` : null, next),
     toScore: gridPathOf(year, {show: 'none'}),
     grid: things > 0 ? gridPathOf(year) : null,
     scores: !frozen && !concluded && can(ability, 'draft', 'Auditable', {unitId}),
@@ -93,7 +88,7 @@ function basisFacts({scale, highFrom, factors, sources}: PlanningBasis, t: Trans
   const fact = (label: string, value: string) => ({label: t(label), value, href: null, note: null})
   return [
     fact('audit.basis.scale', `1–${scale}`),
-    fact('audit.basis.highFrom', sayRisk(highFrom)),
+    fact('audit.basis.highFrom', formatRisk(highFrom)),
     ...factors.map(({key, weight}) => fact(`audit.factor.${key}`, `${weight} %`)),
     fact('audit.basis.sources', sources.map((each) => t(`audit.source.${each}`)).join(', ')),
   ]
@@ -107,7 +102,7 @@ const ranked = (row: RankedAuditable, rank: number, {basis, agencies}: RiskRead,
   agency: agencies.get(row.agencyId)?.name ?? '',
   kind: t(`audit.auditable.kind.${row.kind}`),
   risk: riskBadge(row.risk, basis, t),
-  lastRisk: row.lastRisk === null ? null : sayRisk(row.lastRisk),
+  lastRisk: row.lastRisk === null ? null : formatRisk(row.lastRisk),
   change: changeOf(row, t),
   assessors: row.assessors,
   carried: row.assessors === 0,
@@ -129,7 +124,7 @@ export function changeOf({risk, lastRisk}: Pick<RankedAuditable, 'risk' | 'lastR
   const up = risk > lastRisk
   return {
     tone: up ? 'danger' : 'good',
-    label: t(up ? 'audit.risk.up' : 'audit.risk.down', {by: sayRisk(Math.abs(risk - lastRisk))}),
+    label: t(up ? 'audit.risk.up' : 'audit.risk.down', {by: formatRisk(Math.abs(risk - lastRisk))}),
   }
 }
 
@@ -147,7 +142,7 @@ function heatMap({heat, agencies, basis, year}: RiskRead, t: Translate) {
       .sort((a, b) => worst(b) - worst(a))
       .map((cells) => ({
         agency: agencies.get(cells[0]?.agencyId ?? '')?.name ?? '',
-        href: pathWith(universePath, [
+        href: withQuery(universePath, [
           ['year', String(year)],
           ['agency', cells[0]?.agencyId ?? ''],
         ]),
@@ -157,7 +152,7 @@ function heatMap({heat, agencies, basis, year}: RiskRead, t: Translate) {
           const level = cell.highest === null ? 'none' : levelOf(cell.highest, basis)
           return {
             level,
-            text: cell.highest === null ? '–' : sayRisk(cell.highest),
+            text: cell.highest === null ? '–' : formatRisk(cell.highest),
             label: t(`audit.auditable.kind.${kind}`),
           }
         }),

@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
 import type {PageReader} from '#web'
-import {type FormState, formModel} from '#web'
+import {type FormState, formModel, pagerOf} from '#web'
 import type {Agency} from '../agencies.ts'
 import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
@@ -10,7 +10,7 @@ import {auditablePath, universePath} from '../universe/auditable.ts'
 import {trackText} from '../universe/track-record.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {changeOf} from './risk-assessment.page.ts'
-import {gridPath, riskPath, sayRisk, scoresOf} from './risk-assessment.ts'
+import {formatRisk, gridPath, riskPath, scoresOf} from './risk-assessment.ts'
 import {differing, type GridFilter, gridPathOf, gridViews, markOfOpinion} from './risk-grid.ts'
 import type {Grounded} from './risk-grounds.store.ts'
 
@@ -70,11 +70,10 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
     items: rows.map((row) => itemOf(row, read, edits ? formState : null, t)),
     errors: errorsOf(rows, formState, t),
     last,
-    pager: {
-      more: last !== null || filter.after !== '',
-      first: filter.after === '' ? null : gridPathOf(year, {...filter, after: ''}),
-      next: last && gridPathOf(year, {...filter, after: last}),
-    },
+    pager: pagerOf(
+      filter.after === '' ? null : gridPathOf(year, {...filter, after: ''}),
+      last && gridPathOf(year, {...filter, after: last}),
+    ),
     empty: {
       why: things === 0 ? t('audit.universe.none', {year}) : t('risk.grid.noneFound'),
       todo: null,
@@ -103,12 +102,12 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
   const own = formState ? opinions.find(({accountId}) => accountId === read.scorer) : undefined
   const differs = differing(opinions)
   const cells = (scores: Record<FactorKey, number | null> | null, marked: readonly FactorKey[] = []) =>
-    factorKeys.map((key) => ({text: sayScore(scores?.[key] ?? null), differs: marked.includes(key)}))
+    factorKeys.map((key) => ({text: formatScore(scores?.[key] ?? null), differs: marked.includes(key)}))
   const rowOf = (label: string, kind: string, risk: number | null, of: ReturnType<typeof cells>) => ({
     label,
     kind,
     cells: of,
-    risk: risk === null ? '' : sayRisk(risk),
+    risk: risk === null ? '' : formatRisk(risk),
   })
   const lines = [
     ...opinions
@@ -139,7 +138,7 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
   }
 }
 
-const sayScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
+const formatScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
 
 /** The reader's fields. A row that was refused because of another tab takes that tab's mark, so that he may overrule it. */
 function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
@@ -155,7 +154,7 @@ function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, 
     scores: factorKeys.map((key) => ({...field(key), label: t(`audit.factor.${key}`), suggested: suggested[key]})),
     reason: field('reason'),
     was: field('was'),
-    risk: own ? sayRisk(own.risk) : '',
+    risk: own ? formatRisk(own.risk) : '',
     error: [...new Set(problems.map(({message}) => t(message.key, message.values)))].join(' '),
     unsaved:
       formState.values !== null &&

@@ -1,11 +1,10 @@
-import {z} from 'zod'
 import type {Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound, Refusal} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, formModel, queryOf, type Routes, readerOf, show} from '#web'
-import {problemAt, thaiDate, withCrossChecks, zodProblems} from '#web/fields'
+import {type Ctx, field, formModel, parseFields, queryOf, type Routes, readerOf, show} from '#web'
+import {problemAt} from '#web/fields'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
@@ -15,9 +14,7 @@ import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
 import {findingsReported} from './follow-up-report.store.ts'
 
-const period = withCrossChecks(z.object({from: thaiDate(), to: thaiDate()}), ({from, to}) =>
-  from && to && to < from ? [problemAt('to', 'audit.problem.endsBeforeItBegins')] : [],
-)
+const periodFields = {from: field.date(), to: field.date()}
 
 /**
  * The follow-up report of an engagement or of a period. Register before the routes of a single finding, whose `:id`
@@ -55,19 +52,30 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'audit/print', {...sheet, back: engagementPath(id)})
 }
 
+function readPeriod(query: Record<string, unknown>) {
+  try {
+    const period = parseFields(periodFields, query)
+    if (period.to < period.from) return {problems: [problemAt('to', 'audit.problem.endsBeforeItBegins')]}
+    return {period, problems: []}
+  } catch (error) {
+    if (error instanceof Refusal) return {problems: error.problems}
+    throw error
+  }
+}
+
 /** Shows a form for the period, or the report itself once the period is given. */
 async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, lang, t, today} = readerOf(ctx, deps)
   const [unitId] = await unitsInspected(deps.db, ability)
   if (unitId === undefined) throw forbidden()
   const input = queryOf(ctx)
-  const asked = input.from !== undefined || input.to !== undefined
-  const read = period.safeParse({...input})
-  if (asked && read.success) {
-    const found = await findingsReported(deps.db, {unitId, ...read.data})
-    const gap = await hasGap(deps.db, {unitId, from: read.data.from})
+  const isSubmitted = input.from !== undefined || input.to !== undefined
+  const {period, problems} = isSubmitted ? readPeriod(input) : {period: undefined, problems: []}
+  if (period) {
+    const found = await findingsReported(deps.db, {unitId, ...period})
+    const gap = await hasGap(deps.db, {unitId, from: period.from})
     const sheet = await sheetOf(deps, unitId, (unitName) => {
-      const of = {unitName, day: today, gap, ...read.data}
+      const of = {unitName, day: today, gap, ...period}
       return {title: followUpReportTitle(of), document: followUpReport(found, of)}
     })
     return showDocument(ctx, deps, 'audit/print', {...sheet, back: findingsPath})
@@ -77,8 +85,7 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
     {name: 'to', kind: 'date', label: 'followUp.report.to'},
   ] as const
   const numeric = (day: string) => formatDay(day, lang, 'numeric')
-  const values = asked ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
-  const problems = asked && !read.success ? zodProblems(read.error) : []
+  const values = isSubmitted ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
   const title = t('followUp.report.title')
   const model = {
     title,
