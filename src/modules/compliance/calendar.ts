@@ -1,10 +1,11 @@
 // Days of the law for whoever keeps the records: one entry for a rule and a day, without the records or their number.
+
 import {type Caller, type Deps, hasRole} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
+import {withQuery} from '#web'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {comingDays} from './result-list.store.ts'
-import {pathOf} from './result-list.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 
@@ -17,7 +18,7 @@ export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Day
   return found.flatMap(({ruleId, day}): CalendarEntry[] => {
     const rule = rules.get(ruleId)
     if (!rule || day === null) return []
-    const href = pathOf(paths.results, [['rule', ruleId]])
+    const href = withQuery(paths.results, [['rule', ruleId]])
     const key = `law-${ruleId.replaceAll('/', '-')}-${day}`
     const titled = (title: string) => ({key: 'calendar.law', values: {title}})
     return [{key, kind: 'deadline', label: titled(rule.title.th), english: titled(rule.title.en), href, day}]

@@ -1,11 +1,12 @@
 import {type Outcome, type Rule, severities} from '#core/rules'
+import {withQuery} from '#web'
 import {paths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
 import {doubtOf, lineOf, type Reading} from './reading.ts'
 import {byUrgency, pressing} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {authorityOf, filterOf, pathOf} from './result-list.ts'
+import {authorityOf, filterOf} from './result-list.ts'
 import {outcomeCounts, outcomeHeads} from './rule.page.ts'
 
 /** How far ahead the page looks. */
@@ -61,7 +62,7 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
         : {tone: 'good', title: t('compliance.overview.calm'), text: t('compliance.overview.calmWhy'), items: []},
     units: unitsOf(reading, counts, units),
     breaches: breaches.map((row) => lineOf(reading, row)),
-    breachesHref: pathOf(paths.results, filterOf('breached')),
+    breachesHref: withQuery(paths.results, filterOf('breached')),
     coming: coming
       .map((row) => lineOf(reading, row))
       .flatMap((row) => {
@@ -131,7 +132,7 @@ function grouped<Key>({catalogue}: Reading, counts: readonly ResultCount[], keyO
 
 const tally = (reading: Reading, title: string, of: readonly ResultCount[], field: [string, string]) => ({
   id: field[1],
-  href: pathOf(paths.results, [field]),
+  href: withQuery(paths.results, [field]),
   title,
   under: null,
   doubt: null,

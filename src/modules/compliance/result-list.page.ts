@@ -1,19 +1,10 @@
 import {outcomes, severities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
-import {type FormModel, formModel} from '#web'
+import {type FormModel, formModel, pagerOf, withQuery} from '#web'
 import {paths} from './addresses.ts'
 import {lineOf, type Reading} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {
-  authorityOf,
-  cursorOf,
-  type Filter,
-  fieldsOf,
-  missedAnswers,
-  mostCounted,
-  pageSize,
-  pathOf,
-} from './result-list.ts'
+import {authorityOf, cursorOf, type Filter, fieldsOf, missedAnswers, mostCounted, pageSize} from './result-list.ts'
 
 type ResultListPageData = {
   /** One row more than a page shows, when there are more. */
@@ -31,7 +22,7 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const fields = fieldsOf(filter)
-  const next = rows.length > pageSize && last ? pathOf(paths.results, [...fields, ['after', cursorOf(last)]]) : null
+  const next = rows.length > pageSize && last ? withQuery(paths.results, [...fields, ['after', cursorOf(last)]]) : null
   const total = filter.text && counted > mostCounted ? null : counted
   return {
     title,
@@ -49,12 +40,12 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
     },
     filters: filtersOf(reading, filter),
     chips: chipsOf(reading, filter, unitName),
-    clear: pathOf(paths.results, filter.text ? [['q', filter.text]] : []),
+    clear: withQuery(paths.results, filter.text ? [['q', filter.text]] : []),
     items: shown.map((row) => lineOf(reading, row)),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : pathOf(paths.results, fields), next},
-    export: shown.length > 0 ? {href: pathOf(`${paths.results}/export.xlsx`, fields), count: total} : null,
+    pager: pagerOf(onFirst ? null : withQuery(paths.results, fields), next),
+    export: shown.length > 0 ? {href: withQuery(`${paths.results}/export.xlsx`, fields), count: total} : null,
     empty: shown.length > 0 ? null : emptyOf(reading, fields.length > 0),
   }
 }
@@ -101,7 +92,7 @@ function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   }
   return Object.entries(labels).map(([key, label]) => ({
     label,
-    href: pathOf(paths.results, fieldsOf(filter, key as keyof Filter)),
+    href: withQuery(paths.results, fieldsOf(filter, key as keyof Filter)),
   }))
 }
 

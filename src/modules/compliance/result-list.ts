@@ -80,9 +80,6 @@ export function filterOf(name: Outcome | 'missed'): [string, string][] {
   ]
 }
 
-export const pathOf = (path: string, fields: [string, string][]): string =>
-  fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`
-
 /** A place in the list, as written in an address. */
 export const cursorOf = ({urgency, since, id}: Place): string =>
   Buffer.from(`${urgency} ${since} ${id}`).toString('base64url')

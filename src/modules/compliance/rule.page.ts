@@ -8,13 +8,14 @@ import {
   periodsOf,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
+import {withQuery} from '#web'
 import {paths} from './addresses.ts'
 import {standingOf} from './again-on.ts'
 import {doubtOf, type Reading} from './reading.ts'
 import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
-import {authorityOf, filterOf, pathOf} from './result-list.ts'
+import {authorityOf, filterOf} from './result-list.ts'
 import {conditionInWords, referenceInWords} from './text.ts'
 
 /**
@@ -36,13 +37,13 @@ export function outcomeCounts(
       name,
       label,
       count: sums.get(name) ?? 0,
-      href: fields && pathOf(paths.results, [...filterOf(name), ...fields]),
+      href: fields && withQuery(paths.results, [...filterOf(name), ...fields]),
     }))
     return {
       outcome,
       label: t(`outcome.${outcome}`),
       count: columns.reduce((sum, {count}) => sum + count, 0),
-      href: fields && pathOf(paths.results, [['outcome', outcome], ...fields]),
+      href: fields && withQuery(paths.results, [['outcome', outcome], ...fields]),
       columns,
     }
   })

@@ -1,7 +1,8 @@
 import type {Module} from '#core'
 import type {Tile} from '#services/tasks'
+import {withQuery} from '#web'
 import {countOf, knownCounts} from './result-counts.store.ts'
-import {filterOf, pathOf} from './result-list.ts'
+import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
@@ -19,7 +20,7 @@ export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}
   return shown.flatMap(([name, count, tone]): Tile[] => {
     // it is worth saying that nothing is breached, but not that nothing is missed or undecided
     if (name !== 'breached' && count === 0) return []
-    const href = pathOf('/compliance/results', filterOf(name))
+    const href = withQuery('/compliance/results', filterOf(name))
     return [{label: {key: `compliance.tile.${name}`}, count, href, tone: count > 0 ? tone : 'neutral'}]
   })
 }

@@ -1,8 +1,8 @@
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
-import {confirmButton, type Panel} from '#web'
+import {confirmButton, type Panel, type PersonalReader} from '#web'
 import {isOver, meetingPath} from '../meeting/meeting.ts'
-import {type MeetingReader, mayKeep, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {mayKeep, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
 import {type DecisionRead, decisionOf} from '../resolution/decision.page.ts'
 import type {ItemPartyTable} from '../tables.ts'
@@ -27,7 +27,7 @@ export type ItemRead = DecisionRead & {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export function itemPage(read: ItemRead, reader: MeetingReader) {
+export function itemPage(read: ItemRead, reader: PersonalReader) {
   const {sitting, item, papers, from, panels, history} = read
   const {t} = reader
   const {row} = sitting
@@ -78,7 +78,7 @@ export function itemPage(read: ItemRead, reader: MeetingReader) {
 }
 
 /** The people it concerns and the members who must leave. Only the secretary sees this. */
-function concernedOf({sitting, item, parties, keepers, leaders}: ItemRead, {t}: MeetingReader) {
+function concernedOf({sitting, item, parties, keepers, leaders}: ItemRead, {t}: PersonalReader) {
   const own = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const deals = !isOver(sitting.row) && (item.state === 'waiting' || item.state === 'open')
   return {

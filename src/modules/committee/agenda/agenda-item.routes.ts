@@ -2,13 +2,13 @@ import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, optionsOf, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {choice} from '#web/fields'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingCrumbs, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
@@ -124,7 +124,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
 async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {row, item} = await itemOf(ctx, deps)
-  const reader = meetingReader(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const sitting = await readSitting(deps, row, reader)
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   const parties = await partiesOf(deps.db, [item.id])
@@ -132,7 +132,9 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const officials = (rows: readonly {officialId: string | null}[]) => rows.flatMap(({officialId}) => officialId ?? [])
   const [before] = item.carriedFrom ? await carriedFrom(deps.db, caller.ability, [item.carriedFrom]) : []
   const note =
-    reader.accountId === null || caller.actor.token ? undefined : await ownNote(deps.db, item.id, reader.accountId)
+    reader.actor.accountId === null || caller.actor.token
+      ? undefined
+      : await ownNote(deps.db, item.id, reader.actor.accountId)
   const details = {
     sitting,
     item,

@@ -1,7 +1,7 @@
 // The agenda in its five parts, as the page of a meeting shows it.
+import type {PersonalReader} from '#web'
 import {isOver, meetingPath} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
-import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {confirmationOf, itemBadge, outcomeOf} from '../meeting/now.page.ts'
 import {press} from '../meeting/press.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
@@ -12,7 +12,7 @@ export function agendaOf(
   file: MeetingFile,
   unconfirmed: readonly MinutesTable[],
   keeps: boolean,
-  reader: MeetingReader,
+  reader: PersonalReader,
 ) {
   const {row} = file
   const changes = keeps && !isOver(row)
@@ -27,7 +27,7 @@ export function agendaOf(
   }))
 }
 
-function lineOf(file: MeetingFile, item: AgendaItemTable, keeps: boolean, {t}: MeetingReader) {
+function lineOf(file: MeetingFile, item: AgendaItemTable, keeps: boolean, {t}: PersonalReader) {
   const path = itemPath(item)
   const parties = file.recusals.filter(
     ({itemId, liftedAt, kept}) => itemId === item.id && liftedAt === null && kept === 0,

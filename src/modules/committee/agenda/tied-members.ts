@@ -1,15 +1,21 @@
 // Warns whoever keeps an item of members who have a private tie to it. Whether they must leave is for people to judge.
-import {type Ability, can, type Deps, type Translate} from '#core'
+
+import {can, type Deps} from '#core'
 import {tiedTo} from '#services/interests'
+import type {PersonalReader} from '#web'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {partiesOf} from './agenda-item.store.ts'
 import {itemSubject} from './agenda-item.ts'
 
-type Asker = {ability: Ability; accountId: string | null; t: Translate}
-
 /** A callout, or null. A member is told of himself alone; one whose recusal was dealt with is not named again. */
-export async function tiedMembers(deps: Deps, sitting: Sitting, item: AgendaItemTable, {ability, accountId, t}: Asker) {
+export async function tiedMembers(
+  deps: Deps,
+  sitting: Sitting,
+  item: AgendaItemTable,
+  {ability, actor, t}: PersonalReader,
+) {
+  const {accountId} = actor
   if (item.state !== 'waiting' && item.state !== 'open') return null
   const keeps = can(ability, 'edit', itemSubject, item)
   const seats = sitting.seats

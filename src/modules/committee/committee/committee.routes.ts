@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {timelineFor} from '#services/history'
 import {type Day, isDay, readThaiDate} from '#thai'
-import {type Ctx, formGroup, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
 import {changeFields, closureFields, newCommitteeFields} from './committee.fields.ts'
@@ -11,15 +11,8 @@ import {committeePage, type DayParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
-import {committeesPage, type PageReader} from './committees.page.ts'
+import {committeesPage} from './committees.page.ts'
 import {readCommittees} from './read-committee.ts'
-
-export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
-  ability: ctx.state.caller.ability,
-  lang: ctx.state.lang,
-  today: deps.clock.today(),
-  t: translatorFor(ctx),
-})
 
 const one = `${committeesPath}/:id`
 

@@ -1,21 +1,12 @@
-import {type Ability, can, canSome, type Translate} from '#core'
-import type {Day, Lang} from '#thai'
-import {formModel} from '#web'
+import {can, canSome} from '#core'
+import {formModel, type PageReader, withQuery} from '#web'
 import type {CommitteeFilter} from './committee.store.ts'
 import {committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
 import {type CommitteeRead, vacant} from './read-committee.ts'
 
-export type PageReader = {ability: Ability; lang: Lang; today: Day; t: Translate}
-
-const pathOf = ({kind, closed, text}: CommitteeFilter): string => {
-  const asked = [
-    ...(text ? [['q', text]] : []),
-    ...(kind ? [['kind', kind]] : []),
-    ...(closed ? [['closed', 'yes']] : []),
-  ] as string[][]
-  return asked.length === 0 ? committeesPath : `${committeesPath}?${new URLSearchParams(asked)}`
-}
+const pathOf = ({kind, closed, text}: CommitteeFilter): string =>
+  withQuery(committeesPath, {q: text, kind, closed: closed ? 'yes' : null})
 
 /** `/committees` */
 export function committeesPage(read: readonly CommitteeRead[], filter: CommitteeFilter, reader: PageReader) {

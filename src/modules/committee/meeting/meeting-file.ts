@@ -2,6 +2,7 @@
 
 import type {Deps} from '#core'
 import {filesForMany} from '#services/files'
+import type {PersonalReader} from '#web'
 import {itemPlaces, visibleChanges, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
@@ -10,13 +11,12 @@ import {resolutionsOf} from '../resolution/resolution.store.ts'
 import {staysOf} from '../room/attendance.store.ts'
 import {recalledOf} from '../room/sitting.ts'
 import {type MeetingRow, repliesOf} from './meeting.store.ts'
-import type {MeetingReader} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
 export type MeetingFile = Awaited<ReturnType<typeof readMeeting>>
 
 /** What is going on in the room. Every page that follows a meeting asks for it again every few seconds. */
-export async function readSitting({db}: Pick<Deps, 'db'>, row: MeetingRow, {ability}: Pick<MeetingReader, 'ability'>) {
+export async function readSitting({db}: Pick<Deps, 'db'>, row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>) {
   const items = await visibleItems(db, ability, row.id)
   const ids = items.map(({id}) => id)
   const places = await itemPlaces(db, row.id)
@@ -37,7 +37,7 @@ export async function readSitting({db}: Pick<Deps, 'db'>, row: MeetingRow, {abil
 
 export type Sitting = Awaited<ReturnType<typeof readSitting>>
 
-export async function readMeeting(deps: Pick<Deps, 'db' | 'keys'>, row: MeetingRow, reader: MeetingReader) {
+export async function readMeeting(deps: Pick<Deps, 'db' | 'keys'>, row: MeetingRow, reader: PersonalReader) {
   const sitting = await readSitting(deps, row, reader)
   const ids = sitting.items.map(({id}) => id)
   return {

@@ -1,20 +1,9 @@
 // Helpers shared by all pages of a meeting.
-import {type Ability, can, type Deps, type Translate} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import type {Day, Lang} from '#thai'
-import {type Ctx, type Option, translatorFor} from '#web'
+import type {Ctx, Option, PersonalReader} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
-
-export type MeetingReader = {ability: Ability; accountId: string | null; lang: Lang; today: Day; t: Translate}
-
-export const meetingReader = (ctx: Ctx, deps: Deps): MeetingReader => ({
-  ability: ctx.state.caller.ability,
-  accountId: ctx.state.caller.actor.accountId,
-  lang: ctx.state.lang,
-  today: deps.clock.today(),
-  t: translatorFor(ctx),
-})
 
 /** The meeting of the address, if the reader may see it. */
 export async function meetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
@@ -24,7 +13,7 @@ export async function meetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
   return row
 }
 
-export const mayKeep = (row: MeetingRow, {ability}: Pick<MeetingReader, 'ability'>): boolean =>
+export const mayKeep = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>
   can(ability, 'edit', meetingSubject, row)
 
 /** The same, but only for whoever keeps the meeting. */

@@ -1,6 +1,6 @@
 import type {TimelineEvent} from '#services/history'
 import {linePath} from '#services/notifications'
-import type {Panel} from '#web'
+import type {Panel, PersonalReader} from '#web'
 import {agendaOf} from '../agenda/agenda.page.ts'
 import {copiesNotice} from '../agenda/item-copy.page.ts'
 import type {CopyOut} from '../agenda/item-copy.store.ts'
@@ -9,7 +9,7 @@ import {minutesPath} from '../minutes/minutes.ts'
 import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
 import {lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
-import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from './meeting-reading.ts'
+import {mayKeep, meetingCrumbs, meetingName} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 import {nowOf} from './now.page.ts'
 import {press} from './press.ts'
@@ -31,10 +31,11 @@ const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} a
 
 export function meetingPage(
   {file, minutes, unconfirmed, out, panels, history}: MeetingPageData,
-  reader: MeetingReader,
+  reader: PersonalReader,
 ) {
   const {row, seats, replies, changes} = file
-  const {t, accountId} = reader
+  const {t} = reader
+  const {accountId} = reader.actor
   const keeps = mayKeep(row, reader)
   const path = meetingPath(row.id)
   const own = seats.find((seat) => accountId !== null && seat.accountId === accountId)
@@ -85,7 +86,7 @@ export function meetingPage(
 
 const fact = (label: string, value: string | null, note: string | null = null) => ({label, value, href: null, note})
 
-function factsOf({row}: MeetingFile, {t}: MeetingReader) {
+function factsOf({row}: MeetingFile, {t}: PersonalReader) {
   const day = (of: string | null) => (of === null ? null : t('meeting.onDay', {day: of}))
   return [
     fact(t('meeting.field.heldOn'), t('meeting.atHour', {day: row.heldOn, hour: row.startsAt})),
@@ -95,7 +96,7 @@ function factsOf({row}: MeetingFile, {t}: MeetingReader) {
   ]
 }
 
-function noticesOf({row}: MeetingFile, keeps: boolean, {today, t}: MeetingReader) {
+function noticesOf({row}: MeetingFile, keeps: boolean, {today, t}: PersonalReader) {
   const law = kindOn(row.committeeKind, row.heldOn)
   const notice = (tone: string, title: string, text: string | null) => ({tone, title, text, items: []})
   if (row.state === 'draft' && keeps) {
@@ -124,7 +125,7 @@ function noticesOf({row}: MeetingFile, keeps: boolean, {today, t}: MeetingReader
 }
 
 /** The secretary's next step. */
-function mainAction(state: string, path: string, id: string, t: MeetingReader['t']) {
+function mainAction(state: string, path: string, id: string, t: PersonalReader['t']) {
   if (state === 'draft') return {href: `${path}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
   if (state === 'called' || state === 'open') return {href: roomPath(id), label: t('room.enter'), icon: 'people'}
   if (state === 'failed')
@@ -137,7 +138,7 @@ function menuOf(
   path: string,
   keeps: boolean,
   corrects: boolean,
-  t: MeetingReader['t'],
+  t: PersonalReader['t'],
 ) {
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
   return [
@@ -156,7 +157,7 @@ function menuOf(
 }
 
 /** A member accepts at one press; any other answer has a form. */
-function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], path: string, t: MeetingReader['t']) {
+function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], path: string, t: PersonalReader['t']) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const action = `${path}/members/${seat.id}/reply`
   return {
@@ -172,7 +173,7 @@ function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], path: string
 
 type Asks = {address: string; label: string}
 
-function memberOf(seat: Seat, replies: readonly MeetingReplyTable[], asks: Asks | null, t: MeetingReader['t']) {
+function memberOf(seat: Seat, replies: readonly MeetingReplyTable[], asks: Asks | null, t: PersonalReader['t']) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   return {
     name: seat.name,

@@ -2,7 +2,7 @@ import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, type Routes, show} from '#web'
+import {type Ctx, panelsOf, type Routes, readerOf, show} from '#web'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {copiesOut} from '../agenda/item-copy.store.ts'
 import {minutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
@@ -14,7 +14,7 @@ import {committeesFor, meetingsAtOnce, meetingYears, nextMeetings, repliesOf, vi
 import {isOver, meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 import {readMeeting, readSitting} from './meeting-file.ts'
 import {meetingFormRoutes, newMeetingRoutes} from './meeting-form.routes.ts'
-import {editableMeetingOf, idIn, mayKeep, meetingOf, meetingReader} from './meeting-reading.ts'
+import {editableMeetingOf, idIn, mayKeep, meetingOf} from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
 import {nowPage} from './now.page.ts'
 import {seatsOn} from './seat.store.ts'
@@ -33,7 +33,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = meetingReader(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', meetingSubject)) throw notFound()
   const before = typeof ctx.query.before === 'string' ? ctx.query.before : ''
@@ -63,7 +63,7 @@ async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
 async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await meetingOf(ctx, deps)
-  const reader = meetingReader(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const file = await readMeeting(deps, row, reader)
   const read = {
     file,
@@ -78,7 +78,7 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showNow(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await meetingOf(ctx, deps)
-  const reader = meetingReader(ctx, deps)
+  const reader = readerOf(ctx, deps)
   show(ctx, deps, 'committee/meeting/now', nowPage(await readSitting(deps, row, reader), reader))
 }
 

@@ -1,9 +1,9 @@
 import {canSome, type Translate} from '#core'
 import {cacheFor} from '#lib'
 import {daysBetween} from '#thai'
+import {type PersonalReader, pagerOf, withQuery} from '#web'
 import type {CommitteeRef, MeetingLine} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones} from './meeting.ts'
-import type {MeetingReader} from './meeting-reading.ts'
 
 export const meetingBadge = ({state}: Pick<MeetingLine, 'state'>, t: Translate) => ({
   tone: meetingTones[state],
@@ -21,14 +21,8 @@ export type ListRead = {
   years: number[]
 }
 
-const pathOf = ({committeeId, year, before}: Partial<MeetingsParams>) => {
-  const asked = [
-    committeeId ? `committee=${committeeId}` : '',
-    year ? `year=${year}` : '',
-    before ? `before=${before.replace(' ', '+')}` : '',
-  ].filter(Boolean)
-  return asked.length > 0 ? `${meetingsPath}?${asked.join('&')}` : meetingsPath
-}
+const pathOf = ({committeeId, year, before}: Partial<MeetingsParams>) =>
+  withQuery(meetingsPath, {committee: committeeId, year: year || null, before})
 
 const cachedBadges = cacheFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
 
@@ -44,13 +38,15 @@ const lineOf = (row: MeetingLine, t: Translate) => ({
 })
 
 /** The coming meetings, followed by all meetings of the chosen committee and year, the latest first. */
-export function meetingsPage({asked: params, rows, more, next, committees, years}: ListRead, reader: MeetingReader) {
+export function meetingsPage({asked: params, rows, more, next, committees, years}: ListRead, reader: PersonalReader) {
   const {ability, today, t} = reader
   const title = t('meeting.many')
   const {committeeId, year} = params
   const last = rows.at(-1)
   const plans = canSome(ability, 'edit', 'Committee') && committees.length > 0
   const tab = (label: string, href: string, current: boolean) => ({label, href, current})
+  const firstPage = params.before ? pathOf({committeeId, year}) : null
+  const nextPage = more && last ? pathOf({...params, before: `${last.heldOn} ${last.id}`}) : null
   return {
     title,
     crumbs: [{label: title, href: null}],
@@ -71,13 +67,9 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
       ...years.map((each) => tab(String(each), pathOf({committeeId, year: each}), each === year)),
     ],
     items: rows.map((row) => lineOf(row, t)),
-    next: more && last ? pathOf({...params, before: `${last.heldOn} ${last.id}`}) : null,
-    first: params.before ? pathOf({committeeId, year}) : null,
-    pager: {
-      more: more || params.before !== null,
-      first: params.before ? pathOf({committeeId, year}) : null,
-      next: more && last ? pathOf({...params, before: `${last.heldOn} ${last.id}`}) : null,
-    },
+    next: nextPage,
+    first: firstPage,
+    pager: pagerOf(firstPage, nextPage),
     empty: {
       why: t('meeting.none'),
       todo: plans ? t('meeting.noneTodo') : null,

@@ -1,4 +1,5 @@
 // What is going on in the room, for members who follow it on their own screens.
+import type {PersonalReader} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {countIn} from '../resolution/decided.ts'
@@ -6,16 +7,16 @@ import {quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {meetingPath} from './meeting.ts'
 import type {Sitting} from './meeting-file.ts'
-import {type MeetingReader, meetingCrumbs} from './meeting-reading.ts'
+import {meetingCrumbs} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 
-export const itemBadge = (state: keyof typeof itemTones, t: MeetingReader['t']) => ({
+export const itemBadge = (state: keyof typeof itemTones, t: PersonalReader['t']) => ({
   tone: itemTones[state],
   label: t(`agenda.state.${state}`),
 })
 
 /** A sentence that tells how an item was decided; null if it was not. */
-export function outcomeOf({resolutions}: Pick<Sitting, 'resolutions'>, itemId: string, t: MeetingReader['t']) {
+export function outcomeOf({resolutions}: Pick<Sitting, 'resolutions'>, itemId: string, t: PersonalReader['t']) {
   const found = resolutions.find((each) => each.itemId === itemId)
   if (!found) return null
   return found.way === 'assent' ? t('resolution.outcome.assent') : countIn(found, t)
@@ -32,7 +33,7 @@ export function confirmationOf(
   return minutes ? minutesPath(minutes.meetingId) : null
 }
 
-export function nowOf(sitting: Sitting, {t}: MeetingReader) {
+export function nowOf(sitting: Sitting, {t}: PersonalReader) {
   const {row, items, numbers, recusals} = sitting
   const open = items.find(({state}) => state === 'open')
   const quorum = quorumIn(sitting, open ? recusals.filter(({itemId}) => itemId === open.id) : [])
@@ -58,7 +59,7 @@ export function nowOf(sitting: Sitting, {t}: MeetingReader) {
 
 export const quorumValues = ({entitled, present, needed}: ReturnType<typeof quorumIn>) => ({entitled, present, needed})
 
-export function nowPage(sitting: Sitting, reader: MeetingReader) {
+export function nowPage(sitting: Sitting, reader: PersonalReader) {
   const title = reader.t('room.now')
   return {
     title,

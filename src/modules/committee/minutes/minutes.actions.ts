@@ -168,7 +168,7 @@ export async function wholeMinutes({db, today}: Pick<Tx, 'db' | 'today'>, deps: 
   const ability = await deps.abilityOf(system, db)
   const meeting = await visibleMeeting(db, ability, minutes.meetingId)
   if (!meeting) throw notFound()
-  const reader = {ability, accountId: null, lang: 'th' as const, today, t: translator('th')}
+  const reader = {actor: system, ability, lang: 'th' as const, today, t: translator('th')}
   const file = await readMeeting({db, keys: deps.keys}, meeting, reader)
   const ids = file.resolutions.map(({id}) => id)
   return drawMinutes({file, minutes, dissents: await dissentsOf(db, ids), tasks: await tasksOfMany(db, ids)})

@@ -1,10 +1,10 @@
 import {can} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
-import {confirmButton} from '#web'
+import {confirmButton, type PersonalReader} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
-import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
+import {mayKeep, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
 import {press} from '../meeting/press.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {Comment} from './minutes.store.ts'
@@ -22,7 +22,7 @@ export type MinutesRead = {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export function minutesPage(read: MinutesRead, reader: MeetingReader) {
+export function minutesPage(read: MinutesRead, reader: PersonalReader) {
   const {meeting, minutes, document, comments, history} = read
   const {t, ability} = reader
   const path = minutesPath(meeting.id)
@@ -43,7 +43,7 @@ export function minutesPage(read: MinutesRead, reader: MeetingReader) {
     confirm: keeps && minutes.state === 'sent' && read.confirmable ? `${path}/confirmation` : null,
     remark: remarks ? `${path}/remarks` : null,
     agree:
-      remarks && !comments.some(({accountId}) => accountId === reader.accountId)
+      remarks && !comments.some(({accountId}) => accountId === reader.actor.accountId)
         ? press({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
         : null,
     notices: keeps ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)] : [],
@@ -76,11 +76,15 @@ export function minutesPage(read: MinutesRead, reader: MeetingReader) {
   }
 }
 
-const dayOr = (day: string | null, {lang}: MeetingReader) => (day === null ? null : formatDay(day, lang, 'long'))
+const dayOr = (day: string | null, {lang}: PersonalReader) => (day === null ? null : formatDay(day, lang, 'long'))
 
 export const itemsOf = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
 
-function partOf({heading, items, withheld}: MinutesCopy['parts'][number], edits: string | null, t: MeetingReader['t']) {
+function partOf(
+  {heading, items, withheld}: MinutesCopy['parts'][number],
+  edits: string | null,
+  t: PersonalReader['t'],
+) {
   return {
     heading,
     none: withheld ?? (items.length === 0 ? t('layout.none') : null),
@@ -89,7 +93,7 @@ function partOf({heading, items, withheld}: MinutesCopy['parts'][number], edits:
 }
 
 /** Says what comes next while no later meeting could have confirmed the minutes. */
-function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: MeetingReader['t']) {
+function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: PersonalReader['t']) {
   if (minutes.state !== 'sent' || confirmable) return []
   const planned = next && {
     text: t('minutes.laterMeeting', {number: next.number, year: next.year, day: next.heldOn}),
@@ -100,7 +104,7 @@ function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: MeetingRead
 }
 
 /** Suggests the Regulation's own terms where others were typed. */
-function wordingNotices(document: MinutesDocument, t: MeetingReader['t']) {
+function wordingNotices(document: MinutesDocument, t: PersonalReader['t']) {
   const typed = itemsOf(document).flatMap(({paragraphs, resolution}) => [...paragraphs, ...resolution])
   const found = wordingsToMend([document.opening, document.closing, ...typed])
   if (found.length === 0) return []

@@ -2,12 +2,12 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound, once} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {visibleItem} from '../agenda/agenda-item.store.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
 import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingCrumbs, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import type {MinutesTable} from '../tables.ts'
 import {extractSheet} from './extract.paper.ts'
 import {
@@ -135,7 +135,7 @@ async function withMinutes(ctx: Ctx, deps: Deps, meeting: MeetingRow) {
 /** The minutes as this reader may see them: the stored text once they were sent, before that drawn from the records. */
 async function readMinutes(ctx: Ctx, deps: Deps) {
   const {meeting, minutes} = await withMinutes(ctx, deps, await meetingOf(ctx, deps))
-  const file = await readMeeting(deps, meeting, meetingReader(ctx, deps))
+  const file = await readMeeting(deps, meeting, readerOf(ctx, deps))
   const readable = new Set(file.items.map(({id}) => id))
   const ids = file.resolutions.map(({id}) => id)
   const document =
@@ -162,7 +162,7 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
   const history = await timelineFor(deps, caller, minutesSubject, record.minutes.id, lang)
   const confirmable = (await laterMeetings(deps.db, record.meeting)).length > 0
   const next = (await meetingAfter(deps.db, record.meeting)) ?? null
-  const page = minutesPage({...record, confirmable, next, history}, meetingReader(ctx, deps))
+  const page = minutesPage({...record, confirmable, next, history}, readerOf(ctx, deps))
   show(ctx, deps, 'committee/minutes/show', page)
 }
 

@@ -1,13 +1,13 @@
 import type {Translate} from '#core'
 import type {Offer, OfferKind} from '#services/agenda-offers'
+import type {PersonalReader} from '#web'
 import type {CommitteeRef} from '../meeting/meeting.store.ts'
 import {meetingsPath} from '../meeting/meeting.ts'
-import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import type {OfferRow} from './offer.store.ts'
 import {offerPath, offersPath} from './offer.ts'
 
 /** `/meetings/offers`: matters that wait for the secretary to put them on an agenda. */
-export function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, OfferKind>, reader: MeetingReader) {
+export function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, OfferKind>, reader: PersonalReader) {
   const {t} = reader
   const title = t('offer.many')
   return {

@@ -2,7 +2,7 @@
 
 import {type Ability, type Caller, can, type Deps, type Module, type Translate, translator} from '#core'
 import {draftToCite} from '#modules/personnel'
-import {confirmButton, type Panel, type PanelsFor} from '#web'
+import {confirmButton, type Panel, type PanelsFor, withQuery} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {isOver, meetingSubject} from '../meeting/meeting.ts'
@@ -31,7 +31,7 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
     })),
     offers: offers.map((offer) => describeOffer(offer, mayOffer, t)),
     cite: subject === 'Order' && (await draftToCite(db, ability, id)) ? citationPath(id) : null,
-    make: mayOffer ? `${offersPath}/new?${new URLSearchParams({subject, id})}` : null,
+    make: mayOffer ? withQuery(`${offersPath}/new`, {subject, id}) : null,
   }
   return [{view: 'committee/offer/_panel', model}]
 }

@@ -1,11 +1,11 @@
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, once} from '#lib'
-import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {leadToSavedItem} from '../agenda/item-reading.ts'
 import {nextMeetings} from '../meeting/meeting.store.ts'
 import {meetingsPath} from '../meeting/meeting.ts'
-import {meetingName, meetingReader} from '../meeting/meeting-reading.ts'
+import {meetingName} from '../meeting/meeting-reading.ts'
 import {kindFor, offerRecords, offersFor, placeOffer, refuseOffer, withdrawOffer} from './offer.actions.ts'
 import {offerFields, placingFields} from './offer.fields.ts'
 import {type Offering, offeringHead, offeringWidgets, offersPage} from './offer.page.ts'
@@ -134,7 +134,7 @@ function offersOfKeeper({state: {caller}}: Ctx, {db, clock}: Deps): Promise<Offe
 }
 
 async function showOffers(ctx: Ctx, deps: Deps): Promise<void> {
-  const page = offersPage(await offersOfKeeper(ctx, deps), offerKinds(deps.modules), meetingReader(ctx, deps))
+  const page = offersPage(await offersOfKeeper(ctx, deps), offerKinds(deps.modules), readerOf(ctx, deps))
   show(ctx, deps, 'committee/offer/index', page)
 }
 

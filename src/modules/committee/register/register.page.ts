@@ -1,6 +1,6 @@
 import {can, canSome, type Translate} from '#core'
+import {type PersonalReader, pagerOf, withQuery} from '#web'
 import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
-import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {decidedIn} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {ResolutionRow, TaskRow} from './register.store.ts'
@@ -16,19 +16,15 @@ const tabsOf = (current: 'resolutions' | 'tasks', t: Translate) => ({
 
 type RegisterParams = {q: string; committee: string; kind: string; after: string}
 
-const pathWith = (params: Partial<RegisterParams>): string => {
-  const filled = Object.entries(params).filter(([, value]) => value !== '')
-  return filled.length === 0 ? resolutionsPath : `${resolutionsPath}?${new URLSearchParams(filled)}`
-}
-
 type Found = {rows: ResolutionRow[]; more: boolean; asked: RegisterParams; committees: {id: string; name: string}[]}
 
-export function resolutionsPage({rows, more, asked: params, committees}: Found, {ability, t}: MeetingReader) {
+export function resolutionsPage({rows, more, asked: params, committees}: Found, {ability, t}: PersonalReader) {
   const title = t('resolutions.title')
   const {q, committee, kind} = params
   const chosen = committees.find(({id}) => id === committee)
   const last = rows.at(-1)
-  const next = more && last ? pathWith({q, committee, kind, after: `${last.resolvedOn} ${last.id}`}) : null
+  const next =
+    more && last ? withQuery(resolutionsPath, {q, committee, kind, after: `${last.resolvedOn} ${last.id}`}) : null
   const keep = Object.entries({committee, kind}).filter(([, value]) => value !== '')
   return {
     title,
@@ -44,11 +40,17 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
       ),
       keep: keep.map(([name, value]) => ({name, value})),
     },
-    committees: committees.map(({id, name}) => ({label: name, href: pathWith({q, committee: id, kind})})),
-    kinds: itemKinds.map((each) => ({label: t(`agenda.kind.${each}`), href: pathWith({q, committee, kind: each})})),
+    committees: committees.map(({id, name}) => ({
+      label: name,
+      href: withQuery(resolutionsPath, {q, committee: id, kind}),
+    })),
+    kinds: itemKinds.map((each) => ({
+      label: t(`agenda.kind.${each}`),
+      href: withQuery(resolutionsPath, {q, committee, kind: each}),
+    })),
     chips: [
-      ...(chosen ? [{label: chosen.name, href: pathWith({q, kind})}] : []),
-      ...(kind ? [{label: t(`agenda.kind.${kind}`), href: pathWith({q, committee})}] : []),
+      ...(chosen ? [{label: chosen.name, href: withQuery(resolutionsPath, {q, kind})}] : []),
+      ...(kind ? [{label: t(`agenda.kind.${kind}`), href: withQuery(resolutionsPath, {q, committee})}] : []),
     ],
     clear: resolutionsPath,
     items: rows.map((row) => ({
@@ -66,11 +68,7 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
     })),
     next,
     total: null,
-    pager: {
-      more: params.after !== '' || more,
-      first: params.after === '' ? null : pathWith({q, committee, kind}),
-      next,
-    },
+    pager: pagerOf(params.after === '' ? null : withQuery(resolutionsPath, {q, committee, kind}), next),
     empty: {
       why: t(q || committee || kind ? 'resolutions.noneFound' : 'resolutions.none'),
       todo: t('resolutions.noneTodo'),
@@ -79,7 +77,7 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
   }
 }
 
-export function tasksPage(rows: TaskRow[], {ability, today, t}: MeetingReader) {
+export function tasksPage(rows: TaskRow[], {ability, today, t}: PersonalReader) {
   const title = t('resolutions.tasks.title')
   return {
     title,

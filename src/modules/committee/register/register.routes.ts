@@ -1,9 +1,8 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, formGroup, queryOf, type Routes, show} from '#web'
+import {type Ctx, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {itemKinds} from '../agenda/agenda-item.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
-import {meetingReader} from '../meeting/meeting-reading.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {recordDone} from './register.actions.ts'
 import {doneFields} from './register.fields.ts'
@@ -32,14 +31,14 @@ export function registerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function readerOf(ctx: Ctx, deps: Deps) {
-  const reader = meetingReader(ctx, deps)
+function allowedReader(ctx: Ctx, deps: Deps) {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', resolutionSubject)) throw notFound()
   return reader
 }
 
 async function showResolutions(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx, deps)
+  const reader = allowedReader(ctx, deps)
   const {q = '', committee = '', kind = '', after = ''} = queryOf(ctx)
   const params = {
     q: q.trim().slice(0, 200),
@@ -65,7 +64,7 @@ async function showResolutions(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showTasks(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx, deps)
+  const reader = allowedReader(ctx, deps)
   show(ctx, deps, 'committee/register/tasks', tasksPage(await openTasks(deps.db, reader.ability, mostTasks), reader))
 }
 

@@ -1,8 +1,7 @@
 // The card on an item's page that tells how the meeting decided it.
-import {confirmButton} from '#web'
+import {confirmButton, type PersonalReader} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
-import type {MeetingReader} from '../meeting/meeting-reading.ts'
 import {outcomeOf} from '../meeting/now.page.ts'
 import type {AgendaItemTable, BallotTable, ResolutionTaskTable} from '../tables.ts'
 import {decidedIn} from './decided.ts'
@@ -19,7 +18,7 @@ export type DecisionRead = {
 export function decisionOf(
   {sitting, item, ballots, tasks, confirmed}: DecisionRead,
   keeps: boolean,
-  {t}: MeetingReader,
+  {t}: PersonalReader,
 ) {
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   if (!resolution) return null

@@ -1,5 +1,5 @@
 import {can, translator} from '#core'
-import type {PanelsFor} from '#web'
+import {type PanelsFor, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {resolutions, tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
@@ -15,7 +15,7 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
   const parties = await partiesOf(db, [resolution.itemId])
   const tasks = await tasksOf(db, id)
   const named = [...parties.map(({name}) => name), ...tasks.map(({who}) => who)]
-  const write = (concerned: string) => `${lettersPath(id)}/new?${new URLSearchParams({to: concerned})}`
+  const write = (concerned: string) => withQuery(`${lettersPath(id)}/new`, {to: concerned})
   return [
     {
       view: 'committee/resolution/_letters',

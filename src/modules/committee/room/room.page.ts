@@ -2,14 +2,14 @@
 
 import {can} from '#core'
 import {bangkokMinute} from '#thai'
-import {confirmButton, formModel} from '#web'
+import {confirmButton, formModel, type PersonalReader} from '#web'
 import {itemPath, itemSubject} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
-import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {meetingBadge} from '../meeting/meetings.page.ts'
 import {confirmationOf, itemBadge, outcomeOf, quorumValues} from '../meeting/now.page.ts'
 import {press} from '../meeting/press.ts'
@@ -20,7 +20,7 @@ import {isThere, isUndecided, presiderOf, quorumIn, roomThen, takingPart} from '
 /** `unconfirmed`: earlier minutes that items of this meeting were to confirm. */
 type RoomPageData = {sitting: Sitting; replies: readonly MeetingReplyTable[]; unconfirmed: readonly MinutesTable[]}
 
-export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: MeetingReader) {
+export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: PersonalReader) {
   const {t} = reader
   const {row, items, recusals} = sitting
   const open = items.find(({state}) => state === 'open') ?? null
@@ -75,12 +75,12 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
 }
 
 /** A chair who stands in for the secretary keeps only the item that concerns the secretary. */
-const keepsItem = (item: AgendaItemTable, {ability}: MeetingReader) => can(ability, 'edit', itemSubject, item)
+const keepsItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ability, 'edit', itemSubject, item)
 
-const chooseOf = (id: string, {id: memberId, name}: Seat, t: MeetingReader['t']) =>
+const chooseOf = (id: string, {id: memberId, name}: Seat, t: PersonalReader['t']) =>
   press({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
 
-const beginOf = (id: string, holds: boolean, t: MeetingReader['t']) => ({
+const beginOf = (id: string, holds: boolean, t: PersonalReader['t']) => ({
   open: holds ? press({action: `${meetingPath(id)}/opening`, label: t('room.open'), main: true}, t) : null,
   fail: holds
     ? null
@@ -95,7 +95,7 @@ const beginOf = (id: string, holds: boolean, t: MeetingReader['t']) => ({
       ),
 })
 
-function endOf({row, items}: Sitting, t: MeetingReader['t']) {
+function endOf({row, items}: Sitting, t: PersonalReader['t']) {
   const left = items.filter(isUndecided).length
   return confirmButton(
     {
@@ -117,7 +117,7 @@ function memberOf(
   seat: Seat,
   open: AgendaItemTable | null,
   running: boolean,
-  reader: MeetingReader,
+  reader: PersonalReader,
 ) {
   const {t} = reader
   const {row, stays, recusals} = sitting
@@ -154,7 +154,7 @@ function memberOf(
   }
 }
 
-function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: MeetingReader) {
+function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: PersonalReader) {
   const path = itemPath(item)
   const out = sitting.recusals
     .filter((each) => each.itemId === item.id && isOut(each))
@@ -178,7 +178,7 @@ function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: MeetingReader) 
 }
 
 /** Notes are saved while they are typed. The button does the same without scripts. */
-const notesOf = (item: AgendaItemTable, t: MeetingReader['t']) => ({
+const notesOf = (item: AgendaItemTable, t: PersonalReader['t']) => ({
   action: `${itemPath(item)}/discussion`,
   version: item.version,
   kept: item.discussion === null ? null : t('room.notesKept'),

@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {type Ctx, field, formGroup, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {itemForms, itemRoute, type MeetingItem} from '../agenda/item-reading.ts'
@@ -9,7 +9,7 @@ import {tiedMembers} from '../agenda/tied-members.ts'
 import {type MeetingRow, repliesOf} from '../meeting/meeting.store.ts'
 import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingCrumbs, meetingReader, seatOptions} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
 import {minutesToConfirm} from '../minutes/minutes.store.ts'
 import {closeItem, liftRecusal, noteDiscussion, openItem, recuse} from './item-in-room.actions.ts'
 import {arrive, choosePresider, depart, endMeeting, failMeeting, openMeeting} from './room.actions.ts'
@@ -127,7 +127,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
 
 async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await editableMeetingOf(ctx, deps)
-  const reader = meetingReader(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const sitting = await readSitting(deps, row, reader)
   const room = {
     sitting,

@@ -1,11 +1,11 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {takeSheet} from '#services/exports'
+import {sendSheet} from '#services/exports'
 import {unrecordedOf} from '#services/settings'
 import {buddhistOffset, dayFrom} from '#thai'
-import {type Ctx, type Routes, sendWorkbook, show, translatorFor} from '#web'
-import {committeeOf, readerOf} from '../committee/committee.routes.ts'
+import {type Ctx, type Routes, readerOf, show, translatorFor} from '#web'
+import {committeeOf} from '../committee/committee.routes.ts'
 import {seatedOn, seatsOf} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
 import {meetingRecords} from '../records-begin.store.ts'
@@ -27,9 +27,7 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
     await showDocument(ctx, deps, 'committee/statistics/print', statisticsPaper(read, reader))
   })
   router.get(`${base}/export.xlsx`, async (ctx) => {
-    const sheet = statisticsSheet(await readStatistics(ctx, deps), readerOf(ctx, deps))
-    const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-    sendWorkbook(ctx, sheet.name, taken?.bytes ?? new Uint8Array())
+    await sendSheet(ctx, deps, statisticsSheet(await readStatistics(ctx, deps), readerOf(ctx, deps)))
   })
 }
 

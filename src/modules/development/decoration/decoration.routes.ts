@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor, unitFilter} from '#modules/personnel'
-import {takeSheet} from '#services/exports'
+import {sendSheet} from '#services/exports'
 import {
   type Ctx,
   checkTicks,
@@ -12,12 +12,12 @@ import {
   type Routes,
   rowsBefore,
   type ShownForm,
-  sendWorkbook,
   tickFields,
   tickPage,
   ticksOf,
   ticksShown,
   translatorFor,
+  withQuery,
 } from '#web'
 import {advance, mayActOn} from './decoration.actions.ts'
 import {checkStep, fieldsOfView, stepFields} from './decoration.fields.ts'
@@ -66,7 +66,7 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
     within: ({career}: Listed) => unit === '' || isWithin(career.unitId),
     unitOf: ({career}: Listed) => directory.get(career.unitId)?.label ?? '',
     address: (other: Record<string, string>, end = '') =>
-      `${decorationsPath}${end}?${new URLSearchParams({year: String(year), view, ...(unit && {unit}), ...other})}`,
+      withQuery(decorationsPath + end, {year, view, unit, ...other}),
   }
 }
 
@@ -145,5 +145,5 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
     count: listed.length,
     eventOf: (count: number) => ({...exported, subjectId: unitId, unitId, after: {rows: count}}),
   }
-  sendWorkbook(ctx, sheet.name, (await takeSheet(deps, caller, sheet, {form: 'xlsx'}))?.bytes ?? new Uint8Array())
+  await sendSheet(ctx, deps, sheet)
 }

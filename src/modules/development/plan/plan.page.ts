@@ -1,9 +1,9 @@
 // A plan as its page and its paper show it.
 
-import {type Ability, type Action, can, type Reader, type Translate, translator} from '#core'
+import {type Action, can, type Reader, type Translate, translator} from '#core'
 import {postsHeldOn} from '#modules/personnel'
-import {type Day, formatDay, type Lang} from '#thai'
-import {confirmButton} from '#web'
+import {type Day, formatDay} from '#thai'
+import {confirmButton, type PageReader} from '#web'
 import {coursePath} from '../course/course.ts'
 import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {hoursIn, measuresOn} from '../year/year.store.ts'
@@ -11,8 +11,6 @@ import {yearPath} from '../year/year.ts'
 import {hindranceOf} from './plan.actions.ts'
 import {activitiesOf, appraisalWithGaps, coursesFor} from './plan.store.ts'
 import {type Activity, isAgreed, isSettled, type Plan, planPath, planSubject} from './plan.ts'
-
-export type Reading = {ability: Ability; lang: Lang; t: Translate; today: Day}
 
 const planTones = {draft: 'neutral', proposed: 'attention', agreed: 'info', done: 'good'}
 const activityTones = {open: 'neutral', running: 'info', done: 'good', moved: 'attention'}
@@ -43,7 +41,7 @@ async function whole(db: Reader, plan: Plan, today: Day) {
   return {all, name: official?.name ?? '', post: official?.post ?? null, agency: official?.agency ?? null}
 }
 
-function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: Reading) {
+function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: PageReader) {
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
   const {id, need, way, method, progress, result, hours} = activity
   const path = `${planPath(plan.id)}/activities/${id}`
@@ -73,8 +71,8 @@ function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: Readi
   }
 }
 
-export async function planPage(db: Reader, plan: Plan, reading: Reading) {
-  const {ability, lang, t, today} = reading
+export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
+  const {ability, lang, t, today} = reader
   const {all, name, post, agency} = await whole(db, plan, today)
   const needs = all.map(({need}) => need)
   const [courses, hours, measures, appraisal] = await Promise.all([
@@ -113,7 +111,7 @@ export async function planPage(db: Reader, plan: Plan, reading: Reading) {
     add: may('write') ? `${path}/activities/new` : null,
     print: `${path}/print`,
     onPaper: onPaper ? `${path}/paper` : null,
-    activities: all.map((activity) => activityShown(plan, activity, reading)),
+    activities: all.map((activity) => activityShown(plan, activity, reader)),
     courses: courses.map((course) => ({
       label: course.title,
       href: coursePath(course.id),

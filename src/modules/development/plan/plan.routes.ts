@@ -11,8 +11,10 @@ import {
   formGroup,
   listPage,
   loadById,
+  pagerOf,
   queryOf,
   type Routes,
+  readerOf,
   show,
   translatorFor,
 } from '#web'
@@ -20,16 +22,9 @@ import {officialsOf} from '../names.store.ts'
 import {requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
-import {planBadge, planCrumbs, planPage, planPaper, type Reading} from './plan.page.ts'
+import {planBadge, planCrumbs, planPage, planPaper} from './plan.page.ts'
 import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
 import * as it from './plan.ts'
-
-const readingOf = (ctx: Ctx, {clock}: Deps): Reading => ({
-  ability: ctx.state.caller.ability,
-  lang: ctx.state.lang,
-  t: translatorFor(ctx),
-  today: clock.today(),
-})
 
 const one = it.planPath(':id')
 
@@ -54,7 +49,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
     const above = {label: translatorFor(ctx)('individualPlan.one'), href: it.plansPath}
     if (!plan) return showDeleted(ctx, deps, it.planSubject, above)
     const [page, {events, all}] = await Promise.all([
-      planPage(deps.db, plan, readingOf(ctx, deps)),
+      planPage(deps.db, plan, readerOf(ctx, deps)),
       timelineFor(deps, caller, it.planSubject, plan.id, lang),
     ])
     show(ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
@@ -135,7 +130,7 @@ const perPage = 100
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const {unitId, fiscalYear} = await requestedYear(ctx, deps)
-  const {ability, t, today} = readingOf(ctx, deps)
+  const {ability, t, today} = readerOf(ctx, deps)
   if (!it.mayListPlans(ability)) throw notFound()
   const {officialId} = ctx.state.caller.actor
   const from = Number(/^\d{1,6}$/.exec(queryOf(ctx).from ?? '')?.[0] ?? 0)
@@ -156,7 +151,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     tabsLabel: t('development.field.fiscalYear'),
     own: own ? it.planPath(own.id) : null,
     begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
-    pager: {more: Boolean(first ?? next), first, next},
+    pager: pagerOf(first, next),
     empty:
       deleted > 0
         ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}

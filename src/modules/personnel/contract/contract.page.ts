@@ -1,11 +1,11 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {type Day, daysBetween, fullName} from '#thai'
+import {withQuery} from '#web'
 import {writePlace} from '../day-place.ts'
 import type {Entry} from '../entry/entry.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {UnderWay} from '../order/list/list.store.ts'
 import {orderPath, ordersPath, startPath} from '../order/order.ts'
-import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {type ContractRow, type countContracts, noEnd} from './contract.store.ts'
 import {type ContractFilter, contractsPath, contractTabs, fieldsOf} from './contract.ts'
@@ -30,7 +30,7 @@ export function contractsPage(read: ContractsRead, ability: Ability, t: Translat
     ? [
         {
           label: directory.get(filter.unit)?.label ?? filter.unit,
-          href: pathOf(contractsPath, fieldsOf(filter, 'unit')),
+          href: withQuery(contractsPath, fieldsOf(filter, 'unit')),
         },
       ]
     : []
@@ -44,17 +44,18 @@ export function contractsPage(read: ContractsRead, ability: Ability, t: Translat
     add: canSome(ability, 'draft', 'Order') ? `${ordersPath}/new` : null,
     tabs: contractTabs.map((tab) => ({
       label: t('personnel.contract.tab', {tab: t(`personnel.contract.${tab}`), count: counts[tab]}),
-      href: pathOf(contractsPath, fieldsOf({...filter, tab})),
+      href: withQuery(contractsPath, fieldsOf({...filter, tab})),
       current: tab === filter.tab,
     })),
-    filters: {href: pathOf(`${contractsPath}/filters`, fields), count: chips.length},
+    filters: {href: withQuery(`${contractsPath}/filters`, fields), count: chips.length},
     chips,
-    clear: pathOf(contractsPath, fieldsOf({...filter, unit: ''})),
+    clear: withQuery(contractsPath, fieldsOf({...filter, unit: ''})),
     export: canSome(ability, 'export', 'Official')
-      ? {href: pathOf(`${contractsPath}/export.xlsx`, fields), count: null}
+      ? {href: withQuery(`${contractsPath}/export.xlsx`, fields), count: null}
       : null,
     items: rows.map((row) => contractItem(row, {...read, drafts: canSome(ability, 'draft', 'Order')}, t)),
-    next: later && last ? pathOf(contractsPath, [...fields, ['after', writePlace({...last, day: last.endsOn})]]) : null,
+    next:
+      later && last ? withQuery(contractsPath, [...fields, ['after', writePlace({...last, day: last.endsOn})]]) : null,
     total: counts[filter.tab],
     empty:
       rows.length > 0

@@ -1,12 +1,12 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import type {Sheet} from '#services/exports'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {contractsOf} from '../entry/entry.store.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
-import {pathOf} from '../position/position-list.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
 import {contractsPage} from './contract.page.ts'
@@ -16,13 +16,16 @@ import {contractSheet} from './contract-workbook.ts'
 
 /** The contracts that end soon, and whether their renewal is under way, as a page and a workbook. */
 export function contractRoutes(router: Routes, deps: Deps): void {
-  router.get(contractsPath, async (ctx) => {
-    const after = readPlace(queryOf(ctx).after ?? '')
-    const read = await readContracts(ctx, deps, after)
-    show(ctx, deps, 'personnel/official/contracts', contractsPage(read, ctx.state.caller.ability, translatorFor(ctx)))
+  listRoutes(router, deps, {
+    path: contractsPath,
+    view: 'personnel/official/contracts',
+    async page(ctx) {
+      const read = await readContracts(ctx, deps, readPlace(queryOf(ctx).after ?? ''))
+      return contractsPage(read, ctx.state.caller.ability, translatorFor(ctx))
+    },
+    filters: (ctx) => filtersOf(ctx, deps),
+    sheet: (ctx) => sheetOf(ctx, deps),
   })
-  router.get(`${contractsPath}/filters`, (ctx) => showFilters(ctx, deps))
-  router.get(`${contractsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
 
 async function readRequest(ctx: Ctx, deps: Deps) {
@@ -54,26 +57,21 @@ async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
   }
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function filtersOf(ctx: Ctx, deps: Deps) {
   const {filter, directory} = await readRequest(ctx, deps)
   const t = translatorFor(ctx)
-  const place = {
+  return {
     list: t('personnel.contract.many'),
-    action: contractsPath,
-    back: pathOf(contractsPath, fieldsOf(filter)),
+    back: withQuery(contractsPath, fieldsOf(filter)),
     chosen: {unit: filter.unit},
     count: filter.unit ? 1 : 0,
     keep: [{name: 'tab', value: filter.tab}],
-    fetched: isFetched(ctx),
+    filters: [unitFilter(directory)],
   }
-  show(ctx, deps, 'filters', filtersPage(place, [unitFilter(directory)], t))
 }
 
-async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
-  const sheet = contractSheet(deps, ctx.state.caller, {question: params, filter, directory, today}, translatorFor(ctx))
-  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-  ctx.attachment(`${sheet.name}.xlsx`)
-  ctx.body = Buffer.from(taken?.bytes ?? [])
+  return contractSheet(deps, ctx.state.caller, {question: params, filter, directory, today}, translatorFor(ctx))
 }

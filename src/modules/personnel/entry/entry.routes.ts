@@ -1,7 +1,7 @@
 import {type Deps, recordSeen, type Translate, type Tx} from '#core'
 import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
 import {type Asks, asFor} from '../asks.ts'
 import {checkVersion} from '../fields.ts'
 import {noteFileViewed} from '../official/file/index.ts'
@@ -95,7 +95,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     requireOpen: (record: WithEntry, ctx: Ctx) =>
       requireByHand(deps.db, ctx.state.caller.ability, {...record, entryId: found(record).entryId, verb}),
     values: (record: WithEntry, ctx: Ctx) => ({
-      ...storedValues(record.kind, found(record), labelsOf(ctx)),
+      ...storedValues(record.kind, found(record), readerOf(ctx, deps)),
       // after a conflict, what was typed is compared with what is stored
       ...(ctx.method !== 'POST' && record.asks?.values),
     }),
@@ -103,7 +103,9 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     page(record: WithEntry, t: Translate, ctx: Ctx) {
       const {row, kind, asks} = record
       const entry = found(record)
-      const what = [whatOf(kind, entry, labelsOf(ctx)), daysOf(entry, labelsOf(ctx))].filter(Boolean).join(' · ')
+      const what = [whatOf(kind, entry, readerOf(ctx, deps)), daysOf(entry, readerOf(ctx, deps))]
+        .filter(Boolean)
+        .join(' · ')
       return asFor(asks, {
         title: t(`entry.verb.${verb}.title`, {what: t(`entry.kind.${kind.name}.one`)}),
         lead: t(verb === 'removal' && kind.erased ? 'entry.erasure.lead' : `entry.verb.${verb}.lead`, {what}),
@@ -161,8 +163,6 @@ async function placeOf(ctx: Ctx, deps: Deps): Promise<{row: OfficialRow; kind: E
   return {row, kind}
 }
 
-const labelsOf = (ctx: Ctx) => ({t: translatorFor(ctx), lang: ctx.state.lang})
-
 async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   const {row, kind} = await placeOf(ctx, deps)
   const {caller} = ctx.state
@@ -175,7 +175,7 @@ async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   const keeps = mayKeep(caller.ability, kind, row)
   const ordered = {ids: await orderedEntryIds(deps.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
   const listed = {row, kind, entries, files, keeps, ordered, today: deps.clock.today()}
-  show(ctx, deps, 'personnel/entry/index', entriesPage(listed, labelsOf(ctx)))
+  show(ctx, deps, 'personnel/entry/index', entriesPage(listed, readerOf(ctx, deps)))
 }
 
 /** The form begins with the present name, because most people change only their surname. */

@@ -1,7 +1,7 @@
 // The list of imports, and the form to send a file with a guide to its headings.
 
 import type {Translate} from '#core'
-import type {ShownForm} from '#web'
+import {pagerOf, type ShownForm} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
 import {stateBadge} from './import.page.ts'
 import {importPath, importsPath} from './import.ts'
@@ -36,7 +36,7 @@ export function importsPage({imports, before, more, mayUpload, keptDays: retenti
     items: imports.map((listed) => itemOf(listed, t)),
     next,
     total: null,
-    pager: {more: before !== null || more, first: before === null ? null : importsPath, next},
+    pager: pagerOf(before === null ? null : importsPath, next),
     empty: {why: t('import.list.none'), todo: mayUpload ? t('import.list.noneTodo') : null, action: null},
   }
 }

@@ -4,7 +4,7 @@ import {type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {rowAt} from '#lib/tables'
 import {formatBaht, formatDay, isDay, isNationalId, type Lang, maskNationalId} from '#thai'
-import {formModel} from '#web'
+import {formModel, pagerOf, withQuery} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
 import {type ImportOutcome, type ImportState, importPath, sheetsOf, type Value} from './import.ts'
 import {cellsChanged, columnsIn, type RowContent, type UnitNames} from './import-row.ts'
@@ -26,19 +26,15 @@ export function rowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown
     items: rows.map((each) => rowModel(each, each.content, {state: row.state, sheets: sheetsOf(row), ...shown})),
     next,
     total: column === '' ? countOf(row, view) : null,
-    pager: {more: after > 0 || more, first: after > 0 ? pathOf(row.id, {view, column}) : null, next},
+    pager: pagerOf(after > 0 ? pathOf(row.id, {view, column}) : null, next),
     empty: {why: t('import.row.none'), todo: t('import.row.noneTodo'), action: null},
   }
 }
 
 type Place = {view: View; column?: string; after?: number}
 
-function pathOf(id: string, {view, column = '', after = 0}: Place): string {
-  const query = new URLSearchParams({view})
-  if (column !== '') query.set('column', column)
-  if (after > 0) query.set('after', String(after))
-  return `${importPath(id)}?${query}`
-}
+const pathOf = (id: string, {view, column, after}: Place): string =>
+  withQuery(importPath(id), {view, column, after: after || null})
 
 function countOf(row: ImportTable, view: View): number {
   if (view === 'all') return row.rowsRead

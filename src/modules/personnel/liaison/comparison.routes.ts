@@ -1,6 +1,7 @@
-import {canSome, type Deps, type Translate} from '#core'
+import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {readingPanel, receiving, sentOf, tableUpload} from '#services/imports'
+import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay} from '#thai'
 import {
   type Ctx,
@@ -9,13 +10,11 @@ import {
   field,
   formGroup,
   type Input,
-  listPage,
   loadById,
   queryOf,
   type Routes,
   rowsBefore,
   type ShownForm,
-  show,
   tickFields,
   tickPage,
   ticksOf,
@@ -59,7 +58,7 @@ const decisionFields = {
 export function comparisonRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'comparison', back: () => comparisonsPath})
   const readable = loadById(deps, comparisons, 'read')
-  router.get(comparisonsPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, comparisonList(deps))
   form('send', {
     path: `${comparisonsPath}/new`,
     load: allowed,
@@ -100,40 +99,39 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+const mayCompare = (ability: Ability) => canSome(ability, 'edit', 'Comparison')
+
 function allowed(ctx: Ctx): Ctx {
-  if (!canSome(ctx.state.caller.ability, 'edit', 'Comparison')) throw notFound()
+  if (!mayCompare(ctx.state.caller.ability)) throw notFound()
   return ctx
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability} = allowed(ctx).state.caller
-  const t = translatorFor(ctx)
-  const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
-  const open = await openByComparison(deps.db, ability)
-  const place = {
-    ...sectionPlace(ability, comparisonsPath, t),
-    lead: t('comparison.listLead'),
-    add: `${comparisonsPath}/new`,
-    addLabel: t('comparison.add'),
-    empty: {why: t('comparison.none'), todo: t('comparison.addLead'), action: null},
-  }
-  const items = rows.map(({id, fileName, system, people, recordedAt, recordedByName}) => ({
-    ...{href: comparisonPath(id), name: fileName, under: byWhom(recordedByName, bangkokDay(recordedAt), t)},
-    ...{system, people, open: open.get(id) ?? 0},
-  }))
-  const list = listPage(
-    place,
-    'comparison.field.fileName',
-    items,
-    [
+const comparisonList = (deps: Deps) =>
+  plainList(deps, {
+    path: comparisonsPath,
+    messages: 'comparison',
+    allows: mayCompare,
+    async items({ability, t}) {
+      const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
+      const open = await openByComparison(deps.db, ability)
+      return rows.map(({id, fileName, system, people, recordedAt, recordedByName}) => ({
+        ...{href: comparisonPath(id), name: fileName, under: byWhom(recordedByName, bangkokDay(recordedAt), t)},
+        ...{system, people, open: open.get(id) ?? 0},
+      }))
+    },
+    head: 'comparison.field.fileName',
+    columns: [
       {label: 'comparison.field.system', of: ({system}) => system},
       {label: 'comparison.field.people', of: ({people}) => people.toLocaleString('en'), as: 'number'},
       {label: 'comparison.state.open', of: ({open}) => open.toLocaleString('en'), as: 'number'},
     ],
-    t,
-  )
-  show(ctx, deps, 'list', list)
-}
+    add: {path: `${comparisonsPath}/new`, label: 'comparison.add', allows: mayCompare},
+    place: ({ability, t}) => ({
+      ...sectionPlace(ability, comparisonsPath, t),
+      lead: t('comparison.listLead'),
+      empty: {why: t('comparison.none'), todo: t('comparison.addLead'), action: null},
+    }),
+  })
 
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
 const abouts = [...comparedFields, 'onlyHere', 'onlyThere']

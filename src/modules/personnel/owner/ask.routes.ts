@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound, type Problem} from '#lib'
 import type {Day} from '#thai'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {withEducation} from '../entry/education.ts'
 import {detailFields, entryFields, fieldsOfKind} from '../entry/entry.fields.ts'
 import {entriesOf, entryHolding} from '../entry/entry.store.ts'
@@ -34,7 +34,7 @@ export function askRoutes(router: Routes, deps: Deps): void {
       path,
       async load(ctx: Ctx) {
         const {row, about, entry} = await askedAbout(ctx, deps)
-        return {row, about, entry, kind: entryKind(about), stood: stoodOf(row, about, entry, labelsOf(ctx))}
+        return {row, about, entry, kind: entryKind(about), stood: stoodOf(row, about, entry, readerOf(ctx, deps))}
       },
       fields: {...entryFields, ...requestFields},
       adapt: ({kind}) => (kind ? fieldsOfKind(kind) : fileFields),
@@ -61,8 +61,6 @@ function checkFile(stood: Body, body: Body, today: Day): Problem[] {
   const typed = Object.fromEntries(Object.entries(body).filter(([name]) => askableFields.some((each) => each === name)))
   return readOfficialForm({...stood, ...typed}, today, false).problems.filter(({field}) => field in typed)
 }
-
-const labelsOf = (ctx: Ctx) => ({t: translatorFor(ctx), lang: ctx.state.lang})
 
 /** The file at this address, for its owner alone. @throws Refusal not-found */
 export async function ownFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
@@ -95,5 +93,5 @@ async function showParts(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await ownFile(ctx, deps)
   const kinds = entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)
   const entries = await entriesOf(deps.db, row.id, kinds)
-  show(ctx, deps, 'personnel/owner/ask', askPage(row, entries, deps.clock.today(), labelsOf(ctx)))
+  show(ctx, deps, 'personnel/owner/ask', askPage(row, entries, deps.clock.today(), readerOf(ctx, deps)))
 }

@@ -1,11 +1,10 @@
 import type {Translate} from '#core'
 import {type Day, formatDay, type Lang} from '#thai'
-import type {Filtered} from '#web'
+import {type Filtered, withQuery} from '#web'
 import {personnelTypes} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {type EstablishmentRow, establishmentOf, establishmentPath, positionTabs} from './establishment.ts'
 import {positionPath, positionsPath} from './position.ts'
-import {pathOf} from './position-list.ts'
 
 export type EstablishmentFilter = {unit: string; kind: string}
 type Fields = [string, string][]
@@ -21,7 +20,7 @@ export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: 
     const order: Fields = tab === 'title' ? [['order', tab]] : []
     return {
       label: t(isTable ? 'establishment.tab' : `position.order.${tab}`),
-      href: pathOf(isTable ? establishmentPath : positionsPath, [...kept, ...order]),
+      href: withQuery(isTable ? establishmentPath : positionsPath, [...kept, ...order]),
       current: tab === current,
     }
   })
@@ -47,7 +46,7 @@ export function establishmentTable(
     items: units.map(({unitId, open, lines, ...unit}) => ({
       ...unit,
       unit: directory.get(unitId)?.label ?? '',
-      href: pathOf(positionsPath, [['unit', unitId]]),
+      href: withQuery(positionsPath, [['unit', unitId]]),
       lines: lines.map((row) => ({...row, rank: [row.type, row.levels].filter(Boolean).join(' ')})),
       open: open.map((post) => ({
         ...post,
@@ -72,7 +71,7 @@ export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
   const table = establishmentTable(read, locale)
   const chip = (name: string, label: string) => ({
     label,
-    href: pathOf(establishmentPath, establishmentFields(filter, name)),
+    href: withQuery(establishmentPath, establishmentFields(filter, name)),
   })
   const chips = [
     ...(filter.unit ? [chip('unit', directory.get(filter.unit)?.label ?? filter.unit)] : []),
@@ -89,11 +88,11 @@ export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
     next: null,
     count: table.total.posts,
     tabs: tabsOfPositions('establishment', fields, t),
-    filters: {href: pathOf(`${establishmentPath}/filters`, fields), count: chips.length},
+    filters: {href: withQuery(`${establishmentPath}/filters`, fields), count: chips.length},
     chips,
     clear: establishmentPath,
-    print: pathOf(`${establishmentPath}/print`, fields),
-    export: {href: pathOf(`${establishmentPath}/export.xlsx`, fields), count: null},
+    print: withQuery(`${establishmentPath}/print`, fields),
+    export: {href: withQuery(`${establishmentPath}/export.xlsx`, fields), count: null},
     empty: {
       why: t(fields.length > 0 ? 'position.list.noneFound' : 'position.list.none'),
       todo: keeps && fields.length === 0 ? t('position.list.noneTodo') : null,
@@ -121,7 +120,7 @@ export function establishmentPaper(read: EstablishmentPageData, locale: Locale) 
     items,
     withOpen: items.filter(({open}) => open.length > 0),
     sentence: t('establishment.sentence', table.total),
-    back: pathOf(establishmentPath, establishmentFields(filter)),
+    back: withQuery(establishmentPath, establishmentFields(filter)),
   }
 }
 

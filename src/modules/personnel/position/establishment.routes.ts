@@ -1,8 +1,9 @@
 import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import type {Sheet} from '#services/exports'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
 import {unitsWithin} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
 import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
@@ -17,23 +18,21 @@ import {
 import {establishmentRows} from './establishment.store.ts'
 import {establishmentPath} from './establishment.ts'
 import {establishmentSheet} from './establishment-workbook.ts'
-import {pathOf} from './position-list.ts'
 
 /** The establishment table as a page, a print page and a workbook. */
 export function establishmentRoutes(router: Routes, deps: Deps): void {
-  router.get(establishmentPath, async (ctx) => {
-    const read = await readTable(ctx, deps)
-    show(ctx, deps, 'personnel/position/establishment', establishmentPage(read, labelsOf(ctx)))
+  listRoutes(router, deps, {
+    path: establishmentPath,
+    view: 'personnel/position/establishment',
+    page: async (ctx) => establishmentPage(await readTable(ctx, deps), readerOf(ctx, deps)),
+    filters: (ctx) => filtersOf(ctx, deps),
+    sheet: (ctx) => sheetOf(ctx, deps),
   })
   router.get(`${establishmentPath}/print`, async (ctx) => {
     const paper = establishmentPaper(await readTable(ctx, deps), {lang: 'th', t: translator('th')})
     await showDocument(ctx, deps, 'personnel/position/establishment-print', paper)
   })
-  router.get(`${establishmentPath}/filters`, (ctx) => showFilters(ctx, deps))
-  router.get(`${establishmentPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
-
-const labelsOf = (ctx: Ctx) => ({lang: ctx.state.lang, t: translatorFor(ctx)})
 
 function filterOf(ctx: Ctx): EstablishmentFilter {
   const query = queryOf(ctx)
@@ -52,31 +51,26 @@ async function readTable(ctx: Ctx, deps: Deps) {
   return {rows, filter, directory, today, keeps: canSome(ability, 'edit', 'Position')}
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const filter = filterOf(ctx)
   const directory = await directoryFor(deps.db, ability)
   const t = translatorFor(ctx)
   const fields = establishmentFields(filter)
-  const place = {
+  return {
     list: t('establishment.title'),
-    action: establishmentPath,
-    back: pathOf(establishmentPath, fields),
+    back: withQuery(establishmentPath, fields),
     chosen: Object.fromEntries(fields),
     count: fields.length,
     keep: [],
-    fetched: isFetched(ctx),
+    filters: establishmentFilters(directory),
   }
-  show(ctx, deps, 'filters', filtersPage(place, establishmentFilters(directory), t))
 }
 
-async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const read = await readTable(ctx, deps)
-  const locale = labelsOf(ctx)
+  const locale = readerOf(ctx, deps)
   const unitId = unitTaken(read.directory, read.filter.unit)
-  const sheet = establishmentSheet(establishmentTable(read, locale), unitId, locale)
-  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-  ctx.attachment(`${sheet.name}.xlsx`)
-  ctx.body = Buffer.from(taken?.bytes ?? [])
+  return establishmentSheet(establishmentTable(read, locale), unitId, locale)
 }

@@ -1,12 +1,12 @@
 import type {Translate} from '#core'
 import {formatDay, fullName, type Lang} from '#thai'
-import {filtersPage} from '#web'
+import {pagerOf, withQuery} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {tabsOfPositions} from './establishment.page.ts'
 import {levelsName, type Occupancy, positionPath, positionsPath} from './position.ts'
 import {positionImportsPath} from './position-import.ts'
-import {choiceNames, choices, cursorOf, fieldsOf, type PositionFilter, pageSize, pathOf} from './position-list.ts'
+import {choiceNames, choices, cursorOf, fieldsOf, type PositionFilter, pageSize} from './position-list.ts'
 import type {ShownPosition} from './read-positions.ts'
 
 const tones = {occupied: 'good', vacant: 'attention', frozen: 'neutral'} as const
@@ -42,11 +42,11 @@ export function positionsPage(
   const page = shown.slice(0, pageSize)
   const last = page.at(-1)?.row
   const fields = fieldsOf(filter)
-  const path = pathOf(positionsPath, fields)
+  const path = withQuery(positionsPath, fields)
   const key = filter.order === 'title' ? 'sortKey' : 'numberKey'
   const next =
     shown.length > pageSize && last
-      ? pathOf(positionsPath, [...fields, ['after', cursorOf({key: last[key], id: last.id})]])
+      ? withQuery(positionsPath, [...fields, ['after', cursorOf({key: last[key], id: last.id})]])
       : null
   const narrowed = fieldsOf({...filter, order: 'number'}).length > 0
   return {
@@ -60,15 +60,15 @@ export function positionsPage(
       placeholder: t('position.list.search'),
       keep: fieldsOf(filter, 'q').map(([name, value]) => ({name, value})),
     },
-    filters: {href: pathOf(`${positionsPath}/filters`, fields), count: chipsOf(filter, directory, t).length},
+    filters: {href: withQuery(`${positionsPath}/filters`, fields), count: chipsOf(filter, directory, t).length},
     chips: chipsOf(filter, directory, t),
     clear: positionsPath,
     tabs: tabsOfPositions(filter.order, fields, t),
     items: page.map((each) => itemOf(each, directory, lang, t)),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : path, next},
-    export: total > 0 ? {href: pathOf(`${positionsPath}/export.xlsx`, fields), count: total} : null,
+    pager: pagerOf(onFirst ? null : path, next),
+    export: total > 0 ? {href: withQuery(`${positionsPath}/export.xlsx`, fields), count: total} : null,
     add: keeps ? `${positionsPath}/new` : null,
     upload: keeps ? positionImportsPath : null,
     empty: {
@@ -107,7 +107,7 @@ export const elsewhereOf = (unit: string | undefined, t: Translate): string =>
   t('position.worksElsewhere', {unit: unit ?? t('position.otherUnit')})
 
 function chipsOf(filter: PositionFilter, directory: Directory, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: pathOf(positionsPath, fieldsOf(filter, name))})
+  const chip = (name: string, label: string) => ({label, href: withQuery(positionsPath, fieldsOf(filter, name))})
   return [
     ...(filter.unit ? [chip('unit', directory.get(filter.unit)?.label ?? filter.unit)] : []),
     ...(filter.ministry ? [chip('ministry', filter.ministry)] : []),
@@ -118,29 +118,20 @@ function chipsOf(filter: PositionFilter, directory: Directory, t: Translate) {
   ]
 }
 
-export function positionFiltersPage(
-  filter: PositionFilter,
-  {directory, ministries, fetched}: {directory: Directory; ministries: string[]; fetched: boolean},
-  t: Translate,
-) {
+export function positionFilters(filter: PositionFilter, directory: Directory, ministries: string[], t: Translate) {
   const plain = (values: readonly string[]) => values.map((value) => ({value, label: value}))
   const units = [...directory.values()]
     .filter(({id, closedOn}) => closedOn === null || id === filter.unit)
     .map(({id, label}) => ({value: id, label}))
   const keep = fieldsOf(filter).filter(([name]) => name === 'q' || name === 'order')
-  const place = {
+  const states = choices.state.map((value) => ({value, label: t(`position.state.${value}`)}))
+  return {
     list: t('position.many'),
-    action: positionsPath,
-    back: pathOf(positionsPath, fieldsOf(filter)),
+    back: withQuery(positionsPath, fieldsOf(filter)),
     chosen: Object.fromEntries(fieldsOf(filter)),
     count: chipsOf(filter, directory, t).length,
     keep: keep.map(([name, value]) => ({name, value})),
-    fetched,
-  }
-  const states = choices.state.map((value) => ({value, label: t(`position.state.${value}`)}))
-  return filtersPage(
-    place,
-    [
+    filters: [
       {name: 'unit', label: 'position.field.unitId', options: units},
       {name: 'state', label: 'position.stateLabel', options: states},
       {name: 'kind', label: 'position.field.kind', options: plain(choices.kind)},
@@ -148,6 +139,5 @@ export function positionFiltersPage(
       {name: 'level', label: 'position.level', options: plain(choices.level)},
       {name: 'ministry', label: 'position.field.ministry', options: plain(ministries)},
     ],
-    t,
-  )
+  }
 }

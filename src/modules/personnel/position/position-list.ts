@@ -42,10 +42,6 @@ export function fieldsOf({text, unit, ministry, only, order}: PositionFilter, wi
   return all.filter(([name, value]) => value !== '' && name !== without)
 }
 
-export function pathOf(path: string, fields: [string, string][]): string {
-  return fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`
-}
-
 export const cursorOf = ({key, id}: Place): string => Buffer.from(`${id}${key}`).toString('base64url')
 
 /** Reads a place from an address; null for anything else. */

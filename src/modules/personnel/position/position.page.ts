@@ -1,6 +1,7 @@
-import {type Ability, can, type Translate} from '#core'
+import {can, type Translate} from '#core'
 import type {timelineFor} from '#services/history'
-import {type Day, formatDay, fullName, type Lang} from '#thai'
+import {formatDay, fullName} from '#thai'
+import type {PageReader} from '#web'
 import {officialPath} from '../official/official.ts'
 import {unitsPath} from '../unit/unit.ts'
 import type {Directory} from '../unit/unit-directory.ts'
@@ -23,10 +24,8 @@ export type PositionRead = {
   history: Awaited<ReturnType<typeof timelineFor>>
 }
 
-type Reader = {ability: Ability; lang: Lang; today: Day; t: Translate}
-
 /** The page of a post: its holder, its values, its history, and what the governor may do about its holder. */
-export function positionPage(read: PositionRead, {ability, lang, today, t}: Reader) {
+export function positionPage(read: PositionRead, {ability, lang, today, t}: PageReader) {
   const {row, holders, holdings, directory, states, history} = read
   const title = `${row.number} ${row.title}`
   const path = positionPath(row.id)

@@ -1,8 +1,9 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {takeSheet} from '#services/exports'
+import type {Sheet} from '#services/exports'
 import {timelineFor} from '#services/history'
-import {type Ctx, formGroup, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {checkVersion} from '../fields.ts'
 import {personnelTypes} from '../official/official.ts'
@@ -12,7 +13,7 @@ import {changeFields, checkLevels, dayFields, newPositionFields} from './positio
 import {positionPage} from './position.page.ts'
 import {holdersOf, holdingsOfPositions, officialsNamed, positions, statesOf} from './position.store.ts'
 import {positionPath, positionsPath} from './position.ts'
-import {positionFiltersPage, positionsPage} from './position-list.page.ts'
+import {positionFilters, positionsPage} from './position-list.page.ts'
 import {countPositions, ministriesOf} from './position-list.store.ts'
 import {pageSize, readPlace} from './position-list.ts'
 import {positionsSheet} from './position-workbook.ts'
@@ -23,9 +24,13 @@ const one = `${positionsPath}/:id`
 
 /** The pages of numbered posts. */
 export function positionRoutes(router: Routes, deps: Deps): void {
-  router.get(positionsPath, (ctx) => showPositions(ctx, deps))
-  router.get(`${positionsPath}/filters`, (ctx) => showFilters(ctx, deps))
-  router.get(`${positionsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
+  listRoutes(router, deps, {
+    path: positionsPath,
+    view: 'personnel/position/index',
+    page: (ctx) => pageOf(ctx, deps),
+    filters: (ctx) => filtersOf(ctx, deps),
+    sheet: (ctx) => sheetOf(ctx, deps),
+  })
   positionFormRoutes(router, deps)
   router.get(one, (ctx) => showPosition(ctx, deps))
 }
@@ -110,7 +115,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     })
 }
 
-async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
+async function pageOf(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const {ability} = caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
@@ -120,31 +125,22 @@ async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
   const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
   const total = await countPositions(deps.db, ability, asks)
   const keeps = canSome(ability, 'edit', 'Position')
-  const model = positionsPage(
-    {shown, filter, directory, total, onFirst: from === null, keeps},
-    lang,
-    translatorFor(ctx),
-  )
-  show(ctx, deps, 'personnel/position/index', model)
+  return positionsPage({shown, filter, directory, total, onFirst: from === null, keeps}, lang, translatorFor(ctx))
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const {filter, directory} = await requestedPositions(deps, ability, queryOf(ctx))
   const ministries = await ministriesOf(deps.db, ability)
-  const model = positionFiltersPage(filter, {directory, ministries, fetched: isFetched(ctx)}, translatorFor(ctx))
-  show(ctx, deps, 'filters', model)
+  return positionFilters(filter, directory, ministries, translatorFor(ctx))
 }
 
-async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
   const params = await requestedPositions(deps, caller.ability, queryOf(ctx))
-  const sheet = positionsSheet(deps, caller, params, translatorFor(ctx))
-  const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx'})
-  ctx.attachment(`${sheet.name}.xlsx`)
-  ctx.body = Buffer.from(taken?.bytes ?? [])
+  return positionsSheet(deps, caller, params, translatorFor(ctx))
 }
 
 async function positionOf(ctx: Ctx, deps: Deps): Promise<PositionTable> {
@@ -169,6 +165,5 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
     directory: await directoryFor(deps.db, ability),
     history: await timelineFor(deps, caller, 'Position', row.id, lang),
   }
-  const model = positionPage(details, {ability, lang, today: deps.clock.today(), t: translatorFor(ctx)})
-  show(ctx, deps, 'personnel/position/show', model)
+  show(ctx, deps, 'personnel/position/show', positionPage(details, readerOf(ctx, deps)))
 }

@@ -1,11 +1,11 @@
 import {type Ability, can, canSome, type Translate} from '#core'
 import {isUnsure} from '#core/rules'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
+import {withQuery} from '#web'
 import {type DayPlace, writePlace} from '../day-place.ts'
 import {officialPath, officialsPath, postName} from '../official/official.ts'
 import type {UnderWay} from '../order/list/list.store.ts'
 import {orderPath, startPath} from '../order/order.ts'
-import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import type {ProbationRow} from './probation.store.ts'
 import {
@@ -61,7 +61,7 @@ export function probationsPage(all: readonly Probation[], shown: Probation[], la
   const last = shown.at(-1)
   const count = (tab: ProbationTab) => within(all, tab).length
   const unit = filter.unit && (directory.get(filter.unit)?.label ?? filter.unit)
-  const chips = unit ? [{label: unit, href: pathOf(probationsPath, fieldsOf(filter, 'unit'))}] : []
+  const chips = unit ? [{label: unit, href: withQuery(probationsPath, fieldsOf(filter, 'unit'))}] : []
   return {
     title,
     crumbs: [
@@ -71,19 +71,19 @@ export function probationsPage(all: readonly Probation[], shown: Probation[], la
     sentence: t('personnel.probation.sentence', {count: all.length, overdue: count('overdue')}),
     tabs: probationTabs.map((tab) => ({
       label: t('personnel.contract.tab', {tab: t(`personnel.probation.${tab}`), count: count(tab)}),
-      href: pathOf(probationsPath, fieldsOf({...filter, tab})),
+      href: withQuery(probationsPath, fieldsOf({...filter, tab})),
       current: tab === filter.tab,
     })),
-    filters: {href: pathOf(`${probationsPath}/filters`, fields), count: chips.length},
+    filters: {href: withQuery(`${probationsPath}/filters`, fields), count: chips.length},
     chips,
-    clear: pathOf(probationsPath, fieldsOf({...filter, unit: ''})),
+    clear: withQuery(probationsPath, fieldsOf({...filter, unit: ''})),
     export: canSome(ability, 'export', 'Official')
-      ? {href: pathOf(`${probationsPath}/export.xlsx`, fields), count: null}
+      ? {href: withQuery(`${probationsPath}/export.xlsx`, fields), count: null}
       : null,
     items: shown.map((row, at) => ({...itemOf(row, reading), part: partOf(row, shown[at - 1], reading)})),
     units: unitsOf(all, reading),
     law: lawWords(reading),
-    next: later && last ? pathOf(probationsPath, [...fields, ['after', writePlace(last)]]) : null,
+    next: later && last ? withQuery(probationsPath, [...fields, ['after', writePlace(last)]]) : null,
     total: count(filter.tab),
     empty:
       shown.length > 0
@@ -149,7 +149,7 @@ function unitsOf(all: readonly Probation[], {filter, directory}: Reading) {
   const units = [...Map.groupBy(all, ({unitId}) => unitId)].map(([id, rows]) => ({
     id,
     name: directory.get(id)?.label ?? '',
-    href: pathOf(probationsPath, fieldsOf({...filter, unit: id})),
+    href: withQuery(probationsPath, fieldsOf({...filter, unit: id})),
     people: rows.length,
     overdue: within(rows, 'overdue').length,
     evaluated: within(rows, 'evaluated').length,

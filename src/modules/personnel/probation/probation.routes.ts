@@ -1,11 +1,11 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import type {Sheet} from '#services/exports'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
-import {pathOf} from '../position/position-list.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
 import {before, inOrder, type Probation, probationsPage, type Reading, within} from './probation.page.ts'
@@ -15,9 +15,13 @@ import {probationSheet} from './probation-workbook.ts'
 
 /** The civil servants on probation and their next evaluations, as a page and a workbook. */
 export function probationRoutes(router: Routes, deps: Deps): void {
-  router.get(probationsPath, (ctx) => showProbations(ctx, deps))
-  router.get(`${probationsPath}/filters`, (ctx) => showFilters(ctx, deps))
-  router.get(`${probationsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
+  listRoutes(router, deps, {
+    path: probationsPath,
+    view: 'personnel/official/probations',
+    page: (ctx) => pageOf(ctx, deps),
+    filters: (ctx) => filtersOf(ctx, deps),
+    sheet: (ctx) => sheetOf(ctx, deps),
+  })
 }
 
 async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
@@ -39,37 +43,31 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
   return {all, filter, readingOf}
 }
 
-async function showProbations(ctx: Ctx, deps: Deps): Promise<void> {
+async function pageOf(ctx: Ctx, deps: Deps) {
   const {all, filter, readingOf} = await readAll(ctx, deps, 'read')
   const after = readPlace(queryOf(ctx).after ?? '')
   const rest = within(all, filter.tab).filter((row) => after === null || before(after, row) < 0)
   const rows = rest.slice(0, pageSize)
-  const page = probationsPage(all, rows, rest.length > pageSize, await readingOf(rows))
-  show(ctx, deps, 'personnel/official/probations', page)
+  return probationsPage(all, rows, rest.length > pageSize, await readingOf(rows))
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const filter = readProbationFilter(queryOf(ctx))
   const t = translatorFor(ctx)
-  const place = {
+  return {
     list: t('personnel.probation.many'),
-    action: probationsPath,
-    back: pathOf(probationsPath, fieldsOf(filter)),
+    back: withQuery(probationsPath, fieldsOf(filter)),
     chosen: {unit: filter.unit},
     count: filter.unit ? 1 : 0,
     keep: [{name: 'tab', value: filter.tab}],
-    fetched: isFetched(ctx),
+    filters: [unitFilter(await directoryFor(deps.db, ability))],
   }
-  show(ctx, deps, 'filters', filtersPage(place, [unitFilter(await directoryFor(deps.db, ability))], t))
 }
 
-async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {all, filter, readingOf} = await readAll(ctx, deps, 'export')
   const rows = within(all, filter.tab)
-  const sheet = probationSheet(rows, ctx.state.caller, await readingOf(rows))
-  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-  ctx.attachment(`${sheet.name}.xlsx`)
-  ctx.body = Buffer.from(taken?.bytes ?? [])
+  return probationSheet(rows, ctx.state.caller, await readingOf(rows))
 }

@@ -1,7 +1,9 @@
 // A print of what this database holds about an official, under the headings of the ก.พ.7 register. It is not that
 // register, and says so.
+
 import {translator} from '#core'
 import {type Day, formatBaht, formatDay, fullName} from '#thai'
+import {withQuery} from '#web'
 import {entriesOn, type Moment} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
 import {besideOf, daysOf, whatOf} from '../entry/entry-summary.ts'
@@ -9,7 +11,6 @@ import type {OfficialFile} from '../official/file/index.ts'
 import {datedThen, officialThen} from '../official/moment/moment.file.ts'
 import {officialPath, postName} from '../official/official.ts'
 import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
-import {pathOf} from '../position/position-list.ts'
 
 /** Official papers are in Thai for every reader. */
 const locale = {t: translator('th'), lang: 'th' as const}
@@ -38,7 +39,7 @@ export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
   return {
     title: t('official.paper.title', {name}),
     crumbs: [],
-    back: pathOf(path, moment ? [['asOf', moment.asOf]] : []),
+    back: withQuery(path, moment ? [['asOf', moment.asOf]] : []),
     heading: t('official.paper.heading'),
     name,
     asOf: moment?.knownOn

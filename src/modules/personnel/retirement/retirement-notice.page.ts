@@ -1,7 +1,8 @@
 // The notice (ประกาศ) of those who retire at the end of a fiscal year, with a list attached.
+
 import {addDays, fiscalYearEnd, formatDay, fullName} from '#thai'
+import {withQuery} from '#web'
 import {civilServant, postName} from '../official/official.ts'
-import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {retirementsPath} from './retirement-filter.ts'
 import type {Retirement} from './retirements.store.ts'
@@ -21,7 +22,7 @@ export function retirementNotice({year, rows, directory, signature}: Notice) {
   return {
     title: `ประกาศ${province} ${subject}`,
     crumbs: [],
-    back: pathOf(retirementsPath, [
+    back: withQuery(retirementsPath, [
       ['from', String(year)],
       ['to', String(year)],
     ]),

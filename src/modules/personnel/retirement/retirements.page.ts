@@ -1,11 +1,10 @@
 import type {Translate} from '#core'
 import {type Day, daysBetween, fullName} from '#thai'
-import type {Filtered} from '#web'
+import {type Filtered, withQuery} from '#web'
 import {writePlace} from '../day-place.ts'
 import {levelName, officialPath, officialsPath, personnelTypes, postName} from '../official/official.ts'
 import {orderPath, writtenOrder} from '../order/order.ts'
 import {levelsOf, positionLevels, positionTypes} from '../position/position-level.ts'
-import {pathOf} from '../position/position-list.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
 import {breakdowns, fieldsOf, type RetirementFilter, retirementsPath} from './retirement-filter.ts'
@@ -64,7 +63,7 @@ function yearsShown(read: Shown, t: Translate) {
 }
 
 const yearHref = ({filter, years}: Shown, year: number): string =>
-  pathOf(retirementsPath, fieldsOf({...filter, from: year, to: year}, years))
+  withQuery(retirementsPath, fieldsOf({...filter, from: year, to: year}, years))
 
 function rowShown(row: Retirement, {directory, today}: {directory: Directory; today: Day}, t: Translate) {
   return {
@@ -97,7 +96,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
   const narrowed = fieldsOf(filter, years, ['by'])
   const chip = (names: string[], label: string) => ({
     label,
-    href: pathOf(retirementsPath, fieldsOf(without(filter, years, names), years)),
+    href: withQuery(retirementsPath, fieldsOf(without(filter, years, names), years)),
   })
   const isAll = filter.from === years[0] && filter.to === years.at(-1)
   const chips = [
@@ -115,20 +114,20 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
     chart: yearsShown(read, t),
     tabs: breakdowns.map((by) => ({
       label: t(`personnel.retirement.by.${by}`),
-      href: pathOf(retirementsPath, fieldsOf({...filter, by}, years)),
+      href: withQuery(retirementsPath, fieldsOf({...filter, by}, years)),
       current: by === filter.by,
     })),
-    filters: {href: pathOf(`${retirementsPath}/filters`, fields), count: chips.length},
+    filters: {href: withQuery(`${retirementsPath}/filters`, fields), count: chips.length},
     chips,
     clear: retirementsPath,
-    print: pathOf(`${retirementsPath}/print`, fields),
+    print: withQuery(`${retirementsPath}/print`, fields),
     notice: announces
       ? {
           label: t('personnel.retirement.notice', {year: filter.from}),
-          href: pathOf(noticePath, [['year', String(filter.from)]]),
+          href: withQuery(noticePath, [['year', String(filter.from)]]),
         }
       : null,
-    export: exports ? {href: pathOf(`${retirementsPath}/export.xlsx`, narrowed), count: null} : null,
+    export: exports ? {href: withQuery(`${retirementsPath}/export.xlsx`, narrowed), count: null} : null,
     ordered:
       ordered && count > 0
         ? t('personnel.retirement.ordered', {some: ordered.count, others: count - ordered.count})
@@ -136,7 +135,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
     items: rows.map((row) => ({...rowShown(row, read, t), order: orderShown(row, ordered, t)})),
     next:
       later && last
-        ? pathOf(retirementsPath, [...fields, ['after', writePlace({...last, day: last.retiresOn ?? ''})]])
+        ? withQuery(retirementsPath, [...fields, ['after', writePlace({...last, day: last.retiresOn ?? ''})]])
         : null,
     total: count,
     empty:
@@ -173,7 +172,7 @@ export function retirementsPaper(read: RetirementsRead, t: Translate) {
     by: t(`personnel.retirement.by.${filter.by}`),
     items: rows.map((row, at) => ({...rowShown(row, read, t), post: postName(row), place: at + 1})),
     cut: read.later ? t('personnel.retirement.cut', {count: rows.length}) : null,
-    back: pathOf(retirementsPath, fieldsOf(filter, years)),
+    back: withQuery(retirementsPath, fieldsOf(filter, years)),
   }
 }
 

@@ -2,11 +2,11 @@ import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {signersOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {takeSheet} from '#services/exports'
-import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import type {Sheet} from '#services/exports'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
-import {pathOf} from '../position/position-list.ts'
 import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearsFrom} from './retirement-filter.ts'
 import {noticePath, retirementNotice} from './retirement-notice.page.ts'
@@ -16,10 +16,15 @@ import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirem
 
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
 export function retirementRoutes(router: Routes, deps: Deps): void {
-  router.get(retirementsPath, async (ctx) => {
-    const read = await readList(ctx, deps, pageSize)
-    const ordered = await readOrdered(ctx, deps, read)
-    show(ctx, deps, 'personnel/official/retirements', retirementsPage(read, ordered, translatorFor(ctx)))
+  listRoutes(router, deps, {
+    path: retirementsPath,
+    view: 'personnel/official/retirements',
+    async page(ctx) {
+      const read = await readList(ctx, deps, pageSize)
+      return retirementsPage(read, await readOrdered(ctx, deps, read), translatorFor(ctx))
+    },
+    filters: (ctx) => filtersOf(ctx, deps),
+    sheet: (ctx) => sheetOf(ctx, deps),
   })
   router.get(`${retirementsPath}/print`, async (ctx) => {
     const read = await readList(ctx, deps, onPaper)
@@ -27,8 +32,6 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
     await showDocument(ctx, deps, 'personnel/official/retirements-print', paper)
   })
   router.get(noticePath, (ctx) => printNotice(ctx, deps))
-  router.get(`${retirementsPath}/filters`, (ctx) => showFilters(ctx, deps))
-  router.get(`${retirementsPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */
@@ -98,28 +101,23 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'personnel/official/retirement-notice', notice)
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function filtersOf(ctx: Ctx, deps: Deps) {
   const {years, filter, directory} = await readRequest(ctx, deps)
   const t = translatorFor(ctx)
   const fields = fieldsOf(filter, years, ['by'])
-  const place = {
+  return {
     list: t('personnel.retirement.many'),
-    action: retirementsPath,
-    back: pathOf(retirementsPath, fieldsOf(filter, years)),
+    back: withQuery(retirementsPath, fieldsOf(filter, years)),
     chosen: Object.fromEntries(fields),
     count: fields.length,
     keep: [{name: 'by', value: filter.by}],
-    fetched: isFetched(ctx),
+    filters: retirementFilters(directory, years, t),
   }
-  show(ctx, deps, 'filters', filtersPage(place, retirementFilters(directory, years, t), t))
 }
 
-async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const unitId = unitTaken(directory, filter.unit)
-  const sheet = retirementSheet(deps, ctx.state.caller, params, {directory, unitId, t: translatorFor(ctx)})
-  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-  ctx.attachment(`${sheet.name}.xlsx`)
-  ctx.body = Buffer.from(taken?.bytes ?? [])
+  return retirementSheet(deps, ctx.state.caller, params, {directory, unitId, t: translatorFor(ctx)})
 }

@@ -1,6 +1,6 @@
 // The page around each form that opens or changes a unit.
 import type {Translate} from '#core'
-import type {FormState, ShownForm} from '#web'
+import {type FormState, type ShownForm, withQuery} from '#web'
 import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
 import {type Unit, unitsPath} from './unit.ts'
@@ -56,12 +56,12 @@ function refusedNotice({refused, detail}: FormState, directory: Directory, t: Tr
 
 type Inside = {people: number; posts: number; units: readonly Unit[]}
 
-const postsOf = ({id}: Unit) => `${positionsPath}?${new URLSearchParams({unit: id})}`
+const postsOf = ({id}: Unit) => withQuery(positionsPath, {unit: id})
 
 /** A unit with people, posts or other units cannot be closed. The page lists them and what can be done. */
 export function blockedBy(unit: Unit, {people, posts, units}: Inside, t: Translate) {
   if (people === 0 && posts === 0 && units.length === 0) return null
-  const list = `${officialsPath}?${new URLSearchParams({unit: unit.id})}`
+  const list = withQuery(officialsPath, {unit: unit.id})
   return {
     notice: {
       tone: 'attention',

@@ -1,5 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, searchText} from '#thai'
+import {withQuery} from '#web'
 import {linkOf, type Tree, trees, type Unit, unitsPath} from './unit.ts'
 import {inOfficeOrder} from './unit-directory.ts'
 
@@ -36,7 +37,7 @@ export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
     },
     tabs: trees.map((tree) => ({
       label: t(`personnel.unit.tree.${tree}`),
-      href: pathOf(fields({...params, tree})),
+      href: withQuery(unitsPath, fields({...params, tree})),
       current: tree === params.tree,
     })),
     tree: params.tree,
@@ -47,7 +48,7 @@ export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
       typed: read.typedDay,
       problem: read.dayProblem,
       keep: fields(params, ['on']).map(([name, value]) => ({name, value})),
-      back: pathOf(fields(params, ['on'])),
+      back: withQuery(unitsPath, fields(params, ['on'])),
     },
     roots,
     items: shown.map(({children: _, isOpen: __, belowLabel: ___, ...unit}) => unit),
@@ -67,9 +68,6 @@ function fields({tree, on, text}: UnitsParams, without: string[] = []): [string,
   ]
   return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
-
-const pathOf = (given: [string, string][]): string =>
-  given.length === 0 ? unitsPath : `${unitsPath}?${new URLSearchParams(given)}`
 
 export type UnitNode = {
   id: string

@@ -1,7 +1,7 @@
 import {type Ability, type Action, can, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import type {Panel} from '#web'
+import {type Panel, withQuery} from '#web'
 import {officialsPath} from '../official/official.ts'
 import type {UnitStateTable} from '../tables.ts'
 import {subtreeOf, type Unit, unitsPath} from './unit.ts'
@@ -114,7 +114,7 @@ function peopleOf({unit, units, people}: UnitRead, t: Translate) {
   return {
     count,
     own: people.get(unit.id) ?? null,
-    href: `${officialsPath}?${new URLSearchParams({unit: unit.id})}`,
+    href: withQuery(officialsPath, {unit: unit.id}),
     label: t('personnel.unit.people', {count}),
   }
 }

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {tableUpload} from '#services/imports'
-import type {Crumb, FormModel} from '#web'
+import {type Crumb, type FormModel, pagerOf, withQuery} from '#web'
 import {type Columns, mostRows, type RowProblem} from './listed.ts'
 
 export const listFile = tableUpload('listed.file', mostRows)
@@ -48,14 +48,14 @@ export function rowsShown<V extends string, R extends {row: number}>(
   const after = Number(query.after) || 0
   const rest = rows.filter(({row}) => row > after)
   const shown = rest.slice(0, shownRows)
-  const at = (more: Record<string, string>) => `${path}?${new URLSearchParams({view: view ?? '', ...more})}`
+  const at = (more: Record<string, string>) => withQuery(path, {view, ...more})
   const next = rest.length > shownRows ? at({after: String(shown.at(-1)?.row)}) : null
   return {
     view,
     shown,
     next,
     total: rows.length,
-    pager: {more: next !== null || after > 0, first: after > 0 ? at({}) : null, next},
+    pager: pagerOf(after > 0 ? at({}) : null, next),
     tabs: names.map((name) => ({
       label: label(name, views[name].length),
       href: at({view: name}),

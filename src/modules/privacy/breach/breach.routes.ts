@@ -4,8 +4,9 @@ import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes, plainList} from '#services/lists'
 import {formatInstant} from '#thai'
-import {type Ctx, listPage, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
 import {privacyCrumb} from '../privacy.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {noticePaper, tellingPaper} from './breach.papers.ts'
@@ -16,7 +17,7 @@ import {breachFormRoutes} from './breach-form.routes.ts'
 const one = breachPath(':id')
 
 export function breachRoutes(router: Routes, deps: Deps): void {
-  router.get(breachesPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, breachList(deps))
   breachFormRoutes(router, deps)
   router.get(one, (ctx) => showBreach(ctx, deps))
   for (const [name, paper] of Object.entries({notice: noticePaper, telling: tellingPaper}))
@@ -27,39 +28,35 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     })
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const {caller, lang} = ctx.state
-  const t = translatorFor(ctx)
-  if (!canSome(caller.ability, 'know', breachSubject)) throw notFound()
-  const rows = await breaches.all(deps.db, caller.ability).orderBy('knownAt', 'desc').execute()
-  const items = rows.map((row) => ({
-    href: breachPath(row.id),
-    name: row.title,
-    known: formatInstant(row.knownAt, lang),
-    risk: t(`dataBreach.risk.${row.risk}`),
-    badge: breachBadge(row, deps, t),
-  }))
-  const place = {
-    title: t('dataBreach.many'),
-    crumbs: [privacyCrumb(t), {label: t('dataBreach.many'), href: null}],
-    lead: t('dataBreach.lead'),
-    add: canSome(caller.ability, 'edit', breachSubject) ? `${breachesPath}/new` : null,
-    addLabel: t('dataBreach.step.new.title'),
-    empty: {why: t('dataBreach.none'), todo: null, action: null},
-  }
-  const page = listPage(
-    place,
-    'dataBreach.field.title',
-    items,
-    [
-      {label: 'dataBreach.field.knownAt', of: (it) => it.known, as: 'nowrap'},
-      {label: 'dataBreach.field.risk', of: (it) => it.risk},
-      {label: 'privacy.state', of: (it) => it.badge},
+const breachList = (deps: Deps) =>
+  plainList(deps, {
+    path: breachesPath,
+    messages: 'dataBreach',
+    allows: (ability) => canSome(ability, 'know', breachSubject),
+    async items({ability, lang, t}) {
+      const rows = await breaches.all(deps.db, ability).orderBy('knownAt', 'desc').execute()
+      return rows.map((row) => ({
+        href: breachPath(row.id),
+        name: row.title,
+        known: formatInstant(row.knownAt, lang),
+        risk: t(`dataBreach.risk.${row.risk}`),
+        badge: breachBadge(row, deps, t),
+      }))
+    },
+    head: 'dataBreach.field.title',
+    columns: [
+      {label: 'dataBreach.field.knownAt', of: ({known}) => known, as: 'nowrap'},
+      {label: 'dataBreach.field.risk', of: ({risk}) => risk},
+      {label: 'privacy.state', of: ({badge}) => badge},
     ],
-    t,
-  )
-  show(ctx, deps, 'list', page)
-}
+    above: (t) => [privacyCrumb(t)],
+    add: {
+      path: `${breachesPath}/new`,
+      label: 'dataBreach.step.new.title',
+      allows: (ability) => canSome(ability, 'edit', breachSubject),
+    },
+    place: ({t}) => ({lead: t('dataBreach.lead')}),
+  })
 
 async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadById(deps, breaches, 'know')(ctx)

@@ -2,6 +2,7 @@ import {type Action, type Caller, can, canSome, type Deps, translator} from '#co
 import {codeOf} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
+import {pagerOf} from '#web'
 import {answerDeadline, ownProvince} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts'
@@ -89,7 +90,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
       ...(before ? [] : await correctionItems(deps, caller, lang)),
       ...items(answered.slice(0, pageSize)),
     ],
-    pager: {more: next !== null || before !== null, first: before && requestsPath, next},
+    pager: pagerOf(before && requestsPath, next),
   }
 }
 

@@ -1,13 +1,13 @@
-import {can, type Deps, type Translate, translator} from '#core'
+import {can, canSome, type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
 import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
 import * as act from './disposal.actions.ts'
 import {listTable, listTitle} from './disposal.paper.ts'
-import {mustKnow} from './period.routes.ts'
 import {disposals, linesOf} from './retention.store.ts'
 import {
   crumbsTo,
@@ -21,6 +21,7 @@ import {
   leastInWords,
   listBadge,
   listNumber,
+  periodSubject,
   placeOf,
   retainedUntil,
   retentionPath,
@@ -29,7 +30,7 @@ import {
 const one = disposalPath(':id')
 
 export function disposalRoutes(router: Routes, deps: Deps): void {
-  router.get(disposalsPath, (ctx) => showLists(ctx, deps))
+  listRoutes(router, deps, disposalList(deps))
   router.get(one, (ctx) => showList(ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup<DisposalTable>(router, deps, {
@@ -71,33 +72,34 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
 
 const titleOf = (list: DisposalTable, t: Translate) => t('disposal.title', {number: listNumber(list)})
 
-async function showLists(ctx: Ctx, deps: Deps): Promise<void> {
-  const ability = mustKnow(ctx)
-  const t = translatorFor(ctx)
-  const items = (await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()).map((list) => ({
-    href: disposalPath(list.id),
-    name: titleOf(list, t),
-    under: t(`retention.kind.${list.kind}`),
-    listed: formatDay(bangkokDay(list.recordedAt), ctx.state.lang, 'short'),
-    badge: listBadge(list, t),
-  }))
-  const empty = {
-    why: t('disposal.none'),
-    todo: t('disposal.todo'),
-    action: {label: t('retention.many'), href: retentionPath},
-  }
-  const page = listPage(
-    {...placeOf('disposal', t), empty},
-    'disposal.one',
-    items,
-    [
-      {label: 'disposal.listedOn', of: (it) => it.listed, as: 'nowrap'},
-      {label: 'disposal.field.state', of: (it) => it.badge},
+const disposalList = (deps: Deps) =>
+  plainList(deps, {
+    path: disposalsPath,
+    messages: 'disposal',
+    allows: (ability) => canSome(ability, 'read', periodSubject),
+    async items({ability, lang, t}) {
+      const lists = await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()
+      return lists.map((list) => ({
+        href: disposalPath(list.id),
+        name: titleOf(list, t),
+        under: t(`retention.kind.${list.kind}`),
+        listed: formatDay(bangkokDay(list.recordedAt), lang, 'short'),
+        badge: listBadge(list, t),
+      }))
+    },
+    columns: [
+      {label: 'disposal.listedOn', of: ({listed}) => listed, as: 'nowrap'},
+      {label: 'disposal.field.state', of: ({badge}) => badge},
     ],
-    t,
-  )
-  show(ctx, deps, 'list', page)
-}
+    place: ({t}) => ({
+      ...placeOf('disposal', t),
+      empty: {
+        why: t('disposal.none'),
+        todo: t('disposal.todo'),
+        action: {label: t('retention.many'), href: retentionPath},
+      },
+    }),
+  })
 
 /** Its lines, and in words what became of each or what keeps it now. */
 async function standing(deps: Deps, list: DisposalTable, t: Translate) {

@@ -77,16 +77,12 @@ function measureForms(router: Routes, deps: Deps): void {
     run: (tx, year, input) => measures.add(tx, 'edit', {...input, ...year}),
     created: true,
   })
-  // the form is a measure's only page, so those who may only read it are led to its year
-  router.get(measurePath(':id'), async (ctx, next) => {
-    const row = await measureIn(ctx, deps)
-    if (can(ctx.state.caller.ability, 'edit', measureSubject, row)) return next()
-    ctx.status = 303
-    ctx.redirect(measuresOfYear(row.fiscalYear))
-  })
   form('change', {
     path: measurePath(':id'),
-    load: editable,
+    load: (ctx) => (ctx.method === 'POST' ? editable(ctx) : measureIn(ctx, deps)),
+    // the form is a measure's only page, so those who may only read it are led to its year
+    elsewhere: (row, {state}) =>
+      can(state.caller.ability, 'edit', measureSubject, row) ? null : measuresOfYear(row.fiscalYear),
     ...ofMeasure,
     values: (row) => row,
     version: (row) => row.version,

@@ -1,12 +1,11 @@
 import {type Caller, can, type Translate, translator} from '#core'
 import {type Day, formatBaht, fullName, type Lang} from '#thai'
-import {confirmButton, type FormState} from '#web'
+import {confirmButton, type FormState, withQuery} from '#web'
 import {mayKeep, mayRead} from '../../entry/entry.actions.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
 import {entryCards, entryMenu} from '../../entry/entry-cards.page.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
-import {pathOf} from '../../position/position-list.ts'
 import {mayPrintRecord} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
 import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
@@ -78,7 +77,7 @@ function sharedOf(
     post: postFacts(at, may, locale.t),
     entries: entryCards(cards, locale),
     entryMenu: entryMenu(cards, locale),
-    print: mayPrintRecord(may) ? pathOf(`${path}/record`, momentFields(then)) : null,
+    print: mayPrintRecord(may) ? withQuery(`${path}/record`, momentFields(then)) : null,
     timeline: story.slice(0, openYears),
     earlier: story.length > openYears ? {years: story.slice(openYears)} : null,
   }

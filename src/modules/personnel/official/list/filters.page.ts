@@ -1,12 +1,12 @@
 import type {Translate} from '#core'
-import {type Filtered, filtersPage} from '#web'
+import {type Filtered, withQuery} from '#web'
 import type {Moment} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {momentFields} from '../moment/moment.page.ts'
 import {officialsPath, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
-import {fieldsOf, pathOf} from './list.page.ts'
+import {fieldsOf} from './list.page.ts'
 import {type Filter, filterNames, type Scope} from './list.ts'
 
 const chosen = (values: readonly string[]) => values.map((value) => ({value, label: value}))
@@ -17,14 +17,12 @@ const field = (name: string, label: string, options: Filtered['options']): Filte
   options,
 })
 
-/** `fetched`: the list has loaded the filters into its own page. */
-export function officialFiltersPage(
+export function officialFilters(
   filter: Filter,
   scope: Scope,
   directory: Directory,
-  fetched: boolean,
+  moment: Moment | null,
   t: Translate,
-  moment: Moment | null = null,
 ) {
   const fields = [
     field('unit', 'unit', unitOptions(filter, scope, directory)),
@@ -33,18 +31,16 @@ export function officialFiltersPage(
     field(filterNames.positionLevel, 'positionLevel', chosen(positionLevels)),
     field(filterNames.status, 'status', chosen(officialStatuses)),
   ]
-  const place = {
+  return {
     list: t('personnel.official.list.title'),
-    action: officialsPath,
-    back: pathOf(officialsPath, [...fieldsOf(filter), ...momentFields(moment)]),
+    back: withQuery(officialsPath, [...fieldsOf(filter), ...momentFields(moment)]),
     chosen: Object.fromEntries(fieldsOf(filter)),
     count: fieldsOf(filter, ['q']).length,
     keep: [...(filter.text === '' ? [] : [['q', filter.text]]), ...momentFields(moment)].map(
       ([name = '', value = '']) => ({name, value}),
     ),
-    fetched,
+    filters: fields,
   }
-  return filtersPage(place, fields, t)
 }
 
 /**

@@ -1,5 +1,6 @@
 import type {Translate} from '#core'
 import {cacheFor} from '#lib'
+import {withQuery} from '#web'
 import type {Moment} from '../../entry/entry.ts'
 import {importsPath} from '../../import/import.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
@@ -37,9 +38,6 @@ export function fieldsOf({text, unit, only}: Filter, without: string[] = []): [s
   return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
 
-export const pathOf = (path: string, fields: [string, string][]): string =>
-  fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`
-
 /** What a page shows of its filter. It is the same for everybody with the same filter. */
 type Frame = {
   query: string
@@ -62,12 +60,12 @@ function makeFrame(filter: Filter, directory: Directory): Frame {
   return {
     query: String(new URLSearchParams(fields)),
     search: {q: filter.text, keep: narrowed.map(([name, value]) => ({name, value}))},
-    filters: {href: pathOf(`${officialsPath}/filters`, fields), count: narrowed.length},
+    filters: {href: withQuery(`${officialsPath}/filters`, fields), count: narrowed.length},
     chips: narrowed.map(([name, value]) => ({
       label: name === 'unit' ? (directory.get(value)?.label ?? value) : value,
-      href: pathOf(officialsPath, fieldsOf(filter, [name])),
+      href: withQuery(officialsPath, fieldsOf(filter, [name])),
     })),
-    clear: pathOf(officialsPath, filter.text === '' ? [] : [['q', filter.text]]),
+    clear: withQuery(officialsPath, filter.text === '' ? [] : [['q', filter.text]]),
   }
 }
 
@@ -111,7 +109,7 @@ export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: 
       params,
       {
         action: officialsPath,
-        back: pathOf(officialsPath, fieldsOf(filter)),
+        back: withQuery(officialsPath, fieldsOf(filter)),
         keep: fieldsOf(filter).map(([name, value]) => ({name, value})),
       },
       t,

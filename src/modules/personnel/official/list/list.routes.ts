@@ -1,20 +1,25 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, translatorFor} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPath} from '../official.ts'
-import {officialFiltersPage} from './filters.page.ts'
+import {officialFilters} from './filters.page.ts'
 import {exportForms, officialsSheet} from './list.export.ts'
 import {officialsPage} from './list.page.ts'
 import {countToExport, readOfficials, readOfficialsOn} from './list.read.ts'
 import {readFilter, scopeOf} from './list.ts'
 
 export function officialRoutes(router: Routes, deps: Deps): void {
-  router.get(officialsPath, (ctx) => showOfficials(ctx, deps))
-  router.get(`${officialsPath}/filters`, (ctx) => showFilters(ctx, deps))
+  listRoutes(router, deps, {
+    path: officialsPath,
+    view: 'personnel/official/index',
+    page: (ctx) => pageOf(ctx, deps),
+    filters: (ctx) => filtersOf(ctx, deps),
+  })
   router.get(ownPath, (ctx) => {
     const {officialId} = ctx.state.caller.actor
     if (officialId === null) throw notFound()
@@ -30,7 +35,7 @@ export function officialRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showOfficials(ctx: Ctx, deps: Deps): Promise<void> {
+async function pageOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const params = readMoment(queryOf(ctx), deps.clock.today())
   const {moment} = params
@@ -39,20 +44,12 @@ async function showOfficials(ctx: Ctx, deps: Deps): Promise<void> {
     : await readOfficials(deps, ability, queryOf(ctx))
   const exported = canSome(ability, 'export', 'Official') ? await countToExport(deps.db, ability, read) : 0
   const can = {create: moment === null && canSome(ability, 'create', 'Official'), exported}
-  show(ctx, deps, 'personnel/official/index', officialsPage({...read, asked: params}, can, translatorFor(ctx)))
+  return officialsPage({...read, asked: params}, can, translatorFor(ctx))
 }
 
-/** The list loads the filters into its own page; without scripts they are a separate page. */
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const directory = await directoryFor(deps.db, ability)
-  const model = officialFiltersPage(
-    readFilter(queryOf(ctx)),
-    scopeOf(ability, 'read'),
-    directory,
-    isFetched(ctx),
-    translatorFor(ctx),
-    readMoment(queryOf(ctx), deps.clock.today()).moment,
-  )
-  show(ctx, deps, 'filters', model)
+  const {moment} = readMoment(queryOf(ctx), deps.clock.today())
+  return officialFilters(readFilter(queryOf(ctx)), scopeOf(ability, 'read'), directory, moment, translatorFor(ctx))
 }

@@ -1,6 +1,6 @@
 import {type Caller, canSome, type Translate} from '#core'
-import {filtersPage} from '#web'
-import {cursorOf, pathOf} from '../../position/position-list.ts'
+import {pagerOf, withQuery} from '#web'
+import {cursorOf} from '../../position/position-list.ts'
 import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import {type Choice, choiceNames, choices, fieldsOf, type OrderFilter, orderings, pageSize} from './list.ts'
@@ -27,7 +27,7 @@ export function ordersPage(
   const fields = fieldsOf(filter)
   const next =
     rows.length > pageSize && last
-      ? pathOf(ordersPath, [...fields, ['after', cursorOf({key: last.effectiveOn, id: last.id})]])
+      ? withQuery(ordersPath, [...fields, ['after', cursorOf({key: last.effectiveOn, id: last.id})]])
       : null
   const chips = chipsOf(filter, official, t)
   const narrowed = chips.length > 0 || filter.text !== ''
@@ -44,12 +44,12 @@ export function ordersPage(
       placeholder: t('order.search'),
       keep: fieldsOf(filter, 'q').map(([name, value]) => ({name, value})),
     },
-    filters: {href: pathOf(`${ordersPath}/filters`, fields), count: chips.length},
+    filters: {href: withQuery(`${ordersPath}/filters`, fields), count: chips.length},
     chips,
     clear: ordersPath,
     tabs: orderings.map((ordering) => ({
       label: t(`order.list.by.${ordering}`),
-      href: pathOf(ordersPath, fieldsOf({...filter, ordering})),
+      href: withQuery(ordersPath, fieldsOf({...filter, ordering})),
       current: ordering === filter.ordering,
     })),
     items: page.map((row) => ({
@@ -65,8 +65,8 @@ export function ordersPage(
     })),
     next,
     total,
-    pager: {more: next !== null || !onFirst, first: onFirst ? null : pathOf(ordersPath, fields), next},
-    export: total > 0 ? {href: pathOf(`${ordersPath}/export.xlsx`, fields), count: total} : null,
+    pager: pagerOf(onFirst ? null : withQuery(ordersPath, fields), next),
+    export: total > 0 ? {href: withQuery(`${ordersPath}/export.xlsx`, fields), count: total} : null,
     empty: {
       why: t(narrowed ? 'order.none' : 'order.list.empty'),
       todo: drafts && !narrowed ? t('order.noneTodo') : null,
@@ -78,7 +78,7 @@ export function ordersPage(
 const named = (name: Choice, value: string, t: Translate): string => t(`order.${name}.${value}`)
 
 function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: pathOf(ordersPath, fieldsOf(filter, name))})
+  const chip = (name: string, label: string) => ({label, href: withQuery(ordersPath, fieldsOf(filter, name))})
   return [
     ...choiceNames.flatMap((name) => {
       const value = filter.only[name]
@@ -89,28 +89,22 @@ function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
   ]
 }
 
-export function orderFiltersPage(filter: OrderFilter, years: number[], fetched: boolean, t: Translate) {
+export function orderFilters(filter: OrderFilter, years: number[], t: Translate) {
   const fields = fieldsOf(filter)
-  const place = {
+  const options = (name: Choice) => choices[name].map((value) => ({value, label: named(name, value, t)}))
+  return {
     list: t('order.title'),
-    action: ordersPath,
-    back: pathOf(ordersPath, fields),
+    back: withQuery(ordersPath, fields),
     chosen: Object.fromEntries(fields),
     count: chipsOf(filter, null, t).length,
     keep: fields
       .filter(([name]) => name === 'q' || name === 'order' || name === 'official')
       .map(([name, value]) => ({name, value})),
-    fetched,
-  }
-  const options = (name: Choice) => choices[name].map((value) => ({value, label: named(name, value, t)}))
-  return filtersPage(
-    place,
-    [
+    filters: [
       {name: 'kind', label: 'order.kindTitle', options: options('kind')},
       {name: 'state', label: 'order.stateTitle', options: options('state')},
       {name: 'year', label: 'order.numberYear', options: years.map((year) => ({value: `${year}`, label: `${year}`}))},
       {name: 'origin', label: 'order.originTitle', options: options('origin')},
     ],
-    t,
-  )
+  }
 }

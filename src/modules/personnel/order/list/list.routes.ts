@@ -1,33 +1,38 @@
 import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {takeSheet} from '#services/exports'
+import type {Sheet} from '#services/exports'
+import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, isFetched, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, queryOf, type Routes, translatorFor} from '#web'
 import {officialsNamed} from '../../position/position.store.ts'
 import {readPlace} from '../../position/position-list.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {countLines} from '../order.store.ts'
 import {ordersPath} from '../order.ts'
-import {orderFiltersPage, ordersPage} from './list.page.ts'
+import {orderFilters, ordersPage} from './list.page.ts'
 import {countOrders, listOrders, yearsOfOrders} from './list.store.ts'
 import {pageSize, readOrderFilter} from './list.ts'
 import {ordersSheet} from './workbook.ts'
 
 /** The list of orders, its filters, and its export. */
 export function orderListRoutes(router: Routes, deps: Deps): void {
-  router.get(ordersPath, (ctx) => showOrders(ctx, deps))
-  router.get(`${ordersPath}/filters`, (ctx) => showFilters(ctx, deps))
-  router.get(`${ordersPath}/export.xlsx`, (ctx) => sendWorkbook(ctx, deps))
+  listRoutes(router, deps, {
+    path: ordersPath,
+    view: 'personnel/order/index',
+    page: (ctx) => pageOf(ctx, deps),
+    filters: (ctx) => filtersOf(ctx, deps),
+    sheet: (ctx) => sheetOf(ctx, deps),
+  })
 }
 
-function readerOf(ctx: Ctx) {
+function allowedAbility(ctx: Ctx) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Order')) throw forbidden()
   return ability
 }
 
-async function showOrders(ctx: Ctx, deps: Deps): Promise<void> {
-  const ability = readerOf(ctx)
+async function pageOf(ctx: Ctx, deps: Deps) {
+  const ability = allowedAbility(ctx)
   const {db} = deps
   const query = queryOf(ctx)
   const filter = readOrderFilter(query)
@@ -44,20 +49,17 @@ async function showOrders(ctx: Ctx, deps: Deps): Promise<void> {
     total: await countOrders(db, ability, filter),
     onFirst: from === null,
   }
-  show(ctx, deps, 'personnel/order/index', ordersPage(read, ctx.state.caller, translatorFor(ctx)))
+  return ordersPage(read, ctx.state.caller, translatorFor(ctx))
 }
 
-async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
-  const years = await yearsOfOrders(deps.db, readerOf(ctx))
+async function filtersOf(ctx: Ctx, deps: Deps) {
+  const years = await yearsOfOrders(deps.db, allowedAbility(ctx))
   const filter = readOrderFilter(queryOf(ctx))
-  show(ctx, deps, 'filters', orderFiltersPage(filter, years, isFetched(ctx), translatorFor(ctx)))
+  return orderFilters(filter, years, translatorFor(ctx))
 }
 
-async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
-  const ability = readerOf(ctx)
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+  const ability = allowedAbility(ctx)
   const [unitId = ''] = (await directoryFor(deps.db, ability)).keys()
-  const sheet = ordersSheet(deps, ability, readOrderFilter(queryOf(ctx)), unitId, translatorFor(ctx))
-  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-  ctx.attachment(`${sheet.name}.xlsx`)
-  ctx.body = Buffer.from(taken?.bytes ?? [])
+  return ordersSheet(deps, ability, readOrderFilter(queryOf(ctx)), unitId, translatorFor(ctx))
 }

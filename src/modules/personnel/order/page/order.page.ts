@@ -2,7 +2,7 @@ import {type Caller, type Translate, translator} from '#core'
 import {decisionPath} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
-import {confirmButton, type Panel} from '#web'
+import {confirmButton, type Panel, pagerOf, withQuery} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {annexesPath} from '../annex/annex.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
@@ -101,16 +101,13 @@ function menuOf({order, aboutReader}: OrderRead, t: Translate) {
 /** The number of lines, the search by name, and the links to other pages of the list. */
 function linesPage({order, asked: {q, after}, lines, count}: OrderRead, t: Translate) {
   const path = orderPath(order.id)
-  const at = (more: Record<string, string>) => {
-    const given = Object.entries({q, ...more}).filter(([, value]) => value !== '')
-    return given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`
-  }
+  const at = (more: Record<string, string>) => withQuery(path, {q, ...more})
   const next = lines.length > linesShown ? at({after: String(lines[linesShown - 1]?.place)}) : null
   const label = t('order.line.find')
   return {
     total: count,
     next,
-    pager: {more: next !== null || after > 0, first: after > 0 ? at({}) : null, next},
+    pager: pagerOf(after > 0 ? at({}) : null, next),
     search: count > linesShown || q !== '' ? {action: path, q, label, placeholder: label, keep: []} : null,
     noLines: t(q === '' ? 'order.noLines' : 'order.line.notFound'),
   }
