@@ -78,7 +78,7 @@ async function called(house: House, heldOn: Day, matters: readonly Matter[], let
   return {id, seats: (await seatsOn(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
 }
 
-export async function held(
+export async function holdMeeting(
   house: House,
   heldOn: Day,
   matters: readonly Dealt[],
@@ -132,7 +132,7 @@ async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefine
 async function subCommission(house: House, today: Day): Promise<void> {
   const seats = (await seatsOn(house.deps.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
   const concerned = seats.find(({capacity, officialId}) => capacity === 'elected' && officialId !== null)
-  await held(
+  await holdMeeting(
     house,
     addDays(today, -93),
     [
@@ -147,7 +147,7 @@ async function subCommission(house: House, today: Day): Promise<void> {
     ],
     'มห 0017/ว 3120',
   )
-  await held(
+  await holdMeeting(
     house,
     addDays(today, -37),
     [
@@ -198,14 +198,14 @@ async function goodGovernance(house: House, today: Day): Promise<void> {
     proposal: 'สอดส่องโครงการ 5 โครงการตามบัญชีที่เสนอ และรายงานต่อที่ประชุมทุกไตรมาส',
     vote: {},
   } as const
-  await held(house, addDays(today, -72), [oversight], 'มห 0017/ว 3205', 2)
+  await holdMeeting(house, addDays(today, -72), [oversight], 'มห 0017/ว 3205', 2)
   const advice = {
     title: 'ข้อเสนอแนะต่อโครงการปรับปรุงถนนเข้าแหล่งท่องเที่ยว',
     kind: 'advice',
     proposal: 'เสนอแนะให้ติดป้ายแสดงงบประมาณและระยะเวลาก่อสร้างในที่เห็นได้ชัด',
     vote: {way: 'show', for: 9, against: 0},
   } as const
-  await held(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
+  await holdMeeting(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
   await transact(house.deps, house.caller, async (tx) => {
     const id = await planMeeting(tx, planned(house.committeeId, addDays(today, 26)))
     await addItem(tx, id, item({title: 'ผลการลงพื้นที่ไตรมาสที่ 1', part: '3'}))
@@ -218,5 +218,5 @@ async function screening(house: House, today: Day): Promise<void> {
     proposal: 'เห็นชอบผลการประเมินตามที่เสนอ',
     vote: {},
   } as const
-  await held(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
+  await holdMeeting(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
 }

@@ -12,8 +12,8 @@ const closing = 'ประธานกล่าวขอบคุณผู้ม
 export async function minutesDemo(deps: Deps): Promise<void> {
   const actor = await actorNamed(deps, 'secretary')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-  const held = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
-  const byCommittee = Map.groupBy(held, ({committeeId}) => committeeId)
+  const ended = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
+  const byCommittee = Map.groupBy(ended, ({committeeId}) => committeeId)
   for (const meetings of byCommittee.values())
     for (const [at, meeting] of meetings.entries()) await minuted(deps, caller, meeting, meetings[at + 1] ?? null)
 }

@@ -4,7 +4,7 @@ import {type Deps, transact} from '#core'
 import {offerRecords, placeOffer} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
 import {actorNamed} from '#services/accounts'
-import {held} from './meeting.ts'
+import {holdMeeting} from './meeting.ts'
 import {minuted} from './minutes.ts'
 
 const subject = 'Finding'
@@ -40,6 +40,6 @@ export async function secretMatterDemo(deps: Deps, resolution: string | null): P
     await transact(deps, caller, (tx) => placeOffer(tx, id, {meetingId: next.id, part: '4', version}))
     return
   }
-  await held({deps, caller, committeeId}, today, [{title, offer, vote: {text: resolution}}], 'มห 0017/ว 2874')
+  await holdMeeting({deps, caller, committeeId}, today, [{title, offer, vote: {text: resolution}}], 'มห 0017/ว 2874')
   await minuted(deps, caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
 }

@@ -61,9 +61,9 @@ export async function developmentDemo(deps: Deps): Promise<void> {
       const startsOn = addDays(start, after)
       const endsOn = addDays(start, after + 2)
       const id = await by(hr, addDays(start, 35), async (tx) => {
-        const held = {organiser: null, letter: null, trainingKind: 'course', startsOn, endsOn, hours: 18} as const
+        const session = {organiser: null, letter: null, trainingKind: 'course', startsOn, endsOn, hours: 18} as const
         const more = {venue: null, audience: 'ข้าราชการประเภทวิชาการและประเภททั่วไป', places: 20, budget, funds: null}
-        const id = await planCourse(tx, unitId, {...course, ...held, ...more})
+        const id = await planCourse(tx, unitId, {...course, ...session, ...more})
         if (endsOn < today) await namePeople(tx, id, [], names.join('\n'))
         return id
       })

@@ -9,7 +9,7 @@ import {actorNamed} from '#services/accounts'
 import {addDays, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {actingOn, exampleYears} from './years.ts'
 
-const held = [
+const activities = [
   [69, 'clean-thailand', 'วันต่อต้านคอร์รัปชันสากล จังหวัดมุกดาหาร', 420, 650],
   [160, 'training', 'อบรมมาตรฐานทางจริยธรรมสำหรับข้าราชการบรรจุใหม่', 48, 0],
   [250, 'activity', 'ประกาศเกียรติคุณข้าราชการต้นแบบด้านคุณธรรม', 180, 30],
@@ -34,7 +34,7 @@ export async function ethicsDemo(all: Deps): Promise<void> {
     await hr(over ? addDays(start, 83) : today, async (tx) => {
       const named = {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัดมุกดาหาร', namedBy: null, remarks: null}
       await nameResponsible(tx, id, 1, named)
-      for (const [day, kind, title, staff, citizens] of held.filter(([day]) => addDays(start, day) < today))
+      for (const [day, kind, title, staff, citizens] of activities.filter(([day]) => addDays(start, day) < today))
         await addActivity(tx, id, {kind, title, staff, citizens, heldOn: addDays(start, day), words: null})
       if (!over) return
       const forAll = 'รถราชการใช้เพื่องานราชการเท่านั้น แม้ธุระส่วนตัวจะอยู่ในเส้นทางเดียวกัน'

@@ -8,7 +8,7 @@ import {differencesFor, editableOfficials} from '#modules/personnel/liaison/comp
 import {decide} from '#modules/personnel/liaison/difference.actions.ts'
 import {keyOrders} from '#modules/personnel/liaison/keying.actions.ts'
 import {ordersToKey} from '#modules/personnel/liaison/keying.store.ts'
-import {answerLetter, keepLetter} from '#modules/personnel/liaison/letter.actions.ts'
+import {answerLetter, saveCommissionLetter} from '#modules/personnel/liaison/letter.actions.ts'
 import {tableIn} from '#services/imports'
 import {addDays} from '#thai'
 
@@ -38,7 +38,7 @@ export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
     const older = (await ordersToKey(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
     if (older.length > 0) await keyOrders(tx, {ids: older})
     const letter = (number: string, title: string, days: number) =>
-      keepLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})
+      saveCommissionLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})
     const answered = await letter('ตัวอย่าง ว 21', 'การสำรวจข้อมูลกำลังคนของจังหวัด', 200)
     const answer = {
       answeredOn: ago(180),

@@ -142,8 +142,8 @@ const vacancy = ({db}: Deps): Promise<Post | undefined> =>
     .where('levelLow', 'in', ['ปฏิบัติการ', 'ปฏิบัติงาน'])
     .where('frozen', '=', 0)
     .where('abolishedOn', 'is', null)
-    .where('id', 'not in', (held) =>
-      held
+    .where('id', 'not in', (query) =>
+      query
         .selectFrom('official')
         .select('positionId')
         .where('positionId', 'is not', null)

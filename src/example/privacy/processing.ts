@@ -2,7 +2,7 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
-import {keepActivity} from '#modules/privacy/activity/activity.actions.ts'
+import {saveProcessingActivity} from '#modules/privacy/activity/activity.actions.ts'
 import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
 import {recordBreach, sendNotice, tellPersons} from '#modules/privacy/breach/breach.actions.ts'
 import {answerRequest, askToSee, recordRequest} from '#modules/privacy/request/request.actions.ts'
@@ -34,8 +34,8 @@ const usual = {
 
 async function completeRecord(tx: Tx): Promise<void> {
   for (const [code, [purpose, recipients]] of Object.entries(purposes))
-    await keepActivity(tx, code, {...usual, purpose, recipients}, 0)
-  await keepActivity(
+    await saveProcessingActivity(tx, code, {...usual, purpose, recipients}, 0)
+  await saveProcessingActivity(
     tx,
     null,
     {
@@ -76,13 +76,13 @@ export async function demo(deps: Deps): Promise<void> {
     })
     const notice = {notifiedOn: dayOf(201), notifiedTime: '10:00', letter: 'มห 0017.5/2140', lateReason: null}
     await sendNotice(tx, deps, id, notice, 1)
-    const told = {toldOn: dayOf(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
-    await tellPersons(tx, deps, id, told, 2)
+    const notification = {toldOn: dayOf(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
+    await tellPersons(tx, deps, id, notification, 2)
   })
   await exampleYears(deps, 'privacy', 'privacy-officer')
-  const asked = await as('official', 9, (tx) => askToSee(tx, deps, null))
+  const requestId = await as('official', 9, (tx) => askToSee(tx, deps, null))
   await as('privacy-officer', 0, async (tx) => {
-    await answerRequest(tx, deps, asked, {
+    await answerRequest(tx, deps, requestId, {
       state: 'granted',
       answer: null,
       answeredOn: dayOf(2),

@@ -31,13 +31,13 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   const overseers = ['governor', 'head-of-office', 'hr-head'] as const
   if (has(...overseers)) allow('read', 'Committee', {unitId: {$in: units(...overseers)}})
   if (has('committee-secretary')) {
-    const kept = {unitId: {$in: units('committee-secretary')}}
-    for (const subject of papers) allow(['read', 'edit'], subject, kept)
-    allow('place', 'AgendaOffer', kept)
-    allow('read', 'Reading', {...kept, subject: {$in: [...papers]}})
+    const ownUnits = {unitId: {$in: units('committee-secretary')}}
+    for (const subject of papers) allow(['read', 'edit'], subject, ownUnits)
+    allow('place', 'AgendaOffer', ownUnits)
+    allow('read', 'Reading', {...ownUnits, subject: {$in: [...papers]}})
     // people and posts to which he may give a seat; he sees only their names
-    for (const subject of ['Official', 'Position'] as const) allow('seat', subject, kept)
-    allow(['grant', 'revoke'], 'RoleGrant', {...kept, role: 'committee-member', scopeKind: 'committee'})
+    for (const subject of ['Official', 'Position'] as const) allow('seat', subject, ownUnits)
+    allow(['grant', 'revoke'], 'RoleGrant', {...ownUnits, role: 'committee-member', scopeKind: 'committee'})
   }
   if (has('committee-member')) {
     const committees = units('committee-member')

@@ -77,7 +77,7 @@ export const committee: Module = {
     },
     {
       hears: [itemSubject],
-      listen: lazy(async () => (await import('./meeting/agenda-archive.ts')).keepChangedAgenda(deps)),
+      listen: lazy(async () => (await import('./meeting/agenda-archive.ts')).archiveChangedAgenda(deps)),
     },
     {
       hears: [itemSubject],
@@ -97,7 +97,7 @@ export const committee: Module = {
   jobs: {
     [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
     'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradePapers),
-    'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/archive-sent.ts')).keepSentMinutes),
+    'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/archive-sent.ts')).archiveSentMinutes),
   },
   nav: [
     {

@@ -10,9 +10,11 @@ import {ruleSubjectsOf} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {
-  const kept = ruleSubjectsOf(deps.modules).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
-  if (kept.length === 0) return []
-  const subjects = kept.map(({subject}) => subject.name)
+  const ownSubjects = ruleSubjectsOf(deps.modules).filter(
+    ({keeper, secret}) => !secret && keeper && hasRole(actor, keeper),
+  )
+  if (ownSubjects.length === 0) return []
+  const subjects = ownSubjects.map(({subject}) => subject.name)
   const {rules} = catalogueOf(deps)
   const found = await comingDays(deps.db, visibleResults(deps.db, deps, ability, subjects), days.to)
   return found.flatMap(({ruleId, day}): CalendarEntry[] => {

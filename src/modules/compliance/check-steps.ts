@@ -163,11 +163,11 @@ export function reportOf({asOf, on, done}: Check, {outcomes: counted, subjects}:
 }
 
 /** Records the run in the trail, with its counts. */
-export function recordRun(tx: Tx, {ms: _, ...told}: CheckReport, rule: string | undefined): void {
+export function recordRun(tx: Tx, {ms: _, ...summary}: CheckReport, rule: string | undefined): void {
   tx.record({
     type: 'compliance.check.ran',
     subject: 'Check',
     subjectId: 'all',
-    after: {...told, rule: rule ?? null},
+    after: {...summary, rule: rule ?? null},
   })
 }

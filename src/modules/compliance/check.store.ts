@@ -27,7 +27,7 @@ export async function checkState(db: Reader): Promise<CheckState> {
   return {law: JSON.parse(law) as CheckState['law'], asOf, firstOn, checkedAt, subjects}
 }
 
-export async function keepCheckState(db: Writer, {law, ...state}: CheckState): Promise<void> {
+export async function saveCheckState(db: Writer, {law, ...state}: CheckState): Promise<void> {
   await db
     .updateTable('checkState')
     .set({...state, law: JSON.stringify(law)})

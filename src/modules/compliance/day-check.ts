@@ -12,7 +12,7 @@ import {
   stopped,
   walk,
 } from './check-steps.ts'
-import {countsOfDay, forgetOthers, keepCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
+import {countsOfDay, forgetOthers, saveCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
 import {differenceOf} from './result.ts'
 import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
 
@@ -24,13 +24,13 @@ export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
   const {deps, options} = check
   for (const ruleSubject of ruleSubjectsOf(deps.modules)) {
     const rules = requestedRules(check, ruleSubject)
-    if (rules.length > 0) await walk(check, ruleSubject, rules, keepOf(day))
+    if (rules.length > 0) await walk(check, ruleSubject, rules, saveResultsOfDay(day))
   }
   if (!stopped(check)) await conclude(check, day)
   return reportOf(check, await countsOfDay(deps.db, day, options.rule ?? null, secretSubjects(deps.modules)))
 }
 
-const keepOf =
+const saveResultsOfDay =
   (day: Day): Keep =>
   async ({db}, of, found) => {
     const difference = differenceOf(await storedOfDay(db, day, of), found)
@@ -45,7 +45,7 @@ async function conclude(check: Check, day: Day): Promise<void> {
     await takeTurn(tx.db)
     if (!options.rule) {
       await forgetOthers(tx.db, day, [...catalogue.rules.keys()])
-      await keepCheckedDay(tx.db, day, tx.now)
+      await saveCheckedDay(tx.db, day, tx.now)
     }
     const counted = await countsOfDay(tx.db, day, options.rule ?? null, secretSubjects(deps.modules))
     recordRun(tx, reportOf(check, counted), options.rule)

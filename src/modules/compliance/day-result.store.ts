@@ -71,7 +71,7 @@ export async function countsOfDay(db: Reader, day: Day, rule: string | null, wit
 }
 
 /** Notes that the whole day has been checked. */
-export const keepCheckedDay = (db: Writer, day: Day, checkedAt: string) =>
+export const saveCheckedDay = (db: Writer, day: Day, checkedAt: string) =>
   upsert(db, 'checkedDay', {day, checkedAt}, ['day'], {checkedAt}).execute()
 
 /** Days that were checked separately, in order. */

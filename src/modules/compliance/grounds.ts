@@ -23,12 +23,12 @@ const dayOfCheck = 'asOf'
 
 /** The grounds as stored text, equal for equal grounds. Confidential values have been removed already. */
 export function writeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
-  const heldAgainstDay = comparisonsWithDay(rule)
+  const comparedWithDay = comparisonsWithDay(rule)
   const stored: Stored = {
     reasons: reasons.map(({fact, operator, expected, actual, holds}) => [
       fact,
       operator,
-      heldAgainstDay.has(`${fact} ${operator}`) ? dayOfCheck : expected,
+      comparedWithDay.has(`${fact} ${operator}`) ? dayOfCheck : expected,
       fact === dayOfCheck ? dayOfCheck : actual,
       holds,
     ]),

@@ -29,10 +29,10 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
     const ids = alike[0]?.within?.(db, of)
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []
   })
-  const asked: OfRecords[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
-  if (asked.length === 0) return []
-  const rows = await resultsOfRecords(db, asked)
-  const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, asked))
+  const queries: OfRecords[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
+  if (queries.length === 0) return []
+  const rows = await resultsOfRecords(db, queries)
+  const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, queries))
   if (rows.length === 0 && !awaited) return []
   const reading = readingOf(deps, ability, lang)
   const items = rows.map((row) => panelLine(reading, row, own))
@@ -44,11 +44,11 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
       : pressing.includes(outcome),
   )
   const inOrder = concerned.filter(({outcome, of: whom}) => whom !== null && outcome === 'met')
-  const told = inOrder.length > fewOthers ? concerned.filter((row) => !inOrder.includes(row)) : concerned
+  const listed = inOrder.length > fewOthers ? concerned.filter((row) => !inOrder.includes(row)) : concerned
   const more = rows.length === mostOfRecords
   const model = {
-    lines: told,
-    met: more ? 0 : concerned.length - told.length,
+    lines: listed,
+    met: more ? 0 : concerned.length - listed.length,
     open: concerned.filter(({outcome}) => pressing.includes(outcome)).length,
     others: items.filter(({outcome, of: whom}) => whom === null && outcome === 'not-applicable').length,
     more,

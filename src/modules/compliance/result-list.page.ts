@@ -135,11 +135,11 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
     [],
     t,
   )
-  const kept = [...(filter.text ? [['q', filter.text]] : []), ...(filter.unit ? [['unit', filter.unit]] : [])]
+  const carried = [...(filter.text ? [['q', filter.text]] : []), ...(filter.unit ? [['unit', filter.unit]] : [])]
   return {
     action: paths.results,
     count: fieldsOf(filter, 'text').length,
-    keep: kept.map(([name, value]) => ({name, value})),
+    keep: carried.map(([name, value]) => ({name, value})),
     fields: form.list,
   }
 }

@@ -44,7 +44,7 @@ export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
 export const authorityOf = ({id}: Pick<Rule, 'id'>): string => id.split('/')[0] ?? ''
 
 /** Turns the filter into a query: authority and severity are known from the catalogue, not from the rows. */
-export function askedBy({rule, authority, severity, ...params}: Filter, {rules}: Catalogue): ResultListQuery {
+export function resultQueryOf({rule, authority, severity, ...params}: Filter, {rules}: Catalogue): ResultListQuery {
   if (rule === undefined && authority === undefined && severity === undefined) return params
   const among = [...rules.values()]
     .filter(({id}) => rule === undefined || id === rule)

@@ -3,13 +3,13 @@ import type {SheetOf} from '#services/exports'
 import {catalogueOf} from './catalogue.ts'
 import {readingOf} from './reading.ts'
 import {countResults, listResults} from './result-list.store.ts'
-import {askedBy, fieldsOf, readFilter} from './result-list.ts'
+import {fieldsOf, readFilter, resultQueryOf} from './result-list.ts'
 import {workbookForm, workbookRows} from './result-workbook.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
   const filter = readFilter(query, catalogueOf(deps))
-  const params = askedBy(filter, catalogueOf(deps))
+  const params = resultQueryOf(filter, catalogueOf(deps))
   const visible = visibleResults(deps.db, deps, ability)
   const reading = readingOf(deps, ability, lang)
   return {

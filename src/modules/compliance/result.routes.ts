@@ -10,7 +10,7 @@ import {resultPage} from './result.page.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
 import {countResults, listResults, pastResults, resultById, unitNames} from './result-list.store.ts'
-import {askedBy, mostCounted, pageSize, readFilter, readPlace} from './result-list.ts'
+import {mostCounted, pageSize, readFilter, readPlace, resultQueryOf} from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {visibleResults} from './visible-results.store.ts'
 
@@ -30,7 +30,7 @@ async function listAll(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const visible = visibleResults(deps.db, deps, ability)
   const filter = readFilter(ctx.query, catalogueOf(deps))
-  const params = askedBy(filter, catalogueOf(deps))
+  const params = resultQueryOf(filter, catalogueOf(deps))
   const from = readPlace(ctx.query)
   const rows = await listResults(deps.db, visible, params, {from, limit: pageSize + 1})
   const counted = filter.text

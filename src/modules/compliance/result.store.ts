@@ -100,8 +100,8 @@ function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): 
   const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
   const {dueOn, nextOn, grounds, asOf: foundOn} = row
   const judged = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, grounds}
-  const kept = {subject, subjectId, ruleId, unitId, label, ...judged, asOf: foundOn}
-  return {id: newId(), ...kept, became, endedOn: asOf, recordedAt: now}
+  const copied = {subject, subjectId, ruleId, unitId, label, ...judged, asOf: foundOn}
+  return {id: newId(), ...copied, became, endedOn: asOf, recordedAt: now}
 }
 
 /** Records with a result that time may have changed by this day. */

@@ -20,8 +20,8 @@ export const demandedFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule
 export const shownFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).looked
 
 function ruleFactsOf(rule: Rule): RuleFacts {
-  const told = known.get(rule)
-  if (told) return told
+  const cached = known.get(rule)
+  if (cached) return cached
   const {facts} = rule.subject
   const demanded = rule.versions.flatMap((version) => factsIn([version.requires], version))
   const looked = rule.versions.flatMap((version) => [

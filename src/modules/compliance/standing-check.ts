@@ -3,7 +3,7 @@ import {transact} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
-import {forgetPending, keepCheckState, pendingOf, takeTurn} from './check.store.ts'
+import {forgetPending, pendingOf, saveCheckState, takeTurn} from './check.store.ts'
 import {
   type Check,
   type CheckReport,
@@ -47,7 +47,7 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
   const all =
     options.full || before.asOf === null || asOf < before.asOf || pending.some(({subjectId}) => subjectId === null)
   const anew = all ? rules : rules.filter(({id}) => before.law[id] !== law[id])
-  if (anew.length > 0) await walk(check, ruleSubject, anew, keepStanding(check))
+  if (anew.length > 0) await walk(check, ruleSubject, anew, saveCurrentResults(check))
   if (!all) await lookAt(check, ruleSubject, rules, pending)
   if (options.rule || stopped(check)) return
   await transact(deps, check.caller, ({db}) =>
@@ -63,11 +63,11 @@ async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], pen
   const ruleIds = rules.map(({id}) => id)
   const days = await recordsToLookAt(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
   const marked = pending.flatMap(({subjectId}) => (subjectId === null ? [] : [subjectId]))
-  await walkAmong(check, ruleSubject, rules, [...new Set([...marked, ...days])].sort(), keepStanding(check))
+  await walkAmong(check, ruleSubject, rules, [...new Set([...marked, ...days])].sort(), saveCurrentResults(check))
 }
 
 /** Makes the new results the current ones. */
-const keepStanding =
+const saveCurrentResults =
   ({asOf}: Check): Keep =>
   async ({db, now}, {subject, rules, stretch}, found) => {
     const difference = differenceOf(await storedResults(db, subject, stretch, rules), found)
@@ -102,7 +102,7 @@ async function conclude(check: Check, report: CheckReport): Promise<void> {
   const {rule} = options
   await transact(deps, caller, async (tx) => {
     await takeTurn(tx.db)
-    await keepCheckState(tx.db, {
+    await saveCheckState(tx.db, {
       law: rule ? {...before.law, [rule]: law[rule] ?? ''} : law,
       asOf: rule ? before.asOf : asOf,
       firstOn: rule ? before.firstOn : earliest(before.firstOn, asOf),

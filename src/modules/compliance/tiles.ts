@@ -6,12 +6,12 @@ import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
-const told = ['breached', 'undecided'] as const
+const tileOutcomes = ['breached', 'undecided'] as const
 
 /** The tiles on the home page. */
 export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}) => {
   if (!worksHere(actor) || !mayKnowResults(deps.modules, ability)) return []
-  const counts = await knownCounts(deps.db, deps, ability, told)
+  const counts = await knownCounts(deps.db, deps, ability, tileOutcomes)
   const shown = [
     ['breached', countOf(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
     ['missed', countOf(counts, {missed: 'yes'}), 'due'],

@@ -29,8 +29,8 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
   const current = source === 'standing'
   const total = sum(counts)
   const stood = outcomeCounts(counts, reading, current ? [] : null)
-  const told = source !== 'none'
-  const rules = told ? rulesOf(reading, current, counts, begun.counts, mended.counts) : []
+  const hasResults = source !== 'none'
+  const rules = hasResults ? rulesOf(reading, current, counts, begun.counts, mended.counts) : []
   return {
     title,
     crumbs: [
@@ -40,7 +40,7 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     year,
     from,
     to,
-    asOf: told ? asOf : null,
+    asOf: hasResults ? asOf : null,
     source,
     checkedAt: of.checkedAt,
     sentence: t(`compliance.year.sentence.${source}`, {from, to, asOf, count: total}),
@@ -51,7 +51,7 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     outcomes: outcomeHeads(byUrgency, reading),
     rules,
     changes: source === 'standing' || source === 'kept' ? changesOf(reading, begun, mended) : null,
-    breaches: told && !current ? breachesOf(reading, asOf, counts, breaches) : null,
+    breaches: hasResults && !current ? breachesOf(reading, asOf, counts, breaches) : null,
     years: yearsKnown(reach).map((each) => ({
       label: t('compliance.year.short', {year: each}),
       href: paths.year(each),
@@ -61,7 +61,7 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
       previous === null ? null : {label: t('compliance.year.one', {year: previous}), href: paths.year(previous)},
     next: next === null ? null : {label: t('compliance.year.one', {year: next}), href: paths.year(next)},
     empty:
-      rules.length > 0 || !told
+      rules.length > 0 || !hasResults
         ? null
         : {why: t('compliance.overview.nothing'), todo: t('compliance.year.nothingTodo'), action: null},
   }

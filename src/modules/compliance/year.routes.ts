@@ -19,11 +19,11 @@ export function yearRoutes(router: Routes, deps: Deps): void {
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const today = deps.clock.today()
-  const asked = readYear(String(ctx.params.year), today)
-  if (asked === null) throw notFound()
+  const requested = readYear(String(ctx.params.year), today)
+  if (requested === null) throw notFound()
   const {firstOn, asOf} = await checkState(deps.db)
   const reach = {firstOn, days: await checkedDays(deps.db), today}
-  const known = yearFrom(asked, reach)
+  const known = yearFrom(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
   const read = await readOf(ctx, deps, year)
   show(ctx, deps, 'compliance/year/show', yearPage(readingOf(deps, ability, ctx.state.lang), year, reach, read))

@@ -35,7 +35,7 @@ const past = (db: Reader): RawBuilder<unknown> =>
   sql`rule_result_past as rule_result${sql.raw(byIndex(db, 'rule_result_past_ended'))}`
 
 /** Results that were current on a day, since results are kept. */
-const keptOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
+const currentOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
   {from: past(db), where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`]},
 ]
@@ -118,7 +118,7 @@ const none = sql`null`
 
 /** The results on a day: `kept` since checks began, or from a separate check of that day. */
 export const countsOn = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
-  count(db, visible, source === 'kept' ? keptOn(db, day) : foundOn(day))
+  count(db, visible, source === 'kept' ? currentOn(db, day) : foundOn(day))
 
 /** The breaches on a day, oldest first where that is known. */
 export function breachesOn(
@@ -128,7 +128,7 @@ export function breachesOn(
   source: 'kept' | 'checked',
   limit: number,
 ) {
-  const arms = source === 'kept' ? keptOn(db, day, breachesStanding(db)) : foundOn(day)
+  const arms = source === 'kept' ? currentOn(db, day, breachesStanding(db)) : foundOn(day)
   const on = source === 'kept' ? sql`rule_result.since` : none
   const which = arms.map(({from, where}) => ({from, where: [...where, breached]}))
   return list(db, visible, which, {on, became: none, latest: false}, limit)

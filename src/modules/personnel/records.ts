@@ -6,7 +6,7 @@ import {fileSubject, officialPath} from './official/official.ts'
 import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
 
 /** Fields of events that stand for a field of the official with another name. */
-const tellOf: Readonly<Record<string, string>> = {
+const fieldAliases: Readonly<Record<string, string>> = {
   postingSince: 'positionSince',
   salarySince: 'salary',
   statusSince: 'status',
@@ -20,7 +20,7 @@ const official: RecordKind = {
   fields:
     (ability, {subjectId, unitId}) =>
     (field) =>
-      can(ability, 'read', 'Official', {id: subjectId, unitId}, tellOf[field] ?? field),
+      can(ability, 'read', 'Official', {id: subjectId, unitId}, fieldAliases[field] ?? field),
   names: officialNames,
   namedSince: officialsNamedSince,
 }

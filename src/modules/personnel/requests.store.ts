@@ -4,12 +4,12 @@ import {addDays} from '#thai'
 import {fileSubject} from './official/official.ts'
 import {newsDays} from './owner/correction-request.ts'
 
-const asked = {
+const requestKinds = {
   certificate: {subject: 'Certificate', answers: 'issue'},
   correctionRequest: {subject: 'CorrectionRequest', answers: 'answer'},
 } as const
 
-type RequestTable = keyof typeof asked
+type RequestTable = keyof typeof requestKinds
 
 /** The ids of those on which the reader may act so. */
 const idsFor = (
@@ -22,13 +22,14 @@ const idsFor = (
     .selectFrom(table)
     .innerJoin('official', 'official.id', `${table}.officialId`)
     .select(`${table}.id`)
-    .where(visible(ability, action, asked[table].subject, 'official'))
+    .where(visible(ability, action, requestKinds[table].subject, 'official'))
 
-export const visibleAskedIds = (db: Reader, ability: Ability, table: RequestTable) => idsFor(db, ability, table, 'read')
+export const visibleRequestIds = (db: Reader, ability: Ability, table: RequestTable) =>
+  idsFor(db, ability, table, 'read')
 
 /** The number waiting for somebody who may answer them. */
 export async function countWaiting(db: Reader, ability: Ability, table: RequestTable): Promise<number> {
-  const {count} = await idsFor(db, ability, table, asked[table].answers)
+  const {count} = await idsFor(db, ability, table, requestKinds[table].answers)
     .clearSelect()
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('state', '=', 'waiting')

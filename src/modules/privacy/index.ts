@@ -10,7 +10,7 @@ import {breachSubject} from './breach/breach.ts'
 import {privacyPath} from './privacy.ts'
 import {privacyRecords} from './records-begin.store.ts'
 import {requests} from './request/request.store.ts'
-import {ownWays} from './request/request.ts'
+import {ownDataLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
 
 export {retention} from './retention/index.ts'
@@ -35,7 +35,7 @@ export const privacy: Module = {
   calendar: {deadline: plainDeadline},
   tasks: lazy(async () => (await import('./tasks.ts')).privacyTasks),
   panels: async (_parts, {actor}, {subject, id}) =>
-    subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],
+    subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataLinks(id)}] : [],
   disposables: {
     'data-request': async () => (await import('./request/disposable.store.ts')).disposableRequests,
     'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,

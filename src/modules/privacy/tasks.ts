@@ -8,12 +8,12 @@ import {requestsUnderWay} from './request/request.store.ts'
 import {hasCopy, requestPath, requestSubject} from './request/request.ts'
 
 export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
-  const [asked, breached] = await Promise.all([
+  const [openRequests, breached] = await Promise.all([
     canSome(ability, 'know', requestSubject) ? requestsUnderWay(db, ability) : [],
     canSome(ability, 'edit', breachSubject) ? breaches.all(db, ability).where('risk', '<>', 'none').execute() : [],
   ])
   return [
-    ...asked.flatMap((row) => {
+    ...openRequests.flatMap((row) => {
       const action = row.state === 'waiting' ? 'answer' : hasCopy(row, clock.today()) && 'copy'
       if (!action || !can(ability, action, requestSubject, row)) return []
       const about = {key: 'privacy.about', values: {name: row.applicant}}

@@ -38,7 +38,7 @@ async function waitingItem(tx: Tx, meetingId: string, id: string, version: numbe
 type Change = Pick<AgendaChangeTable, 'kind' | 'titleBefore' | 'titleAfter'>
 
 /** Tells members who already have the agenda what has changed. */
-export const tellChange = (tx: Tx, {id, meetingId}: AgendaItemTable, change: Change) =>
+export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, change: Change) =>
   insertChange(tx.db, {
     ...change,
     id: newId(),
@@ -124,7 +124,7 @@ export async function insertItem(
   // whoever may change the agenda may add to it, also a chair who keeps only one of its items
   const item = await items.locked(tx, await items.add(tx, null, row, verb, concerned), null)
   await setParties(tx.db, item.id, people)
-  if (toldOn !== null) await tellChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title})
+  if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title})
   return item
 }
 
@@ -156,7 +156,7 @@ export async function changeItem(
   await items.change(tx, row, changes, 'changed', concerned)
   await setParties(tx.db, id, people)
   const kind = row.title === labels.title ? 'reworded' : 'changed'
-  if (row.toldOn !== null) await tellChange(tx, row, {kind, titleBefore: row.title, titleAfter: labels.title})
+  if (row.toldOn !== null) await recordAgendaChange(tx, row, {kind, titleBefore: row.title, titleAfter: labels.title})
   await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
 }
 
@@ -189,5 +189,5 @@ export async function withdrawItem(
 export async function withdraw(tx: Tx, item: AgendaItemTable, reason?: string): Promise<void> {
   const {title, toldOn} = item
   await items.change(tx, item, {state: 'withdrawn'}, 'withdrawn', {before: {title}, ...(reason && {reason})})
-  if (toldOn !== null) await tellChange(tx, item, {kind: 'withdrawn', titleBefore: title, titleAfter: null})
+  if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'withdrawn', titleBefore: title, titleAfter: null})
 }

@@ -75,7 +75,7 @@ export const allItems = (db: Reader, meetingId: string): Promise<AgendaItemTable
  * Shows the agenda to the members from the notice on. Items carried over from a meeting that was called off before its
  * notice are shown too, because their papers are still needed.
  */
-export async function tellItems(db: Writer, meetingId: string, toldOn: string): Promise<void> {
+export async function markItemsAnnounced(db: Writer, meetingId: string, toldOn: string): Promise<void> {
   const known = await db
     .selectFrom('agendaItem')
     .select(['id', 'carriedFrom'])

@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {invalidField, type Keys, notFound} from '#lib'
 import {removeFile, type ShownFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
-import {agendaOf, editableItem, tellChange} from './agenda-item.actions.ts'
+import {agendaOf, editableItem, recordAgendaChange} from './agenda-item.actions.ts'
 import {itemSubject} from './agenda-item.ts'
 import {laterItems} from './papers.store.ts'
 
@@ -26,7 +26,7 @@ export async function addPapers(
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
     for (const {name, bytes} of uploads) await storeFile(tx, {name, bytes, ...owner, field: 'files', ...sealing})
     if (item.toldOn !== null)
-      await tellChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
+      await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
 }
 
@@ -43,5 +43,6 @@ export async function removePaper(
   await removeFile(tx, file)
   // the name of an encrypted paper is stored nowhere in plain text
   const titleBefore = paper.sealed ? null : paper.name
-  if (row.toldOn !== null) await tellChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
+  if (row.toldOn !== null)
+    await recordAgendaChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
 }

@@ -43,14 +43,14 @@ function lineOf(file: MeetingFile, item: AgendaItemTable, keeps: boolean, {t}: P
     outcome: outcomeOf(file, item.id, t),
     papers: file.files.get(item.id) ?? [],
     out: keeps && parties.length > 0 ? t('agenda.out', {count: parties.length}) : null,
-    moves: (keeps && file.row.state === 'draft' ? waysToMove(file, item) : []).map((to) =>
+    moves: (keeps && file.row.state === 'draft' ? moveDirections(file, item) : []).map((to) =>
       press({action: `${path}/place`, label: t(`agenda.move.${to}`), hidden: {to}}, t),
     ),
   }
 }
 
 /** The first item of its part has nowhere to go up, the last nowhere to go down. */
-function waysToMove({items}: MeetingFile, {id, part}: AgendaItemTable): ('up' | 'down')[] {
+function moveDirections({items}: MeetingFile, {id, part}: AgendaItemTable): ('up' | 'down')[] {
   const beside = items.filter((item) => item.part === part && item.state !== 'withdrawn')
   return [...(beside.at(0)?.id === id ? [] : ['up' as const]), ...(beside.at(-1)?.id === id ? [] : ['down' as const])]
 }

@@ -3,7 +3,7 @@ import type {Tx} from '#core'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {insertItem} from './agenda-item.actions.ts'
-import {partiesOf, tellItems} from './agenda-item.store.ts'
+import {markItemsAnnounced, partiesOf} from './agenda-item.store.ts'
 import {moveCopies} from './item-copy.store.ts'
 import {copyRecusals} from './recusal-finding.ts'
 
@@ -25,5 +25,5 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, left: readonly Ag
     await copyRecusals(tx, item, row, seats)
     await moveCopies(tx.db, item.id, row)
   }
-  if (meeting.state !== 'draft') await tellItems(tx.db, meeting.id, tx.today)
+  if (meeting.state !== 'draft') await markItemsAnnounced(tx.db, meeting.id, tx.today)
 }

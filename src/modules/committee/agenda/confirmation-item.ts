@@ -8,9 +8,9 @@ import {putOnAgenda, withdraw} from './agenda-item.actions.ts'
 import {allItems} from './agenda-item.store.ts'
 
 /** Puts the minutes of a meeting that was held last in the second part of an agenda. */
-export async function addConfirmation(tx: Tx, meeting: MeetingTable, held: MeetingTable): Promise<void> {
-  const title = `รับรองรายงานการประชุม ครั้งที่ ${held.number}/${held.year}`
-  await putOnAgenda(tx, meeting, {part: 2, title, sourceSubject: meetingSubject, sourceId: held.id}, [])
+export async function addConfirmation(tx: Tx, meeting: MeetingTable, earlier: MeetingTable): Promise<void> {
+  const title = `รับรองรายงานการประชุม ครั้งที่ ${earlier.number}/${earlier.year}`
+  await putOnAgenda(tx, meeting, {part: 2, title, sourceSubject: meetingSubject, sourceId: earlier.id}, [])
 }
 
 /** Puts the minutes of a meeting that has just ended on the agendas of those to come. */
@@ -19,9 +19,9 @@ export async function confirmLater(tx: Tx, ended: MeetingTable): Promise<void> {
 }
 
 /** Takes minutes that have been confirmed off the agendas of meetings to come. */
-export async function confirmNoMore(tx: Tx, held: MeetingTable): Promise<void> {
-  for (const meeting of await comingMeetings(tx.db, held))
+export async function confirmNoMore(tx: Tx, earlier: MeetingTable): Promise<void> {
+  for (const meeting of await comingMeetings(tx.db, earlier))
     for (const item of await allItems(tx.db, meeting.id))
-      if (item.sourceSubject === meetingSubject && item.sourceId === held.id && item.state === 'waiting')
+      if (item.sourceSubject === meetingSubject && item.sourceId === earlier.id && item.state === 'waiting')
         await withdraw(tx, item)
 }

@@ -18,20 +18,20 @@ const officialsIn = (rows: readonly {officialId: string | null}[]) =>
 
 /** Conflicts of interest that the personnel records show, whether or not a recusal was recorded. */
 export const conflictsFound = async (
-  work: {db: Reader; today: Day},
+  tx: {db: Reader; today: Day},
   seats: readonly Person[],
   parties: readonly Concerned[],
-): Promise<Conflict[]> => (await conflictsAmong(work, seats, [parties]))[0] ?? []
+): Promise<Conflict[]> => (await conflictsAmong(tx, seats, [parties]))[0] ?? []
 
 /** The same for several matters at once. Each matter is given by the people it concerns, and gets its own list. */
 export async function conflictsAmong(
-  work: {db: Reader; today: Day},
+  tx: {db: Reader; today: Day},
   people: readonly Person[],
   matters: readonly (readonly Concerned[])[],
 ): Promise<Conflict[][]> {
   const parties = matters.flat()
   if (parties.length === 0) return matters.map(() => [])
-  const relatives = await relativesOf(work.db, [...officialsIn(people), ...officialsIn(parties)], work.today)
+  const relatives = await relativesOf(tx.db, [...officialsIn(people), ...officialsIn(parties)], tx.today)
   return matters.map((concerned) => conflictsOf(people, concerned, relatives))
 }
 

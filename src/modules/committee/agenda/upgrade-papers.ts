@@ -3,7 +3,7 @@
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {followSecretOrders} from '../offer/secret-order.ts'
-import {tellChange} from './agenda-item.actions.ts'
+import {recordAgendaChange} from './agenda-item.actions.ts'
 import {items} from './agenda-item.store.ts'
 import {carryPapers, sealPapers} from './follow-papers.ts'
 import {carriedAhead, secretItemIds} from './papers.store.ts'
@@ -19,7 +19,7 @@ export const upgradePapers: JobRunner = async (deps, {caller, signal}) => {
     await transact(deps, caller, async (tx) => {
       const item = await items.locked(tx, id, null)
       if ((await carryPapers(tx, deps.keys, item)) && item.toldOn !== null)
-        await tellChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
+        await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
     })
   }
   return {}

@@ -8,8 +8,8 @@ export const committeeTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   if (!canSome(ability, 'edit', 'Committee')) return []
   const today = clock.today()
   const rows = await visibleCommittees(db, ability, {kind: null, closed: false, text: ''})
-  const kept = rows.filter((row) => can(ability, 'edit', 'Committee', row))
-  const warnings = (await readCommittees(db, kept, today)).flatMap((read) => read.warnings)
+  const editable = rows.filter((row) => can(ability, 'edit', 'Committee', row))
+  const warnings = (await readCommittees(db, editable, today)).flatMap((read) => read.warnings)
   if (warnings.length === 0) return []
   const isLate = warnings.some(({dueOn}) => dueOn !== null && dueOn < today)
   return [

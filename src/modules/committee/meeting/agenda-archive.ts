@@ -4,7 +4,7 @@ import type {Deps, Recorded, Tx} from '#core'
 import {archiveIssued} from '#services/documents'
 import {agenda} from './agenda.paper.ts'
 
-export const keepChangedAgenda =
+export const archiveChangedAgenda =
   (deps: Deps) =>
   async (tx: Tx, items: readonly Recorded[]): Promise<void> => {
     const ids = items.map(({subjectId}) => subjectId)

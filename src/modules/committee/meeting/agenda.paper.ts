@@ -22,8 +22,8 @@ export const paperHead = (row: Pick<MeetingRow, 'number' | 'year' | 'heldOn' | '
 
 /** The mark of the most secret item on the paper (SB-08); null if all items are open. */
 export function secrecyMark(items: readonly Pick<AgendaItemTable, 'secrecy' | 'state'>[]): string | null {
-  const told = items.filter(({state}) => state !== 'withdrawn')
-  const most = secrecies.findLast((each) => told.some(({secrecy}) => secrecy === each)) ?? 'open'
+  const listed = items.filter(({state}) => state !== 'withdrawn')
+  const most = secrecies.findLast((each) => listed.some(({secrecy}) => secrecy === each)) ?? 'open'
   return most === 'open' ? null : thai(`agenda.secrecy.${most}`)
 }
 

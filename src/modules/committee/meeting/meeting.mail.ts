@@ -9,7 +9,7 @@ import {recusalsOf} from '../agenda/recusal.store.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
-import {keptMinutes} from '../minutes/minutes-document.ts'
+import {confirmedMinutes} from '../minutes/minutes-document.ts'
 import {paperHead, secrecyMark} from './agenda.paper.ts'
 import {meetingEntry} from './meeting.calendar.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
@@ -78,14 +78,22 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
     const open = await openItems(db, row.id, sender, reader)
     const items = await allItems(db, row.id)
     const numbers = itemNumbers(items)
-    const kept = keptMinutes(document, open)
-    const agenda = kept.parts.map((part, at) => {
+    const confirmed = confirmedMinutes(document, open)
+    const agenda = confirmed.parts.map((part, at) => {
       const left = items.filter((item) => item.part === at + 1 && item.state !== 'withdrawn' && !open.has(item.id))
       const named = left.map((item) => numbers.get(item.id)).join(', ')
       return {...part, withheld: left.length > 0 ? thai('dispatch.leftOut', {numbers: named}) : null}
     })
     const subject = `${label} ${meetingName(row, thai)}`
-    const sheet = {...kept, parts: agenda, heading: kept.title, title: subject, secrecy: null, crumbs: [], back: ''}
+    const sheet = {
+      ...confirmed,
+      parts: agenda,
+      heading: confirmed.title,
+      title: subject,
+      secrecy: null,
+      crumbs: [],
+      back: '',
+    }
     return {
       subject,
       enclosures: [drawnEnclosure(deps, 'committee/minutes/print', sheet)],

@@ -39,11 +39,11 @@ export function meetingPage(
   const keeps = mayKeep(row, reader)
   const path = meetingPath(row.id)
   const own = seats.find((seat) => accountId !== null && seat.accountId === accountId)
-  const asked = row.state === 'called'
+  const isCalled = row.state === 'called'
   const came = new Set(file.stays.map(({memberId}) => memberId))
   // after the meeting only the reasons for absence are still recorded
-  const asksFor = ({id, counts}: Seat) => keeps && counts && (asked || (row.state === 'ended' && !came.has(id)))
-  const asks = {address: path, label: asked ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
+  const asksFor = ({id, counts}: Seat) => keeps && counts && (isCalled || (row.state === 'ended' && !came.has(id)))
+  const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
   const begins = keeps && row.state === 'ended' && minutes === null
   const crumbs = meetingCrumbs(row, t)
   return {
@@ -64,7 +64,7 @@ export function meetingPage(
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
     menu: menuOf(row, path, keeps, row.state === 'ended' && minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
-    reply: own?.counts && asked ? replyOf(own, replies, path, t) : null,
+    reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
     changes: changes.map((change) => ({
       what: t(
         `agenda.change.${change.kind === 'paperWithdrawn' && !change.titleBefore ? 'secretWithdrawn' : change.kind}`,

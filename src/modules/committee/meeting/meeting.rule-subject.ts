@@ -5,16 +5,16 @@ import {electronicControls, meetingPath, meetingSubject} from './meeting.ts'
 import {accountedFor, daysOfMeetings, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
 import {meetingFacts} from './meeting-facts.ts'
 
-type Held = Awaited<ReturnType<typeof heldMeetings>>[number]
+type HeldMeeting = Awaited<ReturnType<typeof heldMeetings>>[number]
 
 /** Most parts of form 11 are drawn from the records of the meeting and cannot be missing. */
-const partsMissing = ({place, electronic, takenBy}: Held): string[] => [
+const partsMissing = ({place, electronic, takenBy}: HeldMeeting): string[] => [
   ...(place === null && electronic === 0 ? ['place'] : []),
   ...(takenBy === null ? ['taken-by'] : []),
 ]
 
-function controlsOf({electronic, electronicControls: kept}: Held) {
-  const there = kept === null ? [] : (JSON.parse(kept) as string[])
+function controlsOf({electronic, electronicControls: controls}: HeldMeeting) {
+  const there = controls === null ? [] : (JSON.parse(controls) as string[])
   return {
     electronic: electronic === 1,
     procurementItem: electronic === 1 && !there.includes('no-procurement'),

@@ -3,7 +3,7 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
 import {archiveIssued} from '#services/documents'
-import {allItems, tellItems} from '../agenda/agenda-item.store.ts'
+import {allItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingTable} from '../tables.ts'
@@ -34,7 +34,7 @@ export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeIn
     recallStated: row.recallOf !== null && input.recallStated ? 1 : 0,
   } as const
   await meetings.change(tx, row, sent, 'called', {after: {day: row.heldOn}})
-  await tellItems(tx.db, id, tx.today)
+  await markItemsAnnounced(tx.db, id, tx.today)
   await archiveIssued(tx, deps, invitation, id, {on: input.sentOn})
   await archiveIssued(tx, deps, agenda, id, {on: input.sentOn})
 }

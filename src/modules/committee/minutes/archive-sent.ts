@@ -5,7 +5,7 @@ import type {JobRunner} from '#services/jobs'
 import {wholeMinutes} from './minutes.actions.ts'
 import {allMinutes} from './minutes.store.ts'
 
-export const keepSentMinutes: JobRunner = async (deps, {caller}) => {
+export const archiveSentMinutes: JobRunner = async (deps, {caller}) => {
   const sent = await deps.db
     .selectFrom('minutes')
     .selectAll()

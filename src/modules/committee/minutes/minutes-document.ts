@@ -125,11 +125,11 @@ const withoutVote: Partial<Record<AgendaItemTable['state'], string>> = {
 export const hashOfMinutes = (document: string): string => createHash('sha256').update(document).digest('hex')
 
 /** The minutes as they were confirmed, without the items that this reader may not see. */
-export function keptMinutes(document: string, readable: ReadonlySet<string>): MinutesDocument {
-  const kept = JSON.parse(document) as MinutesDocument
+export function confirmedMinutes(document: string, readable: ReadonlySet<string>): MinutesDocument {
+  const stored = JSON.parse(document) as MinutesDocument
   return {
-    ...kept,
-    parts: kept.parts.map((part) => ({...part, items: part.items.filter(({itemId}) => readable.has(itemId))})),
+    ...stored,
+    parts: stored.parts.map((part) => ({...part, items: part.items.filter(({itemId}) => readable.has(itemId))})),
   }
 }
 

@@ -23,7 +23,7 @@ import {answerFields, commentFields, confirmationFields, discussionFields, minut
 import {itemsOf, minutesPage} from './minutes.page.ts'
 import {dissentsOf, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
 import {minutesPath, minutesSubject} from './minutes.ts'
-import {copyFor, drawMinutes, keptMinutes} from './minutes-document.ts'
+import {confirmedMinutes, copyFor, drawMinutes} from './minutes-document.ts'
 
 const base = minutesPath(':id')
 
@@ -146,7 +146,7 @@ async function readMinutes(ctx: Ctx, deps: Deps) {
           dissents: await dissentsOf(deps.db, ids),
           tasks: await tasksOfMany(deps.db, ids),
         })
-      : keptMinutes(minutes.document, readable)
+      : confirmedMinutes(minutes.document, readable)
   return {
     meeting,
     minutes,

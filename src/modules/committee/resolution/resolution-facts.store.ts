@@ -28,7 +28,7 @@ export async function resolutionsJudged(db: Reader, which: Which) {
 }
 
 /** How many who voted against gave their reasons, by resolution. */
-export async function reasonsGiven(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
+export async function countReasons(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
   const found = new Map<string, number>()
   await inBatches(resolutionIds, async (batch) => {
     const rows = await db

@@ -25,7 +25,7 @@ export async function writeLetter(
 ): Promise<void> {
   const {unitId} = await editableResolution(tx, resolutionId)
   const id = await letters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
-  await keepSent(tx, deps, id, input)
+  await archiveIfSent(tx, deps, id, input)
 }
 
 /**
@@ -44,12 +44,12 @@ export async function changeLetter(
   if (!row) throw notFound()
   assertUnchanged(row, version)
   await letters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
-  await keepSent(tx, deps, id, {...input, reason})
+  await archiveIfSent(tx, deps, id, {...input, reason})
 }
 
 type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}
 
 /** A letter with a date was sent. Changed afterwards, it is a further edition of it, with the reason. */
-async function keepSent(tx: Tx, deps: Deps, id: string, {sentOn, reason}: Sent): Promise<void> {
+async function archiveIfSent(tx: Tx, deps: Deps, id: string, {sentOn, reason}: Sent): Promise<void> {
   if (sentOn !== null) await archiveIssued(tx, deps, resolutionLetter, id, {on: sentOn, reason})
 }

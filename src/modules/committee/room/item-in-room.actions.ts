@@ -112,7 +112,7 @@ export async function recuse(tx: Tx, meetingId: string, id: string, input: Recus
   else if (votes !== null && votes > others.length)
     problem('keepVotesFor', 'room.problem.moreVotesThanMembers', {votes, present: others.length})
   if (problems.length > 0 || !seat) throw invalid(problems)
-  const kept = votes !== null && staysAfterChallenge(votes, unchallenged)
+  const mayStay = votes !== null && staysAfterChallenge(votes, unchallenged)
   const recusal = {
     itemId: id,
     memberId: seat.id,
@@ -122,12 +122,12 @@ export async function recuse(tx: Tx, meetingId: string, id: string, input: Recus
     note: input.note,
     keepVotesFor: votes,
     keepVotesOf: votes === null ? null : unchallenged,
-    kept: kept ? 1 : 0,
+    kept: mayStay ? 1 : 0,
   }
   const payload = {unitId: item.unitId, after: {name: seat.name}}
-  await recusals.add(tx, recusal, kept ? 'kept-after-challenge' : 'recused', payload)
+  await recusals.add(tx, recusal, mayStay ? 'kept-after-challenge' : 'recused', payload)
   await renewAbilities(tx)
-  return kept
+  return mayStay
 }
 
 /** Readmits a member whose recusal was a mistake. Nobody is readmitted to an item that concerns him personally. */

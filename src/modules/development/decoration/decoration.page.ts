@@ -9,11 +9,11 @@ import {citation, highestOf, type Terms} from './reach.ts'
 export const heads = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
 
 function notesOf({why, proposal}: Listed, t: Translate): string[] {
-  const said = why.map(({key, values}) => t(key, values))
-  if (!proposal) return said
+  const reasons = why.map(({key, values}) => t(key, values))
+  if (!proposal) return reasons
   const {ground, letter, sentOn, gazette, grantedOn, whyDropped, recordedByName: name} = proposal
   return [
-    ...(said.length > 0 ? [t('decoration.note.against'), ...said] : []),
+    ...(reasons.length > 0 ? [t('decoration.note.against'), ...reasons] : []),
     t('decoration.note.by', {name}),
     ground && t('decoration.note.ground', {ground}),
     letter && sentOn && t('decoration.note.sent', {letter, day: sentOn}),
@@ -24,8 +24,12 @@ function notesOf({why, proposal}: Listed, t: Translate): string[] {
 
 export function listedRow(row: Listed, unit: string, t: Translate) {
   const {id, name, post} = row.career
-  const held = highestOf(row.career)
-  const cells = [post, held ? t('decoration.heldOn', {name: held.name, day: held.on}) : '', row.decoration ?? '']
+  const highest = highestOf(row.career)
+  const cells = [
+    post,
+    highest ? t('decoration.heldOn', {name: highest.name, day: highest.on}) : '',
+    row.decoration ?? '',
+  ]
   return {id: row.id, name, href: officialPath(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
 }
 
@@ -44,7 +48,7 @@ export function tableOf({ladders, serviceYears, medalYears}: Terms, t: Translate
     ...Object.entries(serviceYears).map(([kind, years]) => fact(kind, of('service', {years}))),
     fact(t('decoration.table.medal'), of('service', {years: medalYears})),
     ...Object.entries(ladders).map(([grade, steps]) => {
-      const said = steps.map(({class: name, levelYears, salary, salaryYears, after, afterYears = 0}) =>
+      const sentences = steps.map(({class: name, levelYears, salary, salaryYears, after, afterYears = 0}) =>
         [
           name,
           levelYears && of('level', {years: levelYears}),
@@ -57,7 +61,7 @@ export function tableOf({ladders, serviceYears, medalYears}: Terms, t: Translate
       )
       return fact(
         grade.replace(/[a-z]+$/, (group) => t(`entry.value.payGroup.${group}`)),
-        said.join(' / '),
+        sentences.join(' / '),
       )
     }),
   ]

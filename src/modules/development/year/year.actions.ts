@@ -15,7 +15,7 @@ export async function planYear(tx: Tx, year: Year, input: Input<typeof yearField
   tx.require('edit', yearSubject, year)
   await assertOpen(tx.db, year)
   const there = await yearPlanOf(tx.db, year)
-  const held = there && (await years.locked(tx, there.id, version))
-  const execute = () => years.put(tx, held, {...year, ...input}, 'planned')
+  const locked = there && (await years.locked(tx, there.id, version))
+  const execute = () => years.put(tx, locked, {...year, ...input}, 'planned')
   await insertOrRefuse({execute}, () => conflict('refusal.changed'))
 }

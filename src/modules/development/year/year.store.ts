@@ -45,16 +45,16 @@ export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
  * year is destroyed.
  */
 export async function needsOf(db: Reader, ability: Ability | null, year: Year, today: Day) {
-  const toldIn = (fiscalYear: number) =>
+  const appraisalsIn = (fiscalYear: number) =>
     toldAppraisals(db, ability)
       .where('appraisalRound.fiscalYear', '=', fiscalYear)
       .where('appraisal.officialId', 'in', staffOf(db, year).select('official.id'))
-  const hasEarlier = await toldIn(year.fiscalYear - 1)
+  const hasEarlier = await appraisalsIn(year.fiscalYear - 1)
     .select('appraisal.id')
     .limit(1)
     .executeTakeFirst()
   const from = year.fiscalYear - (hasEarlier || (await hasDestroyedRound(db, year.fiscalYear - 1)) ? 1 : 0)
-  const forms = toldIn(from).where(({not, exists, selectFrom}) =>
+  const forms = appraisalsIn(from).where(({not, exists, selectFrom}) =>
     not(
       exists(
         selectFrom('appraisal as next')

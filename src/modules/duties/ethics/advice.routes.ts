@@ -61,7 +61,7 @@ async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const unitId = await provinceOf(ctx, deps)
-  const asked = await questions.all(deps.db, ability).orderBy('id', 'desc').execute()
+  const allQuestions = await questions.all(deps.db, ability).orderBy('id', 'desc').execute()
   const {citation, standards} = standardsOn(deps.clock.today())
   const title = t('ethics.way.advice')
   show(ctx, deps, 'duties/ethics/advice', {
@@ -71,7 +71,7 @@ async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
     source: t('ethics.standardsOf', citation),
     standards,
     advice: (await adviceForAll(deps.db, unitId)).map(({forAll}) => forAll),
-    questions: asked
+    questions: allQuestions
       .toSorted((one, other) => Number(one.answer !== null) - Number(other.answer !== null))
       .map((row) => ({
         ...{id: row.id, question: row.question, askedOn: row.askedOn, by: row.recordedByName},

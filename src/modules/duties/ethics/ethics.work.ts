@@ -13,7 +13,7 @@ export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'f
 
 export const ethicsWork: WorkOfKind = {
   async year({deps: {db, clock}, caller, duty, may, t}) {
-    const [year, held] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
+    const [year, activities] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
     const at = ethicsYearPath(duty.id)
     const over = clock.today() > fiscalYearEnd(duty.fiscalYear)
     const link = (shown: boolean, name: string, next = false, href = `${at}/${name}`) =>
@@ -22,7 +22,7 @@ export const ethicsWork: WorkOfKind = {
       year: year
         ? {responsible: year.responsible, namedBy: year.namedBy, sentOn: year.sentOn, letter: year.letter}
         : null,
-      activities: held.map(({id, kind, title, heldOn, staff, citizens}) => ({
+      activities: activities.map(({id, kind, title, heldOn, staff, citizens}) => ({
         title,
         note: t('ethics.activityNote', {kind, day: heldOn, staff, citizens}),
         href: may.keep ? `${at}/activities/${id}` : null,

@@ -18,9 +18,9 @@ async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) 
   const duty = await dutyOfYear(db, provinceId, 'ethics', fiscalYear)
   const year = duty && (await ethicsYearOf(db, duty.id))
   if (!year) return null
-  const held = (await activitiesOf(db, year.dutyId)).filter(({heldOn}) => heldOn <= on)
+  const activities = (await activitiesOf(db, year.dutyId)).filter(({heldOn}) => heldOn <= on)
   const head = ['heldOn', 'activity', 'activityKind', 'attended', 'citizens'].map((name) => t(`duty.field.${name}`))
-  const rows = held.map(({heldOn, title, words: text, kind, staff, citizens}) => [
+  const rows = activities.map(({heldOn, title, words: text, kind, staff, citizens}) => [
     formatDay(heldOn, 'th', 'short'),
     text ? `${title}: ${text}` : title,
     t(`duty.activityKind.${kind}`),
@@ -58,11 +58,12 @@ export const ethicsReport: LivePage = async (context) => {
   if (!found) return null
   const cases = await casesBetween(db, provinceId, fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear))
   const deleted = await deletedOfYear(db, questionSubject, provinceId, fiscalYear)
-  const asked = deleted + cases.asked.length
+  const questionCount = deleted + cases.asked.length
   const answered = deleted + cases.asked.filter(({answeredOn}) => answeredOn).length
   const {unrecorded} = found
   const none = t(unrecorded?.isWhole ? 'setting.records.missing' : 'ethics.none')
-  const advice = unrecorded?.isWhole && asked === 0 ? none : t('ethics.adviceCount', {asked, answered})
+  const advice =
+    unrecorded?.isWhole && questionCount === 0 ? none : t('ethics.adviceCount', {asked: questionCount, answered})
   const rows = measures.map((measure) => [
     t(`misconduct.measure.${measure}`),
     String(cases.found.filter((each) => each.measure === measure).length || none),

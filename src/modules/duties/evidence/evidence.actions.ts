@@ -31,11 +31,11 @@ export async function addEvidence(tx: Tx, deps: Deps, itemId: string, input: New
   return id
 }
 
-async function addPage(tx: Tx, deps: Deps, item: ItemTable, given: NewEvidence & {form: 'page'}) {
-  if (!(await drawLive(deps, tx.db, item.unitId, given)))
-    throw invalidField('page', 'dutyItem.emptyPage', {year: given.fiscalYear})
-  const title = translator('th')(`live.${given.page}`)
-  return evidence.add(tx, {...given, title, onDay: tx.today, itemId: item.id, dutyId: item.dutyId}, 'evidenced')
+async function addPage(tx: Tx, deps: Deps, item: ItemTable, input: NewEvidence & {form: 'page'}) {
+  if (!(await drawLive(deps, tx.db, item.unitId, input)))
+    throw invalidField('page', 'dutyItem.emptyPage', {year: input.fiscalYear})
+  const title = translator('th')(`live.${input.page}`)
+  return evidence.add(tx, {...input, title, onDay: tx.today, itemId: item.id, dutyId: item.dutyId}, 'evidenced')
 }
 
 /** It stays, with the reason. An item that was done by it alone is open again. */

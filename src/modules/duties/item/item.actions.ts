@@ -62,11 +62,11 @@ export async function changeItem(tx: Tx, id: string, version: number, {title, de
 }
 
 /** An item that demands something else is open again, with the ticks that still apply. */
-export function reworded<Asked extends Pick<ItemTable, 'demands'>>(item: ItemTable, asked: Asked) {
-  const demands: string[] = JSON.parse(asked.demands)
+export function reworded<Asked extends Pick<ItemTable, 'demands'>>(item: ItemTable, definition: Asked) {
+  const demands: string[] = JSON.parse(definition.demands)
   const met = (JSON.parse(item.met) as string[]).filter((each) => demands.includes(each))
   const again = item.state === 'done' && met.length < demands.length
-  return {...asked, met: JSON.stringify(met), ...(again && reopened)}
+  return {...definition, met: JSON.stringify(met), ...(again && reopened)}
 }
 
 export const reopened = {state: 'open', doneOn: null, recordOn: null, reason: null} as const

@@ -43,9 +43,9 @@ async function evidenceShown({deps, caller, duty, may, t, item}: OpenedItem, row
   const files = await filesForMany(deps, evidenceSubject, ids, t)
   const pages = livePagesOf(deps)
   return rows.map(({id, form, title, url, page, fiscalYear, onDay, withdrawnOn, reason, recordedByName}) => {
-    const kept = duty.closedOn !== null && item.state !== 'dropped'
-    const gone = form === 'page' && !kept && !pages.has(page ?? '')
-    const about = form === 'page' ? (kept ? 'frozen' : gone ? 'gone' : 'live') : form
+    const isFrozen = duty.closedOn !== null && item.state !== 'dropped'
+    const gone = form === 'page' && !isFrozen && !pages.has(page ?? '')
+    const about = form === 'page' ? (isFrozen ? 'frozen' : gone ? 'gone' : 'live') : form
     return {
       ...{id, form, title, url, onDay, withdrawnOn, reason, gone},
       href: form === 'page' && !gone && !withdrawnOn ? evidencePath(id) : null,

@@ -115,13 +115,13 @@ const asksOtherwise = (item: ItemTable, listed: Listed): boolean =>
 export function differences(items: readonly ItemTable[], list: List) {
   const there = new Map(items.map((item) => [item.code, item]))
   const codes = new Set(list.items.map(({code}) => code))
-  const kept = list.items.flatMap((listed) => {
+  const matched = list.items.flatMap((listed) => {
     const item = there.get(listed.code)
     return item ? [{item, listed, otherwise: asksOtherwise(item, listed)}] : []
   })
   return {
     added: list.items.filter(({code}) => !there.has(code)),
-    kept,
+    kept: matched,
     gone: items.filter(({listed, code, state}) => listed === 1 && state !== 'dropped' && !codes.has(code)),
   }
 }

@@ -47,8 +47,8 @@ async function putOut(tx: Tx, item: ItemTable, {url, pages, content}: Edition, m
   const latest = await latestOf(tx.db, item.id)
   if (latest?.state === 'standing') await disclosures.update(tx, latest, {state: 'replaced'})
   const row = {itemId: item.id, dutyId: item.dutyId, edition: (latest?.edition ?? 0) + 1, publishedOn: tx.today, url}
-  const kept = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
-  await disclosures.add(tx, {...row, ...kept, state: 'standing'}, 'published')
+  const snapshot = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
+  await disclosures.add(tx, {...row, ...snapshot, state: 'standing'}, 'published')
   const done = (JSON.parse(item.demands) as string[]).every((demand) => met.includes(demand))
   await answerItem(tx, item.id, null, {answer: item.answer, met, done})
 }

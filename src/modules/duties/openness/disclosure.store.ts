@@ -39,13 +39,13 @@ export const scoresOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
 
 /** Each item of a year with its latest edition and its score. */
 export async function standingOf(db: Reader, dutyId: string) {
-  const [items, editions, given] = await Promise.all([
+  const [items, editions, scoreRows] = await Promise.all([
     itemsOf(db, dutyId),
     editionsOf(db, 'dutyId', dutyId),
     scoresOf(db, 'dutyId', dutyId),
   ])
   const ofItems = Map.groupBy(editions, ({itemId}) => itemId)
-  const scored = new Map(given.map((it) => [it.itemId, it]))
+  const scored = new Map(scoreRows.map((it) => [it.itemId, it]))
   return items.map((item) => ({item, latest: ofItems.get(item.id)?.[0], score: scored.get(item.id)}))
 }
 

@@ -23,11 +23,11 @@ export const hasPublished = async ({db}: Deps): Promise<boolean> =>
 async function yearIn(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const t = translatorFor(ctx)
-  const asked = ctx.params.year
+  const requested = ctx.params.year
   const provinceId = (await provinceUnit(db)) ?? ''
   const years = await publicYears(db, provinceId)
-  const year = years.find((each) => asked === undefined || String(each) === asked) ?? null
-  if (year === null && asked !== undefined) throw notFound()
+  const year = years.find((each) => requested === undefined || String(each) === requested) ?? null
+  if (year === null && requested !== undefined) throw notFound()
   const portals = []
   for (const {under, label, isOpen} of portalsOf(deps))
     if (under !== openWord && (await isOpen(deps))) portals.push({label: t(label), href: `/${under}`})

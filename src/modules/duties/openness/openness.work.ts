@@ -14,7 +14,7 @@ const card = (id: string, title: string, facts: object[]) => ({view: 'duties/ope
 const fact = (label: string, value: string | null, more: {href?: string; note?: string | null} = {}) =>
   value === null ? [] : [{label, value, href: null, note: null, ...more}]
 
-const waysIn =
+const actionLinks =
   ({t}: Reading) =>
   (shows: boolean, name: string, href: string, next = false): ActionLink[] =>
     shows ? [{name: `openness-${name}`, label: t(`openness.way.${name}`), href, next}] : []
@@ -24,17 +24,17 @@ export const opennessWork: WorkOfKind = {
     const {deps, duty, may, lang, t} = reading
     const {id, unitId, fiscalYear: year} = duty
     const today = deps.clock.today()
-    const link = waysIn(reading)
+    const link = actionLinks(reading)
     const [all, result] = await Promise.all([standingOf(deps.db, id), resultOf(deps.db, unitId, year)])
     const owed = all.filter(({item}) => isOwed(item))
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
-    const given = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
-    const mean = given.length > 0 ? points((100 * given.reduce((sum, each) => sum + each)) / given.length) : null
+    const scored = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
+    const mean = scored.length > 0 ? points((100 * scored.reduce((sum, each) => sum + each)) / scored.length) : null
     const address = all.some(({latest}) => latest?.state === 'standing') ? openPath(year) : null
     const published = [
       ...fact(t('openness.state.standing'), t('openness.of', {some: owed.length - waiting.length, all: owed.length})),
       ...fact(t('openness.address'), address, {href: openPath(year)}),
-      ...fact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: given.length})}),
+      ...fact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: scored.length})}),
     ]
     const windows = windowsOf(duty).flatMap(({name, from, until}) =>
       fact(t(`openness.window.${name}`), `${formatDay(from, lang, 'short')} – ${formatDay(until, lang, 'short')}`, {
@@ -65,7 +65,7 @@ export const opennessWork: WorkOfKind = {
       evidenceOf(deps.db, 'itemId', item.id),
     ])
     const standing = editions.find(({state}) => state === 'standing')
-    const link = waysIn(reading)
+    const link = actionLinks(reading)
     const at = (end: string) => disclosurePath(item.id, end)
     const publishes = may.keep && isOwed(item)
     const isBacked = evidence.some(

@@ -17,7 +17,7 @@ import {type Criterion, gapOf, type Standing} from './standing.ts'
 const thai = translator('th')
 
 /** @throws Refusal not-found: the item is none that is scored */
-export function askedIn({asked}: Standing, itemId: string): Criterion {
+export function criterionIn({asked}: Standing, itemId: string): Criterion {
   const found = asked.find(({item}) => item.id === itemId)
   if (!found) throw notFound()
   return found
@@ -43,29 +43,30 @@ export function textProblems(input: Partial<Texts>, done: boolean): Problem[] {
   })
 }
 
-async function evidenceFor(tx: Tx, deps: Deps, asked: Criterion, fiscalYear: number, {field, by}: Claim) {
+async function evidenceFor(tx: Tx, deps: Deps, criterion: Criterion, fiscalYear: number, {field, by}: Claim) {
   if (by === bare) return ''
-  if (asked.evidence.some(({id}) => id === by)) return by
-  const live = {form: 'page', page: asked.pages.find((page) => pageChoice(page) === by) ?? '', fiscalYear} as const
-  if (!(await drawLive(deps, tx.db, asked.item.unitId, live))) throw invalidField(field, 'pmqa.problem.evidenceGone')
-  return addEvidence(tx, deps, asked.item.id, live)
+  if (criterion.evidence.some(({id}) => id === by)) return by
+  const live = {form: 'page', page: criterion.pages.find((page) => pageChoice(page) === by) ?? '', fiscalYear} as const
+  if (!(await drawLive(deps, tx.db, criterion.item.unitId, live)))
+    throw invalidField(field, 'pmqa.problem.evidenceGone')
+  return addEvidence(tx, deps, criterion.item.id, live)
 }
 
 /** An offered live page that is chosen for a check point becomes the item's evidence. @throws Refusal */
 export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: NewAnswer): Promise<void> {
   const {dutyId, unitId, state} = await lockItem(tx, itemId, 'answer')
   const standing = await standingById(tx.db, dutyId)
-  const asked = askedIn(standing, itemId)
+  const criterion = criterionIn(standing, itemId)
   if (hasReached(standing.stage, 'reviewed')) throw conflict('pmqa.problem.reviewed')
-  if ((asked.answer?.version ?? 0) !== input.version) throw conflict('refusal.changed')
+  if ((criterion.answer?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const problems = textProblems(input, input.done)
   if (problems.length > 0) throw invalid(problems)
   const claims: Claims = {}
   for (const claim of input.claims)
-    claims[claim.point] = await evidenceFor(tx, deps, asked, standing.duty.fiscalYear, claim)
+    claims[claim.point] = await evidenceFor(tx, deps, criterion, standing.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = input
   const payload = {approach, deployment, outcome, ties: JSON.stringify(input.ties), claims: JSON.stringify(claims)}
-  await answers.put(tx, asked.answer, {itemId, dutyId, unitId, ...payload}, 'pmqa-answered')
+  await answers.put(tx, criterion.answer, {itemId, dutyId, unitId, ...payload}, 'pmqa-answered')
   if (input.done && state !== 'done') await finishItem(tx, itemId)
   if (!input.done && state === 'done') await reopenItem(tx, itemId)
 }
@@ -75,7 +76,7 @@ export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: 
 /** The action is an item of the year, and is followed up as any other. @returns its id. @throws Refusal */
 export async function planGap(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
   const {dutyId, code} = await lockItem(tx, itemId, 'edit')
-  askedIn(await standingById(tx.db, dutyId), itemId)
+  criterionIn(await standingById(tx.db, dutyId), itemId)
   const demands = [thai('pmqa.closes', {code, opportunity: opportunity.replaceAll('\n', ' ')})]
   const id = await addItem(tx, dutyId, {title: action, demands, ownerId, dueOn})
   await items.update(tx, await items.locked(tx, id, null), {more: JSON.stringify({gap: code})})

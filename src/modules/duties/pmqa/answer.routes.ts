@@ -7,22 +7,22 @@ import {dutyForms} from '../forms.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {doubted, doubtNotes} from '../list/doubt.ts'
 import {openedItem} from '../year/opened.ts'
-import {askedIn, bare, pageChoice, planGap, textProblems, writeAnswer} from './answer.actions.ts'
+import {bare, criterionIn, pageChoice, planGap, textProblems, writeAnswer} from './answer.actions.ts'
 import {answerFields, claimRows, pointField} from './pmqa.fields.ts'
 import {gapsOf} from './pmqa.page.ts'
 import {itemDocument} from './pmqa.paper.ts'
 import {standingNow} from './pmqa.store.ts'
-import {answerParts, itemWay, room} from './pmqa.ts'
+import {answerParts, pmqaItemPath, room} from './pmqa.ts'
 
 async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'edit') {
   const reading = await openedItem(ctx, deps, action)
   const standing = await standingNow(deps.db, reading.duty)
-  return {...reading, standing, criterion: askedIn(standing, reading.item.id)}
+  return {...reading, standing, criterion: criterionIn(standing, reading.item.id)}
 }
 type Opened = Awaited<ReturnType<typeof opened>>
 
 const ofCriterion = (deps: Deps, name: string, action: 'answer' | 'edit') => ({
-  path: itemWay(':id', name),
+  path: pmqaItemPath(':id', name),
   load: (ctx: Ctx) => opened(ctx, deps, action),
   page: ({item}: Opened, t: Translate) => ({
     title: t(`pmqa.way.${name}`),
@@ -76,7 +76,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
     check: ({dueOn}) => (dueOn && dueOn < deps.clock.today() ? [problemAt('dueOn', 'pmqa.problem.dayPast')] : []),
     run: (tx, {item}, input) => planGap(tx, item.id, input),
   })
-  router.get(itemWay(':id', 'print'), async (ctx) => {
+  router.get(pmqaItemPath(':id', 'print'), async (ctx) => {
     const {standing, criterion, duty, t} = await opened(ctx, deps, 'read')
     await showDocument(ctx, deps, 'duties/pmqa/print', itemDocument(standing, criterion), doubtNotes(duty, t))
   })

@@ -103,9 +103,9 @@ export type Assessed = {assessedOn: Day; assessorNote: string | null; scores: Re
 
 export async function recordAssessor(tx: Tx, dutyId: string, version: number | null, input: Assessed) {
   const {row, marks} = await begun(tx, dutyId, 'assessor', version)
-  const {scores, ...said} = input
-  assertBetween(tx, 'assessedOn', said.assessedOn, row.submittedOn)
-  const changes = {...said, state: 'assessed', assessorScores: JSON.stringify(scores)} as const
+  const {scores, ...details} = input
+  assertBetween(tx, 'assessedOn', details.assessedOn, row.submittedOn)
+  const changes = {...details, state: 'assessed', assessorScores: JSON.stringify(scores)} as const
   const overall = formatScore(scoresOf(marks, scores).overall)
   await assessments.change(tx, row, changes, 'pmqa-assessed', {after: {overall}})
 }

@@ -19,7 +19,7 @@ import {assessorFields, ownerRows, profileFields, scoreRows} from './pmqa.fields
 import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
 import {staffOf, standingNow} from './pmqa.store.ts'
-import {hasReached, profileParts, yearWay} from './pmqa.ts'
+import {hasReached, pmqaYearPath, profileParts} from './pmqa.ts'
 import {formatScore} from './score.ts'
 
 async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
@@ -36,7 +36,7 @@ async function withNotes(year: Opened, shown: ShownForm, notes: string[] = []) {
 
 /** @param lead the values for its lead */
 const step = (name: Step, lead?: (year: Opened) => Promise<Values> | Values) => ({
-  path: yearWay(':id', name),
+  path: pmqaYearPath(':id', name),
   version: ({assessment}: Opened) => assessment?.version ?? 0,
   async page(year: Opened, t: Translate) {
     const title = t(`pmqa.way.${name}`)
@@ -161,7 +161,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {duty}, {indicatorId}, {version}) => reportScore(tx, duty.id, version, indicatorId),
   })
-  router.get(yearWay(':id', 'print'), async (ctx) => {
+  router.get(pmqaYearPath(':id', 'print'), async (ctx) => {
     const {duty, stage} = await opened(ctx, deps, 'read')
     const options = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, translatorFor(ctx))}
     await showIssued(ctx, deps, pmqaDocument, duty.id, options)

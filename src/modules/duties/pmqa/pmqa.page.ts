@@ -13,11 +13,11 @@ import {copyYear} from './answer.actions.ts'
 import {canTake, type Step, scoreRange} from './assessment.actions.ts'
 import {profileBlocks, scoreTable} from './pmqa.paper.ts'
 import {standingNow, twoYears} from './pmqa.store.ts'
-import {answerParts, hasReached, itemWay, type Profile, stages, yearWay} from './pmqa.ts'
+import {answerParts, hasReached, type Profile, pmqaItemPath, pmqaYearPath, stages} from './pmqa.ts'
 import {asIndicator, formatScore, isShut} from './score.ts'
 import {type Criterion, gapOf, type Standing} from './standing.ts'
 
-const told = (score: number | undefined) => (score === undefined ? null : formatScore(score))
+const scoreText = (score: number | undefined) => (score === undefined ? null : formatScore(score))
 export const notice = (texts: string[]) =>
   texts.length > 0
     ? {tone: 'attention', title: null, text: null, items: texts.map((text) => ({text, href: null}))}
@@ -84,7 +84,7 @@ async function year(reading: Reading): Promise<Section> {
   const link = (name: string, next = false): ActionLink => ({
     name,
     label: t(`pmqa.way.${name}`),
-    href: yearWay(duty.id, name),
+    href: pmqaYearPath(duty.id, name),
     next,
   })
   const step = (name: Step, next: boolean) => (may.keep && canTake(name, stage) ? [link(name, next)] : [])
@@ -116,11 +116,11 @@ async function year(reading: Reading): Promise<Section> {
     items: asked.map((each) => ({
       name: `${each.item.code} ${each.item.title}`,
       href: itemPath(each.item.id),
-      own: told(own.items.get(each.item.code)),
-      assessor: told(assessed?.items.get(each.item.code)),
+      own: scoreText(own.items.get(each.item.code)),
+      assessor: scoreText(assessed?.items.get(each.item.code)),
       gaps: gapsOf(each).join(' · '),
       planned: [...closes.values()].includes(each.item.code),
-      plan: may.keep ? itemWay(each.item.id, 'gap') : null,
+      plan: may.keep ? pmqaItemPath(each.item.id, 'gap') : null,
     })),
     plan: itemRows(
       all.filter(({id}) => closes.has(id)),
@@ -160,21 +160,21 @@ function levelsShown({levels}: Standing, {checks, counts}: Criterion, t: Transla
 async function item(reading: Reading, row: ItemTable): Promise<Section> {
   const {deps, duty, may, t, caller} = reading
   const [now, last] = await twoYears(deps.db, duty.unitId, duty.fiscalYear)
-  const asked = now?.asked.find(({item}) => item.id === row.id)
-  if (!now || !asked) return {}
+  const criterion = now?.asked.find(({item}) => item.id === row.id)
+  if (!now || !criterion) return {}
   const score = (label: string, value: number | undefined) =>
     value === undefined ? [] : [{label, value: formatScore(value), href: null, note: null}]
   const before = last && hasReached(last.stage, 'approved') ? last.final.items.get(row.code) : undefined
-  const ties: (keyof Profile)[] = JSON.parse(asked.answer?.ties ?? '[]')
+  const ties: (keyof Profile)[] = JSON.parse(criterion.answer?.ties ?? '[]')
   const actions = now.plan.filter((each) => gapOf(each) === row.code && can(caller.ability, 'read', itemSubject, each))
   const model = {
-    score: told(now.own.items.get(row.code)),
+    score: scoreText(now.own.items.get(row.code)),
     notice: notice(now.pastGate.includes(row.code) ? [t('pmqa.pastGate', {codes: row.code})] : []),
     texts: [
-      ...answerParts.map((part) => ({label: t(`pmqa.part.${part}`), text: asked.answer?.[part] ?? null})),
+      ...answerParts.map((part) => ({label: t(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? null})),
       ...ties.map((part) => ({label: t('pmqa.tied', {part}), text: now.assessment?.[part] ?? null})),
     ],
-    levels: levelsShown(now, asked, t),
+    levels: levelsShown(now, criterion, t),
     source: duty.listSource,
     facts: [
       ...score(t('pmqa.own'), now.own.items.get(row.code)),
@@ -189,7 +189,7 @@ async function item(reading: Reading, row: ItemTable): Promise<Section> {
     ],
   }
   const link = (shows: boolean, name: string, label: string, next = false) =>
-    shows ? [{name: `pmqa-${name}`, label: t(`pmqa.way.${label}`), href: itemWay(row.id, name), next}] : []
+    shows ? [{name: `pmqa-${name}`, label: t(`pmqa.way.${label}`), href: pmqaItemPath(row.id, name), next}] : []
   const links = [
     ...link(may.answer && !hasReached(now.stage, 'reviewed'), 'answer', 'answer', row.state === 'open'),
     ...link(may.keep, 'gap', 'gap'),

@@ -27,15 +27,15 @@ export function scoreTable(now: Standing, last: Standing | undefined, t: Transla
     ...(now.assessed ? [{label: t('pmqa.byAssessor'), of: now, scores: now.assessed}] : []),
     ...(before ? [{label: t('pmqa.ofYear', {year: before.duty.fiscalYear}), of: before, scores: before.final}] : []),
   ]
-  const told = (score: number | undefined) => (score === undefined ? '-' : formatScore(score))
+  const scoreText = (score: number | undefined) => (score === undefined ? '-' : formatScore(score))
   return {
     head: [t('pmqa.category'), ...columns.map(({label}) => label)],
     rows: [
       ...now.marks.categories.map((name, at) => [
         `${at + 1} ${name}`,
-        ...columns.map(({scores}) => told(scores.categories.get(at + 1))),
+        ...columns.map(({scores}) => scoreText(scores.categories.get(at + 1))),
       ]),
-      [t('duty.field.overall'), ...columns.map(({scores}) => told(scores.overall))],
+      [t('duty.field.overall'), ...columns.map(({scores}) => scoreText(scores.overall))],
       [t('pmqa.band'), ...columns.map(({of, scores}) => bandName(of, scores.overall, t))],
     ],
   }
@@ -69,29 +69,29 @@ function evidenceLine({evidence}: Criterion): string {
     : all
 }
 
-function itemSheet({marks, own}: Standing, asked: Criterion) {
-  const {code, title} = asked.item
+function itemSheet({marks, own}: Standing, criterion: Criterion) {
+  const {code, title} = criterion.item
   const counts = marks.items.find((item) => item.code === code)?.counts ?? []
-  const ties: string[] = JSON.parse(asked.answer?.ties ?? '[]')
+  const ties: string[] = JSON.parse(criterion.answer?.ties ?? '[]')
   return {
     name: `${code} ${title}`,
     score: formatScore(own.items.get(code) ?? 0),
     levels: counts.map(({done, all}, at) => `${marks.levels[at]?.name} ${done}/${all}`).join(', '),
-    texts: answerParts.map((part) => ({label: thai(`pmqa.part.${part}`), text: asked.answer?.[part] ?? '-'})),
+    texts: answerParts.map((part) => ({label: thai(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? '-'})),
     ties: ties.map((part) => thai(`duty.field.${part}`)).join(', '),
-    evidence: evidenceLine(asked),
+    evidence: evidenceLine(criterion),
   }
 }
 
 const titleOf = ({duty}: Standing) => thai('pmqa.report', {year: duty.fiscalYear})
 
 /** For the view `duties/pmqa/print`: one item, which is sent by itself. */
-export const itemDocument = (standing: Standing, asked: Criterion) => ({
-  title: `${titleOf(standing)} ${asked.item.code}`,
+export const itemDocument = (standing: Standing, criterion: Criterion) => ({
+  title: `${titleOf(standing)} ${criterion.item.code}`,
   crumbs: [],
-  back: itemPath(asked.item.id),
+  back: itemPath(criterion.item.id),
   front: null,
-  items: [itemSheet(standing, asked)],
+  items: [itemSheet(standing, criterion)],
 })
 
 async function drawDocument(deps: Deps, db: Reader, id: string) {
@@ -104,7 +104,7 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
     crumbs: [],
     back: dutyPath(id),
     front: {province, blocks: blocksModel([scores, ...profileBlocks(now.assessment, thai)])},
-    items: now.asked.map((asked) => itemSheet(now, asked)),
+    items: now.asked.map((criterion) => itemSheet(now, criterion)),
   }
   return {model, named: [{kind: 'Unit', id: unitId, name: province}]}
 }

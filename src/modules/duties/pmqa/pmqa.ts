@@ -69,8 +69,8 @@ export type Claims = Record<string, string>
 export type Staff = {kind: string; level: string; count: number}
 
 export const pmqaMatter = 'pmqa-assessment'
-export const yearWay = (dutyId: string, name: string): string => `${dutyPath(dutyId)}/pmqa/${name}`
-export const itemWay = (itemId: string, name: string): string => `${itemPath(itemId)}/pmqa/${name}`
+export const pmqaYearPath = (dutyId: string, name: string): string => `${dutyPath(dutyId)}/pmqa/${name}`
+export const pmqaItemPath = (itemId: string, name: string): string => `${itemPath(itemId)}/pmqa/${name}`
 
 /**
  * What two pages hold beside an item's headings, score and evidence, also where the official typeface is missing and a

@@ -50,7 +50,7 @@ export type Rows = {
   evidence: EvidenceTable[]
 }
 
-function askedOf(item: ItemTable, {category, points, pages}: z.output<typeof criterion>, rows: Rows) {
+function criterionOf(item: ItemTable, {category, points, pages}: z.output<typeof criterion>, rows: Rows) {
   const answer = rows.answers.find(({itemId}) => itemId === item.id)
   const evidence = rows.evidence.filter(({itemId}) => itemId === item.id)
   const claims = new Map(Object.entries(JSON.parse(answer?.claims ?? '{}') as Claims))
@@ -62,21 +62,21 @@ function askedOf(item: ItemTable, {category, points, pages}: z.output<typeof cri
   return {item, category, pages, answer, evidence, checks, counts, complete}
 }
 
-export type Criterion = ReturnType<typeof askedOf>
+export type Criterion = ReturnType<typeof criterionOf>
 
 /** `wrong`: the places at which the year's list does not say what scoring needs. */
 export function standingOf(duty: DutyTable, rows: Rows) {
   const read = formula.safeParse(JSON.parse(duty.more))
   const {categories, levels} = read.data ?? {categories: [], levels: []}
-  const asked: Criterion[] = []
+  const criteria: Criterion[] = []
   const wrong: string[] = read.success ? [] : ['more']
   for (const item of rows.items.filter(({listed, state}) => listed === 1 && state !== 'dropped')) {
     const {data} = criterion.safeParse(JSON.parse(item.more))
     if (data && data.category <= categories.length && data.points.length === levels.length)
-      asked.push(askedOf(item, data, rows))
+      criteria.push(criterionOf(item, data, rows))
     else wrong.push(item.code)
   }
-  const items = asked.map(({item: {code, title}, category, counts}) => ({code, title, category, counts}))
+  const items = criteria.map(({item: {code, title}, category, counts}) => ({code, title, category, counts}))
   const now = {categories, levels, items}
   const {assessment} = rows
   const marks: Marks = assessment?.marks ? JSON.parse(assessment.marks) : now
@@ -87,13 +87,13 @@ export function standingOf(duty: DutyTable, rows: Rows) {
   const supported = scoresOf(now)
   const assessed = assessment?.assessorScores ? scoresOf(marks, JSON.parse(assessment.assessorScores)) : null
   return {
-    ...{duty, assessment, stage, asked, wrong, plan, marks, own, supported, assessed},
+    ...{duty, assessment, stage, asked: criteria, wrong, plan, marks, own, supported, assessed},
     levels,
     /** The score that counts. */
     final: assessed ?? own,
     /** Codes of items whose reviewed score is more than their check points give by now. */
     pastGate: [...own.items].flatMap(([code, score]) => (score > (supported.items.get(code) ?? 0) ? [code] : [])),
-    incomplete: asked.flatMap(({item, complete}) => (complete ? [] : [item.code])),
+    incomplete: criteria.flatMap(({item, complete}) => (complete ? [] : [item.code])),
   }
 }
 

@@ -69,9 +69,9 @@ export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string)
 }
 
 const pagesOf = async (db: Reader, dutyId: string) => {
-  const asked = new Map((await itemsOf(db, dutyId)).map((item) => [item.id, item]))
+  const itemsById = new Map((await itemsOf(db, dutyId)).map((item) => [item.id, item]))
   return (await evidenceOf(db, 'dutyId', dutyId)).flatMap((row) => {
-    const item = asked.get(row.itemId)
+    const item = itemsById.get(row.itemId)
     return item && row.form === 'page' && !row.withdrawnOn ? [{...row, item}] : []
   })
 }

@@ -1,5 +1,5 @@
 import {canSome, type RecordKind} from '#core'
-import {visibleAskedIds} from '../requests.store.ts'
+import {visibleRequestIds} from '../requests.store.ts'
 import {certificateNumbers} from './certificate.store.ts'
 import {certificatePrint} from './certificate.ts'
 
@@ -8,7 +8,7 @@ export const certificateRecord: RecordKind = {
   label: 'certificate.one',
   table: 'certificate',
   readable: (db, ability) =>
-    canSome(ability, 'read', 'Certificate') ? visibleAskedIds(db, ability, 'certificate') : null,
+    canSome(ability, 'read', 'Certificate') ? visibleRequestIds(db, ability, 'certificate') : null,
   href: certificatePrint,
   names: certificateNumbers,
 }

@@ -42,7 +42,7 @@ export function certifiedText(
   const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
   const gone = row.status === leftService
   const post = postName(row)
-  const said = [
+  const phrases = [
     `หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า ${fullName(row)} ${gone ? 'เคยเป็น' : 'เป็น'}${is}`,
     post === '' ? null : `ตำแหน่ง${post}`,
     row.positionNumber === null ? null : `ตำแหน่งเลขที่ ${row.positionNumber}`,
@@ -53,5 +53,5 @@ export function certifiedText(
       ? `ได้รับ${pay} เดือนละ ${formatBaht(row.salary)} บาท (${bahtText(row.salary)})`
       : null,
   ]
-  return [said.filter(Boolean).join(' '), ...(purpose === null ? [] : [`หนังสือรับรองฉบับนี้ออกให้เพื่อ${purpose}`])]
+  return [phrases.filter(Boolean).join(' '), ...(purpose === null ? [] : [`หนังสือรับรองฉบับนี้ออกให้เพื่อ${purpose}`])]
 }

@@ -32,7 +32,7 @@ export function certificatesPanel(
 }
 
 /** The events for his timeline: each certificate with its purpose. */
-export const certificatesTold = (rows: readonly CertificateRow[], moment: Moment | null, t: Translate) =>
+export const certificateEvents = (rows: readonly CertificateRow[], moment: Moment | null, t: Translate) =>
   rows.flatMap(({number, numberYear, issuedOn, purpose}) =>
     number === null || issuedOn === null || (moment !== null && issuedOn > (moment.knownOn ?? moment.asOf))
       ? []

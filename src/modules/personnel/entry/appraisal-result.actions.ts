@@ -34,27 +34,27 @@ export async function recordAppraisalResults(
   const before = new Map<string, Entry>()
   for (const day of new Set(results.map(({endedOn}) => endedOn)))
     for (const entry of await entriesOfDay(tx.db, ids, kind, day)) before.set(keyOf(entry), entry)
-  const said = results.flatMap((result) => {
+  const changed = results.flatMap((result) => {
     const {officialId, endedOn: validFrom, round, grade, score} = result
     const details = {appraisalRound: round, appraisalGrade: grade, appraisalScore: score}
     const was = before.get(keyOf({officialId, validFrom, details}))
     if (was?.details.appraisalGrade === grade && was.details.appraisalScore === score) return []
     return [{result, was, details}]
   })
-  const rows = said.map(({result: {officialId, endedOn: validFrom}, was, details}) => {
+  const rows = changed.map(({result: {officialId, endedOn: validFrom}, was, details}) => {
     const row = addedRow(tx, newId(), {officialId, kind, validFrom, validTo: null, details})
     return was ? {...row, entryId: was.entryId, deed: 'corrected', reason, version: was.version + 1} : row
   })
-  const wrong = said.flatMap(({was}) => (was ? [was.id] : []))
+  const wrong = changed.flatMap(({was}) => (was ? [was.id] : []))
   await inBatches(wrong, (batch) => supersedeEntries(tx.db, batch, {at: tx.now, name: tx.actor.name}))
   await insertMany(tx.db, 'officialEntry', rows)
-  for (const [at, {result, was, details}] of said.entries())
+  for (const [at, {result, was, details}] of changed.entries())
     tx.record({
       ...entryEvent(was ? 'corrected' : 'recorded', {entryId: rows[at]?.entryId ?? '', kind}, result.unitId),
       ...(was && {before: fieldsOfEntry(was), reason}),
       after: fieldsOfEntry({kind, validFrom: result.endedOn, validTo: null, details}),
     })
-  return said.length
+  return changed.length
 }
 
 const keyOf = ({officialId, validFrom, details}: Pick<Entry, 'officialId' | 'validFrom' | 'details'>): string =>

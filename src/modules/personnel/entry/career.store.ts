@@ -28,16 +28,16 @@ export type Career = {
 
 /** In the order of their names. */
 export async function careersFor(db: Reader, ability: Ability): Promise<Career[]> {
-  const kept = db.selectFrom('official').where(visible(ability, 'export', 'Official', 'official'))
+  const exportable = db.selectFrom('official').where(visible(ability, 'export', 'Official', 'official'))
   const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(table: T) =>
     db
       .selectFrom(table as 'officialPosting')
-      .where('officialId', 'in', kept.select('id'))
+      .where('officialId', 'in', exportable.select('id'))
       .where('supersededAt', 'is', null)
       .orderBy('validFrom', 'desc')
       .orderBy('id', 'desc') as unknown as ReturnType<typeof db.selectFrom<T>>
   const [officials, postings, salaries, statuses, entries] = await Promise.all([
-    kept.selectAll().orderBy('sortKey').orderBy('id').execute(),
+    exportable.selectAll().orderBy('sortKey').orderBy('id').execute(),
     holding('officialPosting')
       .select(['officialId', 'validFrom', 'positionSince', 'positionType', 'positionLevel'])
       .where('pending', '=', 0)

@@ -26,10 +26,10 @@ export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promi
 type Added = Pick<Entry, 'officialId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
 
 /** The row of a new entry. */
-export const addedRow = (tx: Tx, id: string, {details, ...said}: Added): EntryTable => ({
+export const addedRow = (tx: Tx, id: string, {details, ...columns}: Added): EntryTable => ({
   id,
   entryId: id,
-  ...said,
+  ...columns,
   details: JSON.stringify(details),
   deed: 'added',
   reason: null,

@@ -9,7 +9,11 @@ import type {EntryField, EntryKind} from './entry-kind.ts'
 export type Locale = {t: Translate; lang: Lang}
 
 /** A value for people to read; null if there is none. */
-export function sayField({name, kind}: EntryField, value: Entry['details'][string], {t}: Locale): string | null {
+export function formatEntryField(
+  {name, kind}: EntryField,
+  value: Entry['details'][string],
+  {t}: Locale,
+): string | null {
   if (value === null || value === undefined || value === '') return null
   if (kind === 'select') return t(`entry.value.${name}.${value}`)
   if (kind === 'money') return `${formatBaht(Number(value))} ${t('form.moneyUnit')}`
@@ -19,10 +23,10 @@ export function sayField({name, kind}: EntryField, value: Entry['details'][strin
 /** Fields whose value needs its label to be understood. */
 const named = new Set(['appraisalScore', 'payGroup', 'registerKeeper', 'payer'])
 
-const sayAll = (kind: EntryKind, names: readonly string[], {details}: Pick<Entry, 'details'>, locale: Locale) =>
+const formatFields = (kind: EntryKind, names: readonly string[], {details}: Pick<Entry, 'details'>, locale: Locale) =>
   names.flatMap((name) => {
     const field = kind.fields.find((each) => each.name === name)
-    const text = field ? sayField(field, details[name] ?? null, locale) : null
+    const text = field ? formatEntryField(field, details[name] ?? null, locale) : null
     if (text === null) return []
     const {t} = locale
     return named.has(name) ? `${t(`entry.field.${kind.name}.${name}`)}${t('layout.colon')}${text}` : text
@@ -45,19 +49,19 @@ export const describeEntry = (kind: EntryKind, entry: Entry, locale: Locale): En
 
 /** What the entry is, in one line. */
 export function whatOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: Locale): string {
-  const said = sayAll(kind, kind.says.what, entry, locale)
-  if (kind.name === 'name') return `${said.slice(0, 2).join('')} ${said.slice(2).join('')}`
-  if (kind.name === 'wage') return locale.t('entry.wageWhat', {group: said[0] ?? '', step: said[1] ?? ''})
-  return said.join(' · ') || locale.t(`entry.kind.${kind.name}.one`)
+  const texts = formatFields(kind, kind.says.what, entry, locale)
+  if (kind.name === 'name') return `${texts.slice(0, 2).join('')} ${texts.slice(2).join('')}`
+  if (kind.name === 'wage') return locale.t('entry.wageWhat', {group: texts[0] ?? '', step: texts[1] ?? ''})
+  return texts.join(' · ') || locale.t(`entry.kind.${kind.name}.one`)
 }
 
 /** The further details of an entry, in one line; null if there are none. */
 export function besideOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: Locale): string | null {
-  const said = sayAll(kind, kind.says.beside, entry, locale)
+  const texts = formatFields(kind, kind.says.beside, entry, locale)
   if (kind.name === 'belonging' && entry.details.administration === null)
-    said.unshift(locale.t('entry.administrationUnknown'))
-  if (kind.name === 'name') said.unshift(locale.t('entry.formerName', {name: formerOf(entry)}))
-  return said.join(' · ') || null
+    texts.unshift(locale.t('entry.administrationUnknown'))
+  if (kind.name === 'name') texts.unshift(locale.t('entry.formerName', {name: formerOf(entry)}))
+  return texts.join(' · ') || null
 }
 
 const formerOf = ({details}: Pick<Entry, 'details'>): string =>

@@ -95,8 +95,8 @@ export async function entryHolding(
 }
 
 /** Those of these entries that are still valid. */
-export async function entriesHeld(db: Reader, entryIds: string[]): Promise<Set<string>> {
-  const held = new Set<string>()
+export async function validEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
+  const valid = new Set<string>()
   await inBatches(entryIds, async (batch) => {
     const rows = await db
       .selectFrom('officialEntry')
@@ -104,9 +104,9 @@ export async function entriesHeld(db: Reader, entryIds: string[]): Promise<Set<s
       .where('entryId', 'in', batch)
       .where('supersededAt', 'is', null)
       .execute()
-    for (const {entryId} of rows) held.add(entryId)
+    for (const {entryId} of rows) valid.add(entryId)
   })
-  return held
+  return valid
 }
 
 /** Those of one official's entries that an order wrote: each has the id of the order's line. */

@@ -99,12 +99,12 @@ async function changes(
   touched: TouchedRow[],
 ): Promise<Effect> {
   const effect: Effect = {created: [], changed: []}
-  const held = await lockOfficials(
+  const locked = await lockOfficials(
     tx.db,
     rows.map(({officialId}) => officialId ?? ''),
   )
   for (const {sheetRow, officialId, officialVersion, content} of rows) {
-    const row = held.get(officialId ?? '')
+    const row = locked.get(officialId ?? '')
     const made = content.changes ?? []
     if (row && row.version === officialVersion && mayChange(tx, row, made, within))
       effect.changed.push({row, values: withChanges(row, made, 'after'), changes: made})

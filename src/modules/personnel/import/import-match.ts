@@ -27,10 +27,10 @@ export type Matching = {
 const rowsAtOnce = 250
 
 /**
- * Plans each row, a batch at a time in the order of the file. `held`: the transaction goes on to write, so the
+ * Plans each row, a batch at a time in the order of the file. `lock`: the transaction goes on to write, so the
  * officials found are locked until its end.
  */
-export async function* planRows(db: Reader, {keys, ability, directory, reading, today}: Matching, held = false) {
+export async function* planRows(db: Reader, {keys, ability, directory, reading, today}: Matching, lock = false) {
   const {rows, table} = reading
   const indexes: string[] = []
   await inBatches([...rows], async (batch) => {
@@ -41,7 +41,7 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
   const warnOfPosts = await postWarnings(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
   for (let from = 0; from < rows.length; from += rowsAtOnce) {
     const piece = rows.slice(from, from + rowsAtOnce)
-    const stored = await officialsByIndex(db, indexes.slice(from, from + rowsAtOnce), held)
+    const stored = await officialsByIndex(db, indexes.slice(from, from + rowsAtOnce), lock)
     const compared = piece.map((read, at) =>
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )

@@ -14,7 +14,7 @@ import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import {newImport} from './import.actions.ts'
 import {imports, insertImport, insertRows} from './import.store.ts'
-import {keptSheets} from './import.ts'
+import {serializeSheets} from './import.ts'
 import {unlessOvertaken} from './import-apply.ts'
 import {type ImportDirectory, importDirectory} from './import-directory.ts'
 import {addTo, draftOf, draftOfRefused, emptyTally, warningsByRow} from './import-draft.ts'
@@ -75,15 +75,15 @@ async function foretell(
   {lang = 'th'}: ImportOptions,
 ): Promise<ImportReport> {
   const t = translator(lang)
-  const told = reporting(reading, directory, t)
+  const reporter = reporting(reading, directory, t)
   let rows = 0
   for await (const planned of planRows(db, {keys, ability, directory, reading, today: clock.today()})) {
-    told.add(planned)
+    reporter.add(planned)
     rows += planned.filter((row) => row.outcome === 'changed' && moves(row.changes)).length
   }
   const allowed = await readSetting(db, 'imports.movedRows', clock.today())
-  if (rows > allowed) told.report.warnings.push({problem: t('import.problem.orderNeeded', {rows, allowed})})
-  return told.finish()
+  if (rows > allowed) reporter.report.warnings.push({problem: t('import.problem.orderNeeded', {rows, allowed})})
+  return reporter.finish()
 }
 
 async function importReading(
@@ -97,7 +97,7 @@ async function importReading(
   const importId = newId()
   const warnings = warningsByRow(reading)
   const context = {keys, importId, namesOf: directory.namesOf, warnings, atOnce: true}
-  const told = reporting(reading, directory, translator(lang))
+  const reporter = reporting(reading, directory, translator(lang))
   const tally = emptyTally()
   const begun = await newImport(tx, keys, {id: importId, fileName, fileId: null})
   await insertImport(tx.db, begun)
@@ -115,7 +115,7 @@ async function importReading(
   await fillingOfficials(tx.db, rows.length, async () => {
     for await (const {planned, drafts, effect} of oneAhead(drafted())) {
       addTo(tally, drafts)
-      told.add(planned)
+      reporter.add(planned)
       await allDone([carryOut(tx, importId, effect), insertRows(tx.db, drafts)])
       done += planned.length
       progress?.(done, rows.length)
@@ -128,7 +128,7 @@ async function importReading(
     state: 'applied',
     rowsRead: reading.read,
     warnings: JSON.stringify(table.remarks),
-    sheets: keptSheets(table.sheets),
+    sheets: serializeSheets(table.sheets),
     readAt: tx.now,
     appliedAt: tx.now,
     appliedByName: tx.actor.name,
@@ -137,7 +137,7 @@ async function importReading(
   await imports.change(tx, begun, applied, 'applied', {
     after: {created, changed, unchanged, refused: refusedCount},
   })
-  return told.finish()
+  return reporter.finish()
 }
 
 function effectOf(planned: readonly Planned[], drafts: readonly ImportRowTable[], keys: Keys, now: string): Effect {

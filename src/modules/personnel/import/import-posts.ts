@@ -35,7 +35,7 @@ export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
       db,
       postings.map(({named}) => named),
     )
-    const held = postings.some(({isNew}) => isNew) ? await registered() : null
+    const register = postings.some(({isNew}) => isNew) ? await registered() : null
     const check = ({row, named, isNew}: Posting) => {
       const candidates = candidatesOf(named)
       const post = isNew
@@ -50,7 +50,7 @@ export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
       else if (share({positionId: postsByRow.get(first) ?? null}, holder))
         warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: rowsNamed([first], file.sheets)}})
       if (!isNew) return
-      if (held?.get(seat)?.some((other) => share(other, holder))) warn(row, named, {key: 'import.postHeld'})
+      if (register?.get(seat)?.some((other) => share(other, holder))) warn(row, named, {key: 'import.postHeld'})
       if (!post) warn(row, named, whyUnlinked(candidates, named, ability))
     }
     postings.forEach(check)

@@ -8,7 +8,7 @@ import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import {deleteRows, imports, insertRows} from './import.store.ts'
-import {importPath, keptSheets} from './import.ts'
+import {importPath, serializeSheets} from './import.ts'
 import {clearing} from './import-cleared.ts'
 import {importDirectory} from './import-directory.ts'
 import {addTo, draftOf, draftOfRefused, emptyTally, type Tally, warningsByRow} from './import-draft.ts'
@@ -105,7 +105,7 @@ async function conclude(
       rowsRead: reading.read,
       problems: isUnreadable ? JSON.stringify(reading.problems) : null,
       warnings: JSON.stringify([...reading.table.remarks, ...cleared]),
-      sheets: keptSheets(reading.table.sheets),
+      sheets: serializeSheets(reading.table.sheets),
       touched: null,
       readAt: tx.now,
     } as const

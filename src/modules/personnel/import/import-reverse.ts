@@ -36,9 +36,9 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
       const last = rows.at(-1)
       if (!last) break
       after = last.sheetRow
-      const held = await lockOfficialsOf(tx, rows)
-      if (outcome === 'created') await removeAll(tx, importId, held)
-      else await restoreAll(deps, tx, appliedAt, rows, held)
+      const locked = await lockOfficialsOf(tx, rows)
+      if (outcome === 'created') await removeAll(tx, importId, locked)
+      else await restoreAll(deps, tx, appliedAt, rows, locked)
       await tx.flush()
       done += rows.length
       run.progress(done / (row.created + row.changed))
@@ -56,14 +56,14 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
  * @throws Touched if one of them was changed
  */
 async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
-  const held = await lockOfficials(
+  const locked = await lockOfficials(
     tx.db,
     rows.map(({officialId}) => officialId ?? ''),
   )
   const found: OfficialRow[] = []
   const touched: TouchedRow[] = []
   for (const {sheetRow, officialId, officialVersion} of rows) {
-    const row = held.get(officialId ?? '')
+    const row = locked.get(officialId ?? '')
     const isSame = row !== undefined && row.version === Number(officialVersion) + 1
     if (isSame && can(tx.ability, 'correct', 'Official', row)) found.push(row)
     else touched.push({row: sheetRow, officialId: officialId ?? ''})
@@ -90,11 +90,11 @@ async function restoreAll(
   tx: Tx,
   appliedAt: string,
   rows: readonly ImportRowTable[],
-  held: readonly OfficialRow[],
+  locked: readonly OfficialRow[],
 ): Promise<void> {
   const restored: Restored[] = []
   for (const [at, {importId, sheetRow, content}] of rows.entries()) {
-    const row = held[at]
+    const row = locked[at]
     if (!row) continue
     const {changes = [], retiresOn} = openRow(keys, importId, sheetRow, content)
     const values = withChanges(row, changes, 'before')

@@ -97,17 +97,21 @@ async function lockFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<I
 }
 
 /** The events for what was requested. What was done is recorded later. */
-const asked = {preview: 'preview-requested', apply: 'application-requested', reverse: 'reversal-requested'} as const
+const eventNames = {
+  preview: 'preview-requested',
+  apply: 'application-requested',
+  reverse: 'reversal-requested',
+} as const
 
 /** Plans the job to read the import again, apply it, or undo it. */
-export async function planImport(tx: Tx, seen: Seen, verb: keyof typeof asked): Promise<string> {
+export async function planImport(tx: Tx, seen: Seen, verb: keyof typeof eventNames): Promise<string> {
   const row = await lockFor(tx, seen, verb)
   if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')
   const tooMany = verb === 'apply' ? await tooManyMoved(tx, row.id) : null
   if (tooMany) throw orderNeeded(tooMany)
   const jobId = await planFor(tx, verb, row.id)
   const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
-  await imports.change(tx, row, changes, asked[verb])
+  await imports.change(tx, row, changes, eventNames[verb])
   return importPath(row.id)
 }
 

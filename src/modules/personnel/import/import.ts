@@ -41,7 +41,8 @@ export type Value = string | number | null
 export type FieldChange = {field: ValueField; before: Value; after: Value}
 
 /** The name of a single sheet is of no use, and is not kept. */
-export const keptSheets = (names: readonly string[]): string | null => (names.length > 1 ? JSON.stringify(names) : null)
+export const serializeSheets = (names: readonly string[]): string | null =>
+  names.length > 1 ? JSON.stringify(names) : null
 
 export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => JSON.parse(sheets ?? '[]')
 

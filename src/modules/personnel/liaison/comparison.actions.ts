@@ -45,8 +45,8 @@ const nameIn = ({values: {title = '', firstName = '', surname = ''}}: Theirs) =>
 async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken, table: Table<TableField>) {
   const before = again ? await untouched(tx, id) : null
   const directory = await directoryOn(tx.db)
-  const kept = await withEducation(tx.db, await editableOfficials(tx.db, tx.ability))
-  const byIndex = new Map(kept.map((row) => [row.nationalIdIndex, row]))
+  const registered = await withEducation(tx.db, await editableOfficials(tx.db, tx.ability))
+  const byIndex = new Map(registered.map((row) => [row.nationalIdIndex, row]))
   const read = table.rows.map(readTheirs).map((theirs) => ({
     theirs,
     ours: theirs.nationalId === null ? undefined : byIndex.get(nationalIdIndex(keys, theirs.nationalId)),
@@ -54,9 +54,9 @@ async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken,
   const byRow = read.map(({theirs, ours}): Found[] => {
     const {place, problems, values, nationalId} = theirs
     const who = ours ? whoIs(ours) : {name: nameIn(theirs)}
-    const said = problems.map(({column, problem, hint}) => ({column, message: problem, hint}))
+    const messages = problems.map(({column, problem, hint}) => ({column, message: problem, hint}))
     const unread: Found = {...who, about: 'unread', ours: rowsNamed([place], table.reading.sheets), state: 'unread'}
-    const found = said.length > 0 ? [{...unread, theirs: JSON.stringify(said)}] : []
+    const found = messages.length > 0 ? [{...unread, theirs: JSON.stringify(messages)}] : []
     if (!theirs.sound) return found
     if (ours) return [...found, ...differencesOf(ours, values, directory).map((each) => ({...who, ...each}))]
     if (values.status === leftService) return found
@@ -64,7 +64,7 @@ async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken,
     const there = {theirs: values.positionTitle ?? null, unitId: values.unitId ?? head.unitId}
     return [...found, {...who, ...there, about: 'onlyThere', personSealed}]
   })
-  const here = onlyHere(kept, read, head.covers, directory)
+  const here = onlyHere(registered, read, head.covers, directory)
   const found = [...byRow.flat(), ...here.map((row) => ({...whoIs(row), about: 'onlyHere', ours: row.positionTitle}))]
   const counted = {
     people: read.length,
@@ -86,14 +86,19 @@ async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken,
 }
 
 /** Those in service whom the file should have, and has not. */
-function onlyHere(kept: OfficialRow[], read: {ours: OfficialRow | undefined}[], covers: string, units: Directory) {
+function onlyHere(
+  registered: OfficialRow[],
+  read: {ours: OfficialRow | undefined}[],
+  covers: string,
+  units: Directory,
+) {
   const met = new Set(read.flatMap(({ours}) => ours ?? []))
   const officeOf = ({unitId}: OfficialRow) => units.get(unitId)?.officeId
   const offices = new Set([...met].map(officeOf))
   const kinds = new Set([...met].map((row) => row.personnelType))
   const isCovered = (row: OfficialRow) =>
     covers === 'all' || (offices.has(officeOf(row)) && kinds.has(row.personnelType))
-  return kept.filter((row) => !met.has(row) && row.status !== leftService && isCovered(row))
+  return registered.filter((row) => !met.has(row) && row.status !== leftService && isCovered(row))
 }
 
 /** Empties a comparison of which nothing is decided. @throws Refusal not-found; conflict */

@@ -46,7 +46,7 @@ export const checkAnswer = ({datedOn}: Letter, answeredOn: Day | undefined, toda
 ]
 
 /** Without `id` it is a new one. @returns its id @throws Refusal not-found, forbidden, conflict, invalid */
-export async function keepLetter(
+export async function saveCommissionLetter(
   tx: Tx,
   id: string | null,
   {files, version, ...input}: Versioned<typeof letterFields>,

@@ -5,7 +5,7 @@ import {timelineFor} from '#services/history'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, formGroup, listPage, type Routes, show, translatorFor} from '#web'
 import {byWhom} from './difference.page.ts'
-import {answerLetter, checkAnswer, checkLetter, keepLetter} from './letter.actions.ts'
+import {answerLetter, checkAnswer, checkLetter, saveCommissionLetter} from './letter.actions.ts'
 import {answerFields, letterFields} from './letter.fields.ts'
 import {letterPath, letters, lettersPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
@@ -46,7 +46,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       fields: letterFields,
       values: (row) => row,
       check: (input, row, ctx) => checkLetter(writerOf(ctx), row, input),
-      run: (tx, row, input, {version}) => keepLetter(tx, row?.id ?? null, {...input, version}),
+      run: (tx, row, input, {version}) => saveCommissionLetter(tx, row?.id ?? null, {...input, version}),
       redirect: letterPath,
       ...(name === 'new' && {created: true}),
     })

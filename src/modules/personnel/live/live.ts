@@ -76,8 +76,8 @@ export const hrPlan: LivePage = async (context) => {
   const staff = await staffOn(db, provinceId, day, on)
   if (staff.length === 0) return null
   const posts = [...Map.groupBy(await postsOf(db, provinceId), ({kind}) => kind)].map(([kind, all]) => {
-    const held = all.filter((post) => Number(post.held) === 1).length
-    return [kind, ...[all.length, held, all.length - held].map(formatNumber)]
+    const filled = all.filter((post) => Number(post.held) === 1).length
+    return [kind, ...[all.length, filled, all.length - filled].map(formatNumber)]
   })
   const ofPosts: Block = {
     heading: t('yearTold.plan.posts', {day: on}),

@@ -16,12 +16,12 @@ import {
 } from './official-row.ts'
 import {insertRows, overwriteRows} from './official-write.store.ts'
 
-/** The officials with these national ids, given by their index values. `held` locks them for the transaction. */
-export async function officialsByIndex(db: Reader, indexes: string[], held = false): Promise<Map<string, OfficialRow>> {
+/** The officials with these national ids, given by their index values. `lock` locks them for the transaction. */
+export async function officialsByIndex(db: Reader, indexes: string[], lock = false): Promise<Map<string, OfficialRow>> {
   const found = new Map<string, OfficialRow>()
   await inBatches(indexes, async (batch) => {
     const query = db.selectFrom('official').selectAll().where('nationalIdIndex', 'in', batch)
-    const rows = await (held ? lockRow(db, query) : query).execute()
+    const rows = await (lock ? lockRow(db, query) : query).execute()
     for (const row of rows) found.set(row.nationalIdIndex, row as OfficialRow)
   })
   return found
@@ -43,9 +43,9 @@ type Times = {now: string; today: Day}
  * Adds officials with their dated rows, which begin on the day known or else have no first day, and puts them into
  * the posts they name.
  */
-export async function insertOfficials(db: Writer, given: OfficialRow[], times: Times): Promise<void> {
-  const postNamed = await positionsNamed(db, given)
-  const rows = given.map((row) => ({...row, positionId: postNamed(row)}))
+export async function insertOfficials(db: Writer, officials: OfficialRow[], times: Times): Promise<void> {
+  const postNamed = await positionsNamed(db, officials)
+  const rows = officials.map((row) => ({...row, positionId: postNamed(row)}))
   await inBatches(rows, (batch) => insertBatch(db, batch, times), batchRows)
 }
 

@@ -32,7 +32,7 @@ import {
   sealNationalId,
 } from './official-row.ts'
 import {leftService} from './official-status.ts'
-import {keepCircumstances} from './rule-subject/rule-subject.past.store.ts'
+import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {askBack, isConfirmed, unusualValues} from './unusual.ts'
 
 /**
@@ -138,7 +138,7 @@ async function carryOut(tx: Tx, row: OfficialRow, change: Correction, reason: st
   const isPosted = steps.some(({kind, step}) => kind === 'posting' && step.pending === 0)
   const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: tx.now}
   if (!(await unlessIdTaken(updateOfficial(tx.db, row, changed)))) throw conflict('official.form.changedMeanwhile')
-  await keepCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
+  await archiveCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
   tx.record({...happened('corrected', changed), before, after, reason})
 }
 

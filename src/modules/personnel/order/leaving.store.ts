@@ -6,7 +6,7 @@ import {binding} from './order.ts'
 /** `on`: the first day out of service. Null where the register does not say when, or why. */
 export type Leaving = {officialId: string; on: Day | null; how: 'resigned' | 'retired' | 'other' | null}
 
-const ways = {resign: 'resigned', retire: 'retired', 'probation-failed': 'other', 'end-contract': 'other'} as const
+const reasons = {resign: 'resigned', retire: 'retired', 'probation-failed': 'other', 'end-contract': 'other'} as const
 
 /** When each of these officials left service or is to leave it: by an order, even a draft, else by his age. */
 export async function leavingOf(db: Reader, ids: readonly string[], today: Day): Promise<Leaving[]> {
@@ -26,7 +26,7 @@ export async function leavingOf(db: Reader, ids: readonly string[], today: Day):
       .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
       .select(['line.officialId', 'line.action', 'personnelOrder.effectiveOn', 'personnelOrder.state'])
       .where('line.officialId', 'in', ids)
-      .where('line.action', 'in', Object.keys(ways) as (keyof typeof ways)[])
+      .where('line.action', 'in', Object.keys(reasons) as (keyof typeof reasons)[])
       .where('personnelOrder.state', 'in', binding)
       .orderBy('personnelOrder.effectiveOn')
       .execute(),
@@ -38,7 +38,7 @@ export async function leavingOf(db: Reader, ids: readonly string[], today: Day):
     const line = own.find(({effectiveOn, state}) =>
       isOut ? effectiveOn === latest?.validFrom : state !== 'applied' || effectiveOn > today,
     )
-    if (line) return {officialId, on: line.effectiveOn, how: ways[line.action as keyof typeof ways]}
+    if (line) return {officialId, on: line.effectiveOn, how: reasons[line.action as keyof typeof reasons]}
     if (isOut) return {officialId, on: latest?.validFrom ?? null, how: null}
     return retiresOn === null ? [] : {officialId, on: retiresOn, how: 'retired'}
   })

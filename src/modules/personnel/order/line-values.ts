@@ -4,7 +4,7 @@ import {kindsOfAction, statusAfter} from './order.ts'
 import type {OrderLineTable} from './tables.ts'
 
 /** The values that a line itself gives. What it leaves open is not among them. */
-export function valuesGiven(line: OrderLineTable, on: Day): Partial<OfficialValues> {
+export function explicitValues(line: OrderLineTable, on: Day): Partial<OfficialValues> {
   const {action, toUnitId, toSalary} = line
   const isPosting = kindsOfAction[action].includes('posting')
   // somebody who is seconded keeps his post, but works at another unit

@@ -5,7 +5,7 @@ import type {Correction} from '../official/change/index.ts'
 import {fieldsOfKind} from '../official/official-correction.ts'
 import type {DatedRows} from '../official/official-file.store.ts'
 import type {OfficialRow, OfficialValues} from '../official/official-row.ts'
-import {valuesGiven} from './line-values.ts'
+import {explicitValues} from './line-values.ts'
 import {type AppliedLine, appliedLinesOf} from './list/list.store.ts'
 import {writtenOrder} from './order.ts'
 
@@ -17,7 +17,7 @@ type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown
  */
 export function orderBehind({field, before, after}: ValueChange, lines: readonly AppliedLine[]): AppliedLine | null {
   for (const line of lines) {
-    const input = valuesGiven(line, line.effectiveOn)[field]
+    const input = explicitValues(line, line.effectiveOn)[field]
     if (input === undefined) continue
     if (input === before) return line
     if (line.action !== 'second') return null

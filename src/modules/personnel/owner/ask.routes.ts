@@ -33,7 +33,7 @@ export function askRoutes(router: Routes, deps: Deps): void {
     form('ask', {
       path,
       async load(ctx: Ctx) {
-        const {row, about, entry} = await askedAbout(ctx, deps)
+        const {row, about, entry} = await loadRequestTarget(ctx, deps)
         return {row, about, entry, kind: entryKind(about), stood: stoodOf(row, about, entry, readerOf(ctx, deps))}
       },
       fields: {...entryFields, ...requestFields},
@@ -73,7 +73,7 @@ export async function ownFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
 }
 
 /** The part of the file and the entry that the address names. */
-async function askedAbout(ctx: Ctx, deps: Deps) {
+async function loadRequestTarget(ctx: Ctx, deps: Deps) {
   const stored = await ownFile(ctx, deps)
   const [row = stored] = await withEducation(deps.db, [stored])
   const about = abouts.find((each) => each === ctx.params.about)

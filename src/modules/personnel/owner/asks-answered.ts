@@ -13,11 +13,11 @@ export async function asksOf(ctx: Ctx, {db}: Pick<Deps, 'db'>, officialId: strin
   const request = idPattern.test(id) ? await requestShown(db, ctx.state.caller.ability, id) : undefined
   if (request?.officialId !== officialId || request.state !== 'waiting') return null
   const t = translatorFor(ctx)
-  const said = [t('entry.owner.asks', {request: request.request}), request.asked && t('entry.owner.filledIn')]
+  const sentences = [t('entry.owner.asks', {request: request.request}), request.asked && t('entry.owner.filledIn')]
   return {
     requestId: id,
     values: {...wantedOf(request.asked), reason: t('entry.owner.reason')},
-    said: said.filter(Boolean).join(' '),
+    said: sentences.filter(Boolean).join(' '),
   }
 }
 

@@ -34,7 +34,11 @@ export type RequestedChanges = Record<string, {was: string; wanted: string}>
 const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? cleanLines(value) : '')
 
 /** The fields in which the typed values differ from the present ones. */
-export function askedOf(fields: readonly string[], stood: FormValues, typed: FormValues): RequestedChanges | null {
+export function requestedChangesOf(
+  fields: readonly string[],
+  stood: FormValues,
+  typed: FormValues,
+): RequestedChanges | null {
   const differing = fields.flatMap((field) => {
     const was = textOf(stood[field])
     const wanted = textOf(typed[field])
@@ -44,12 +48,12 @@ export function askedOf(fields: readonly string[], stood: FormValues, typed: For
   return differing.length === 0 ? null : Object.fromEntries(differing)
 }
 
-export const parseChanges = (asked: string | null): RequestedChanges =>
-  asked === null ? {} : (JSON.parse(asked) as RequestedChanges)
+export const parseChanges = (json: string | null): RequestedChanges =>
+  json === null ? {} : (JSON.parse(json) as RequestedChanges)
 
 /** The wanted values, with which HR's form is filled in. */
-export const wantedOf = (asked: string | null): Record<string, string> =>
-  Object.fromEntries(Object.entries(parseChanges(asked)).map(([field, {wanted}]) => [field, wanted]))
+export const wantedOf = (json: string | null): Record<string, string> =>
+  Object.fromEntries(Object.entries(parseChanges(json)).map(([field, {wanted}]) => [field, wanted]))
 
 export const requestsPath = '/personnel/correction-requests'
 

@@ -5,7 +5,7 @@ import type {FormValues} from '#web'
 import {approvalKinds} from '../entry/entry-files.ts'
 import {entryKind} from '../entry/entry-kind.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
-import {askableFields, askedOf} from './correction-request.ts'
+import {askableFields, requestedChangesOf} from './correction-request.ts'
 import type {AnswerInput, RequestInput} from './owner.fields.ts'
 import {certifications, correctionRequests, type RequestRow, requestShown} from './owner.store.ts'
 
@@ -40,7 +40,7 @@ export async function askCorrection(
   tx.require('ask', 'Official', row)
   const kind = entryKind(about)
   const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : askableFields
-  const changes = askedOf(fields, stood, typed)
+  const changes = requestedChangesOf(fields, stood, typed)
   const {unitId} = row
   const id = await correctionRequests.add(
     tx,

@@ -41,11 +41,11 @@ export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: 
   answered:
     row.answeredAt === null ? null : t('entry.owner.answered', {at: row.answeredAt, name: row.answeredByName ?? ''}),
   files,
-  ways: answers && row.state === 'waiting' ? waysOf(row, gone, t) : null,
+  ways: answers && row.state === 'waiting' ? actionsOf(row, gone, t) : null,
 })
 
 /** The ways to answer: make the correction in a form that is filled in already, or reply in words. */
-function waysOf(row: RequestRow, gone: boolean, t: Translate) {
+function actionsOf(row: RequestRow, gone: boolean, t: Translate) {
   const isEntry = row.entryId !== null
   return {
     correction: gone ? null : correctionPlace(row),

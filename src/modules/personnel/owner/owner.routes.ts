@@ -5,7 +5,7 @@ import {filesForMany} from '#services/files'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
-import {entriesHeld} from '../entry/entry.store.ts'
+import {validEntryIds} from '../entry/entry.store.ts'
 import {checkVersion} from '../fields.ts'
 import {officialPath} from '../official/official.ts'
 import {answersRead, countUnread} from '../requests.store.ts'
@@ -97,7 +97,7 @@ async function itemsOf(ctx: Ctx, deps: Deps, rows: readonly RequestRow[]) {
   )
   const {ability} = ctx.state.caller
   const waiting = rows.filter(({state}) => state === 'waiting')
-  const existing = await entriesHeld(
+  const existing = await validEntryIds(
     deps.db,
     waiting.flatMap(({entryId}) => entryId ?? []),
   )

@@ -16,11 +16,11 @@ export const establishmentFields = ({unit, kind}: EstablishmentFilter, without =
 export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: Fields, t: Translate) =>
   positionTabs.map((tab) => {
     const isTable = tab === 'establishment'
-    const kept = fields.filter(([name]) => name !== 'order' && (!isTable || name === 'unit' || name === 'kind'))
+    const carried = fields.filter(([name]) => name !== 'order' && (!isTable || name === 'unit' || name === 'kind'))
     const order: Fields = tab === 'title' ? [['order', tab]] : []
     return {
       label: t(isTable ? 'establishment.tab' : `position.order.${tab}`),
-      href: withQuery(isTable ? establishmentPath : positionsPath, [...kept, ...order]),
+      href: withQuery(isTable ? establishmentPath : positionsPath, [...carried, ...order]),
       current: tab === current,
     }
   })

@@ -18,7 +18,7 @@ type Post = {
   administration: Administration | string | null
 }
 
-const told: GovernorPower = {appointment: 'told', promotion: 'told', salary: 'told', discipline: 'told'}
+const informedOnly: GovernorPower = {appointment: 'told', promotion: 'told', salary: 'told', discipline: 'told'}
 /**
  * วิชาการ up to ชำนาญการพิเศษ and ทั่วไป up to อาวุโส: Civil Service Act 2551, s.53. Discipline is decided with the
  * อ.ก.พ.จังหวัด.
@@ -29,7 +29,7 @@ const ordered: GovernorPower = {
   salary: 'orders',
   discipline: 'orders',
 }
-const headed: GovernorPower = {...told, salary: 'opinion'}
+const headed: GovernorPower = {...informedOnly, salary: 'opinion'}
 const employed: GovernorPower = {appointment: 'agency', promotion: 'agency', salary: 'agency', discipline: 'agency'}
 
 const orderedLevels: Readonly<Record<string, readonly string[]>> = {
@@ -41,13 +41,13 @@ const ministryLevels = ['เชี่ยวชาญ', 'ทรงคุณวุ
 /** Null if it cannot be decided, because the administration, type or level is missing or unknown. */
 export function governorPower({kind, positionType, level, administration}: Post): GovernorPower | null {
   if (administration === null) return null
-  if (administration === 'central') return told
+  if (administration === 'central') return informedOnly
   if (kind !== 'ข้าราชการ') return employed
-  if (positionType === 'บริหาร') return told
+  if (positionType === 'บริหาร') return informedOnly
   if (positionType === 'อำนวยการ') return headed
   if (positionType === null || level === null) return null
   if (orderedLevels[positionType]?.includes(level)) return ordered
-  return ministryLevels.includes(level) ? told : null
+  return ministryLevels.includes(level) ? informedOnly : null
 }
 
 /** For a post with a range of levels: the power if it is the same at both ends, otherwise null. */

@@ -13,8 +13,8 @@ const byDay = (a: DatedRow, b: DatedRow): number =>
   (a.validFrom ?? '').localeCompare(b.validFrom ?? '') || (a.id < b.id ? -1 : 1)
 
 /** The latest row that had begun by a day. */
-const holdingOn = <S extends DatedRow>(said: readonly S[], day: Day): S | undefined =>
-  said.findLast(({validFrom}) => validFrom === null || validFrom <= day)
+const holdingOn = <S extends DatedRow>(rows: readonly S[], day: Day): S | undefined =>
+  rows.findLast(({validFrom}) => validFrom === null || validFrom <= day)
 
 /** The posts that one official held, in order. Takes valid rows only, including those that begin in the future. */
 export function holdingsOf(

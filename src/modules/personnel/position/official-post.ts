@@ -50,11 +50,11 @@ export async function officialPost(
 
 /** What the official's own file says takes precedence over what the post says. */
 async function ownAdministration(db: Deps['db'], officialId: string, today: string): Promise<string | null> {
-  const said = (await entriesOf(db, officialId, ['belonging'])).filter(
+  const current = (await entriesOf(db, officialId, ['belonging'])).filter(
     ({supersededAt, validFrom, validTo}) =>
       supersededAt === null && (validFrom ?? '') <= today && (validTo === null || validTo >= today),
   )
-  const last = said.sort((a, b) => (a.validFrom ?? '').localeCompare(b.validFrom ?? '')).at(-1)
+  const last = current.sort((a, b) => (a.validFrom ?? '').localeCompare(b.validFrom ?? '')).at(-1)
   const own = last?.details.administration
   return typeof own === 'string' && own !== '' ? own : null
 }

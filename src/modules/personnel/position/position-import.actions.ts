@@ -39,13 +39,13 @@ export async function positionsIntake({db, clock}: Deps, {actor, ability}: Calle
         isUsed: (post) => used.has(postKey(post)),
         unitName: (id) => directory.get(id)?.label ?? '',
       }
-      await keepPreview(tx, taken, checkPositionRows(table, context, tx.today))
+      await savePreview(tx, taken, checkPositionRows(table, context, tx.today))
       return {location: positionImportPath(taken.id), flash: {key: 'positionImport.said.read'}}
     },
   }
 }
 
-async function keepPreview(tx: Tx, {id, name, again}: Taken, checked: CheckedPosts): Promise<void> {
+async function savePreview(tx: Tx, {id, name, again}: Taken, checked: CheckedPosts): Promise<void> {
   const read = {accepted: checked.accepted.length, refused: checked.refused.length, content: JSON.stringify(checked)}
   if (again) {
     const row = await previewedImport(tx, id)

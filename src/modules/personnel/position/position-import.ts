@@ -54,7 +54,7 @@ export const postKey = ({kind, department, number}: {kind: string; department: s
   [kind, department, numberKey(number)].join('\n')
 
 /** A row as the form of a post would send it. Where no type is given, its level may tell. */
-function givenIn({values}: TableRow<PostField>) {
+function formInputOf({values}: TableRow<PostField>) {
   const input = {...values, unitId: values.group || values.unitId}
   for (const field of ['levelLow', 'levelHigh'] as const) {
     const type = positionTypes.find((each) => each === input.positionType) ?? null
@@ -79,7 +79,7 @@ export function checkPositionRows(
   const seen = new Map<string, number>()
   for (const each of rows) {
     const {place: row, written} = each
-    const read = newPosition.safeParse(givenIn(each))
+    const read = newPosition.safeParse(formInputOf(each))
     const problems = rowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(rowProblem))
     const {since} = read.success ? read.data : {since: null}
     if (since !== null && since > today)

@@ -27,15 +27,15 @@ export const titlesFit = (one: string | null, other: string | null): boolean =>
   one === other || one === null || other === null || bareTitle(one) === bareTitle(other)
 
 /** A holder keeps his post wherever he is sent to work, as long as number, kind of staff and title stay. */
-export const keepsPost = (held: Named, next: Named): boolean =>
-  Boolean(held.positionId) &&
-  kindAndNumber(held) === kindAndNumber(next) &&
-  titlesFit(held.positionTitle ?? '', next.positionTitle)
+export const keepsPost = (current: Named, next: Named): boolean =>
+  Boolean(current.positionId) &&
+  kindAndNumber(current) === kindAndNumber(next) &&
+  titlesFit(current.positionTitle ?? '', next.positionTitle)
 
 /** Whether the post must be looked up again. */
-export function namesPostAnew(held: Named, next: Named): boolean {
+export function namesPostAnew(current: Named, next: Named): boolean {
   const fields = ['positionNumber', 'personnelType', 'positionTitle', 'unitId', 'status'] as const
-  return fields.some((field) => held[field] !== next[field]) && !keepsPost(held, next)
+  return fields.some((field) => current[field] !== next[field]) && !keepsPost(current, next)
 }
 
 const mostDigits = 8

@@ -53,12 +53,12 @@ export function positionsSheet(
 
 function cellsOf(each: ShownPosition, directory: Directory, t: Translate): WrittenCell[] {
   const {row, holders, since} = each
-  const said = columns.map((column) => {
+  const cells = columns.map((column) => {
     if (column === 'unitId') return directory.get(row.unitId)?.label ?? ''
     if (column === 'administration') return t(`position.administration.${row.administration ?? 'unknown'}`)
     return row[column]
   })
   const names = holders.map(({official}) => (official ? fullName(official) : t('position.holderUnseen')))
   const state = t(`position.state.${occupancyOf(each)}`)
-  return [...said, state, names.join(', ') || null, since === null ? null : {date: since}]
+  return [...cells, state, names.join(', ') || null, since === null ? null : {date: since}]
 }

@@ -33,8 +33,8 @@ export async function directoryFor(db: Reader, ability: Ability): Promise<Direct
 }
 
 /** The unit under which the trail records an exported list: the one asked for, or else the first. */
-export const unitTaken = (directory: Directory, asked: string): string =>
-  directory.has(asked) ? asked : ([...directory.keys()][0] ?? '')
+export const unitTaken = (directory: Directory, requested: string): string =>
+  directory.has(requested) ? requested : ([...directory.keys()][0] ?? '')
 
 /** All units as they are now, or were on a day. */
 export const directoryOn = async (db: Reader, on?: Day): Promise<Directory> =>

@@ -145,8 +145,8 @@ function isCircular(row: Line, above: (row: Line) => Line | null, most: number):
   return false
 }
 
-function refusal(told: readonly RowProblemAt[], sheets: readonly string[]): Refusal {
-  const problems: Problem[] = told.map(({row, reason, values, other = row}) => ({
+function refusal(rowProblems: readonly RowProblemAt[], sheets: readonly string[]): Refusal {
+  const problems: Problem[] = rowProblems.map(({row, reason, values, other = row}) => ({
     field: rowsNamed([row], sheets),
     message: {
       key: `workbook.units.${reason}`,

@@ -39,7 +39,7 @@ export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Transl
       rows: partsOf(read, t),
       none: t('personnel.unit.noParts'),
     },
-    states: statesTold(states, named, lang, t),
+    states: describeStates(states, named, lang, t),
     panels: read.panels,
     history: history.events,
     allHistory: history.all,
@@ -141,7 +141,7 @@ function noteOf(each: Unit, unit: Unit, units: readonly Unit[], t: Translate): s
 }
 
 /** The former states of the unit, newest first, each with what was different. */
-function statesTold(states: readonly UnitStateTable[], named: Named, lang: Lang, t: Translate) {
+function describeStates(states: readonly UnitStateTable[], named: Named, lang: Lang, t: Translate) {
   return states.map((state, at) => ({
     since: state.validFrom ? formatDay(state.validFrom, lang, 'short') : t('personnel.unit.sinceUnknown'),
     said: sayings(state, states[at + 1], named, t),
@@ -153,14 +153,15 @@ function sayings(state: UnitStateTable, before: UnitStateTable | undefined, name
   if (!before) return [t('personnel.unit.told.first', {name: state.name})]
   if (state.mergedIntoId) return [t('personnel.unit.told.merged', {unit: name(state.mergedIntoId)})]
   if (state.closed === 1) return [t('personnel.unit.told.closed')]
-  const said: string[] = []
-  if (state.name !== before.name) said.push(t('personnel.unit.told.renamed', {before: before.name, after: state.name}))
+  const sentences: string[] = []
+  if (state.name !== before.name)
+    sentences.push(t('personnel.unit.told.renamed', {before: before.name, after: state.name}))
   if (state.abbreviation !== before.abbreviation)
-    said.push(t('personnel.unit.told.abbreviated', {after: state.abbreviation ?? '-'}))
-  if (state.ministry !== before.ministry) said.push(t('personnel.unit.told.ministry', {after: state.ministry}))
+    sentences.push(t('personnel.unit.told.abbreviated', {after: state.abbreviation ?? '-'}))
+  if (state.ministry !== before.ministry) sentences.push(t('personnel.unit.told.ministry', {after: state.ministry}))
   if (state.parentId !== before.parentId)
-    said.push(t('personnel.unit.told.moved', {before: name(before.parentId), after: name(state.parentId)}))
+    sentences.push(t('personnel.unit.told.moved', {before: name(before.parentId), after: name(state.parentId)}))
   if (state.reportsToId !== before.reportsToId && state.reportsToId !== state.parentId)
-    said.push(t('personnel.unit.told.reports', {after: name(state.reportsToId)}))
-  return said.length > 0 ? said : [t('personnel.unit.told.same')]
+    sentences.push(t('personnel.unit.told.reports', {after: name(state.reportsToId)}))
+  return sentences.length > 0 ? sentences : [t('personnel.unit.told.same')]
 }

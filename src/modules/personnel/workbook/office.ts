@@ -15,6 +15,9 @@ export const editableUnits = ({grants}: Actor): string[] => [
 
 /** The console and the administrator keep nobody, and speak for the province. */
 export async function officeOfSender(db: Reader, actor: Actor): Promise<Office> {
-  const [kept] = editableUnits(actor).sort()
-  return {area: 'personnel', unitId: kept ?? (await allUnits(db)).find(({kind}) => kind === 'province')?.id ?? null}
+  const [firstEditable] = editableUnits(actor).sort()
+  return {
+    area: 'personnel',
+    unitId: firstEditable ?? (await allUnits(db)).find(({kind}) => kind === 'province')?.id ?? null,
+  }
 }

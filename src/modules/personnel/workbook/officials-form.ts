@@ -121,7 +121,7 @@ export function officialsForm(units: readonly Unit[], today: Day): TableForm<Tab
   const inService: Column<TableField>['fits'] = (day, beside) =>
     day <= addYears(today, 1) && day >= addYears(beside('birthDate') ?? addYears(today, -oldest), youngest)
   const ofCivilServants: Column<TableField>['applies'] = ({personnelType}) => mayHaveLevel(personnelType)
-  const held: Record<ColumnField, Omit<Column<TableField>, 'field' | 'heading'>> = {
+  const specs: Record<ColumnField, Omit<Column<TableField>, 'field' | 'heading'>> = {
     nationalId: {kind: 'nationalId', key: true, unique: true},
     title: {kind: 'text', holds: (text) => readTitle(text).ok},
     firstName: {kind: 'text', key: true, split: splitFirstName},
@@ -161,7 +161,7 @@ export function officialsForm(units: readonly Unit[], today: Day): TableForm<Tab
     heading,
     needed,
     also: everydayHeadings[field],
-    ...held[field],
+    ...specs[field],
   }))
   return {name: 'officials', people: true, columns: [...own.slice(0, 4), wholeName, ...own.slice(4)]}
 }

@@ -35,7 +35,7 @@ export function unitWords(units: readonly Unit[]): {unit: Vocabulary; group: Voc
   const officesOf = (some: readonly Unit[]) => some.map((unit) => lookup.above(unit)[0]?.name ?? unit.name).join(', ')
   let compared = 0
 
-  function asked(text: string, among: readonly Unit[]): Pick<Unknown, 'hint' | 'choices'> {
+  function suggestionsFor(text: string, among: readonly Unit[]): Pick<Unknown, 'hint' | 'choices'> {
     const alike =
       ++compared > mostCompared ? [] : nearestNames(spelledOut(text), [...new Set(among.map(({name}) => name))])
     const abbreviated = lookup.abbreviated(text).filter((unit) => among.includes(unit))
@@ -56,7 +56,7 @@ export function unitWords(units: readonly Unit[]): {unit: Vocabulary; group: Voc
     const named = lookup.named(value)
     const open = named.filter(({barred}) => !barred)
     if (open.length === 1) return open[0]!.id
-    if (named.length === 0) return {problem: message('unit.unknown', {value}), ...asked(value, usable)}
+    if (named.length === 0) return {problem: message('unit.unknown', {value}), ...suggestionsFor(value, usable)}
     if (open.length === 0) return barredOf(named, value)
     return {problem: message('unit.several', {value, offices: officesOf(open)}), hint: message('unit.chooseOffice')}
   }
@@ -74,7 +74,7 @@ export function unitWords(units: readonly Unit[]): {unit: Vocabulary; group: Voc
     const values = {value, office: within.name}
     if (open.length > 1) return {problem: message('group.several', values), hint: message('group.useAbbreviation')}
     if (own.length > 0) return barredOf(own, value)
-    const question = {...asked(value, usable.filter(isWithin)), scope: within.name}
+    const question = {...suggestionsFor(value, usable.filter(isWithin)), scope: within.name}
     if (named.length === 0) return {problem: message('group.unknown', values), ...question}
     const problem = message('group.elsewhere', {...values, offices: officesOf(named)})
     return {...question, problem, hint: message('group.checkBoth')}
@@ -87,8 +87,8 @@ export function unitWords(units: readonly Unit[]): {unit: Vocabulary; group: Voc
     )
     const isOffice = (unit: Unit) => !isGroup(unit) && unit.parentId !== null
     const byWord = () => text.split(' ').flatMap((word) => lookup.named(word))
-    const ways = [lookup.named(text), lookup.abbreviated(text), lookup.mentioned(text), byWord()]
-    const found = ways.map((some) => some.filter(isOffice)).find((some) => some.length > 0) ?? []
+    const lookups = [lookup.named(text), lookup.abbreviated(text), lookup.mentioned(text), byWord()]
+    const found = lookups.map((some) => some.filter(isOffice)).find((some) => some.length > 0) ?? []
     // every province has an office of that short name
     const isOurs = (unit: Unit) => usable.some((each) => lookup.above(each).at(-1) === lookup.above(unit).at(-1))
     return [...new Set((found.some(isOurs) ? found.filter(isOurs) : found).map(({name}) => name))]

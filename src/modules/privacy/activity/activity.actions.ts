@@ -22,7 +22,12 @@ export const activityFields = {
 }
 
 /** Completes one of Mukda's own, or writes one outside it; `key` is null for a new one. @returns its key */
-export async function keepActivity(tx: Tx, key: string | null, input: Input<typeof activityFields>, version: number) {
+export async function saveProcessingActivity(
+  tx: Tx,
+  key: string | null,
+  input: Input<typeof activityFields>,
+  version: number,
+) {
   const unitId = await ownProvince(tx.db)
   tx.require('edit', activitySubject, {unitId})
   const {name, whom, held, ended, ...shared} = input

@@ -7,7 +7,7 @@ import {copiedColumns} from '../copy/copy.text.ts'
 import {ownProvince} from '../law.ts'
 import {paperOf, paperView} from '../paper.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
-import {activityFields, keepActivity} from './activity.actions.ts'
+import {activityFields, saveProcessingActivity} from './activity.actions.ts'
 import {activitiesPath, activityPath, activityRows, activitySubject} from './activity.store.ts'
 import {type Activity, activitiesOf, factsOf, recordBlocks} from './activity.ts'
 
@@ -46,7 +46,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
     adapt: () => ({ended: null}),
     version: () => 0,
     page: (_, t) => ({title: t('processing.add'), lead: t('processing.outsideLead'), verb: t('privacy.save')}),
-    run: (tx, _, input) => keepActivity(tx, null, input, 0),
+    run: (tx, _, input) => saveProcessingActivity(tx, null, input, 0),
     redirect: activityPath,
     created: true,
   })
@@ -67,7 +67,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
       action: `${activityPath(key)}/edit`,
       back: activityPath(key),
     }),
-    run: (tx, {key}, input, {version}) => keepActivity(tx, key, input, version),
+    run: (tx, {key}, input, {version}) => saveProcessingActivity(tx, key, input, version),
     redirect: activityPath,
   })
   router.get(activityPath(':key'), (ctx) => showOne(ctx, deps))

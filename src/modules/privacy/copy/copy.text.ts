@@ -26,7 +26,7 @@ const keysAndOthers =
 /** The day of a case would tell of a docket, and so might HR's reasons about a decoration. */
 const ofDockets = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
 
-const isTold = (column: string): boolean =>
+const isDisclosed = (column: string): boolean =>
   column in named ||
   column === 'nationalIdSealed' ||
   !(ofProgram.test(column) || keysAndOthers.test(column) || ofDockets.includes(column))
@@ -65,7 +65,7 @@ export async function copiedColumns(deps: Deps, code: string, lang: Lang) {
   const tables = (await copiedTables(deps.db)).filter((it) => it.code === code && has('table', it.table))
   return tables.map((it) => ({
     label: tableName(deps, it, lang),
-    value: it.columns.flatMap((column) => (isTold(column) ? columnName(deps, it, column, lang) : [])).join(', '),
+    value: it.columns.flatMap((column) => (isDisclosed(column) ? columnName(deps, it, column, lang) : [])).join(', '),
   }))
 }
 
@@ -143,13 +143,13 @@ async function valuesByModule({db}: Deps, {table}: CopiedTable, row: Row): Promi
 export async function rowInWords(deps: Deps, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
   const first = Object.keys(wordsAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
-  const [done, said] = await valuesByModule(deps, it, row)
-  const columns = Object.keys(row).filter((column) => isTold(column) && !done.includes(column))
+  const [done, moduleFacts] = await valuesByModule(deps, it, row)
+  const columns = Object.keys(row).filter((column) => isDisclosed(column) && !done.includes(column))
   const facts = columns
     .sort((one, other) => place(one) - place(other))
     .flatMap((column) => {
       const value = textOf(deps, it, row, column, names)
       return value === null ? [] : [[columnName(deps, it, column, 'th'), value]]
     })
-  return [...said, ...facts]
+  return [...moduleFacts, ...facts]
 }

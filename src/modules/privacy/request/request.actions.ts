@@ -17,13 +17,13 @@ const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'd
   requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn), state: 'waiting'})
 
 /** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
-export async function askToSee(tx: Tx, deps: Deps, words: string | null): Promise<string> {
+export async function askToSee(tx: Tx, deps: Deps, text: string | null): Promise<string> {
   const {officialId} = tx.actor
   if (officialId === null) throw forbidden()
   const applicant = fullName(await lockOfficial(tx.db, officialId))
   const his = (await requestsUnderWay(tx.db, tx.ability)).filter((row) => row.officialId === officialId)
   if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
-  const params = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: tx.today} as const
+  const params = {kind: 'see', channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
   return receive(tx, deps, {...params, unitId: await ownProvince(tx.db)})
 }
 

@@ -9,7 +9,7 @@ import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts
 import {
   copyUntil,
   hasCopy,
-  ownWays,
+  ownDataLinks,
   type RequestTable,
   requestBadge,
   requestPath,
@@ -84,7 +84,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
     title: t('dataRequest.many'),
     crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: null}],
     record: canSome(ability, 'record', requestSubject) ? `${requestsPath}/new` : null,
-    own: actor.officialId && {...ownWays(actor.officialId), all: null},
+    own: actor.officialId && {...ownDataLinks(actor.officialId), all: null},
     rows: [
       ...items(waiting),
       ...(before ? [] : await correctionItems(deps, caller, lang)),

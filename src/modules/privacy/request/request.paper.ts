@@ -12,19 +12,19 @@ export const answerPaper: DocumentTemplate = {
   async draw(deps, db, id) {
     const row = await requestById(db, id)
     if (!row?.answeredOn || row.destroyedOn) return null
-    const asked = translator('th')(`dataRequest.kind.${row.kind}`)
+    const kindName = translator('th')(`dataRequest.kind.${row.kind}`)
     const until = copyUntil(row)
     const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
     const outcome = row.state === 'granted' ? 'ได้ดำเนินการตามคำขอของท่าน' : 'ไม่อาจดำเนินการตามคำขอได้ ด้วยเหตุผลดังนี้'
     const texts = [
-      `ตามที่ท่านได้${asked} ซึ่งจังหวัดได้รับคำขอเมื่อวันที่ ${formatDay(row.receivedOn, 'th', 'long')} นั้น`,
+      `ตามที่ท่านได้${kindName} ซึ่งจังหวัดได้รับคำขอเมื่อวันที่ ${formatDay(row.receivedOn, 'th', 'long')} นั้น`,
       `จังหวัดพิจารณาแล้ว ${outcome}`,
       row.answer,
       until && `ท่านรับสำเนาข้อมูลได้${where} ภายในวันที่ ${formatDay(until, 'th', 'long')}`,
       'จึงเรียนมาเพื่อทราบ',
     ]
     return paperOf(deps, db, row.unitId, {
-      title: `แจ้งผลการพิจารณาคำ${asked}`,
+      title: `แจ้งผลการพิจารณาคำ${kindName}`,
       on: row.answeredOn,
       to: row.applicant,
       letter: row.letter,

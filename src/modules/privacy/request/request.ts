@@ -39,7 +39,7 @@ export const requestsPath = `${privacyPath}/requests`
 export const requestPath = (id: string): string => `${requestsPath}/${id}`
 
 /** What an official can ask of his own data. */
-export const ownWays = (officialId: string) => ({
+export const ownDataLinks = (officialId: string) => ({
   see: `${requestsPath}/own`,
   correct: `${officialPath(officialId)}/correction-requests/new`,
   all: requestsPath,

@@ -67,7 +67,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
   const ability = mustKnow(ctx)
   const t = translatorFor(ctx)
   const {db} = deps
-  const [own, unitId, held, days] = await Promise.all([
+  const [own, unitId, kindHolds, days] = await Promise.all([
     ownPeriods(db),
     provinceUnit(db),
     holds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
@@ -80,7 +80,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     note: t(`retention.note.${kind}`),
     period,
     basis,
-    badge: held.some((hold) => hold.kind === kind)
+    badge: kindHolds.some((hold) => hold.kind === kind)
       ? {tone: 'attention', label: t('hold.state.held')}
       : {tone: way === 'list' || way === 'night' ? 'info' : 'neutral', label: t(`retention.way.${way}`)},
     change: null as string | null,

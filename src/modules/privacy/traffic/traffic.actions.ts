@@ -29,19 +29,19 @@ export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
   if ((await provinceUnit(deps.db)) === null) return {forgotten: 0}
   const {id} = await openLog(deps, caller)
   const today = dayNow(deps.clock)
-  const keptFrom = addDays(today, -(await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())))
+  const retainedFrom = addDays(today, -(await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())))
   const isHeld = (holds: {scope: string}[]) => holds.some(({scope}) => scope === 'kind')
   const goesOn = await transact(deps, caller, async (tx) => {
     const log = await logs.locked(tx, id, null)
     const since = await wholeSince(tx.db, log, today)
     const held = isHeld(await holdsOn(tx.db, 'traffic-log'))
-    const wholeFrom = held || since > keptFrom ? since : keptFrom
+    const wholeFrom = held || since > retainedFrom ? since : retainedFrom
     const changes = {wholeFrom, oldestOn: await firstDayFrom(tx.db, wholeFrom)}
     if (differs(log, changes)) await logs.change(tx, log, changes, 'shortened')
     return !held
   })
   let forgotten = 0
-  for await (const some of goesOn ? linesBetween(deps.db, '', startOf(keptFrom)) : []) {
+  for await (const some of goesOn ? linesBetween(deps.db, '', startOf(retainedFrom)) : []) {
     if (signal.aborted) return null
     forgotten += await transact(deps, caller, async (tx) => {
       await lockRetention(tx, deps)

@@ -100,14 +100,14 @@ function measureForms(router: Routes, deps: Deps): void {
   })
 }
 
-const yearsKept = 20
+const yearsBack = 20
 
 /** This year where none is named. @throws Refusal not-found */
 async function readRequest(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
   const unitId = await provinceUnit(db)
   const now = fiscalYearOf(clock.today())
   const year = Number(queryOf(ctx).year ?? now)
-  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept
+  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsBack
   if (!unitId || !isYear || !can(ctx.state.caller.ability, action, measureSubject, {unitId})) throw notFound()
   return {unitId, year}
 }

@@ -57,7 +57,7 @@ export function planCorrection(
   if (later.includes('posting') && wanted.personnelType !== row.personnelType)
     problems.push({field: 'postingSince', message: {key: 'official.file.typeNow'}})
   if (problems.length > 0 || unread.size > 0) return {problems}
-  return {row: rowOfToday(row, wanted, later), steps, ...toldOf(linked, steps)}
+  return {row: rowOfToday(row, wanted, later), steps, ...loggedChanges(linked, steps)}
 }
 
 /**
@@ -80,9 +80,9 @@ function linkDays(sent: Sent): Sent {
 
 /** A change that counts from a future day leaves today's row as it is. */
 function rowOfToday(row: OfficialRow, wanted: FormRead, later: DatedKind[]): OfficialRow {
-  const kept = later.flatMap((kind) => fieldsOfKind[kind].map((field) => [field, row[field]]))
+  const unchanged = later.flatMap((kind) => fieldsOfKind[kind].map((field) => [field, row[field]]))
   const {nationalId: _, ...values} = wanted
-  const next: OfficialRow = {...row, ...values, ...Object.fromEntries(kept)}
+  const next: OfficialRow = {...row, ...values, ...Object.fromEntries(unchanged)}
   return {...next, ...derivedAnew(row, next), retiresOn: retirementOf(row, wanted, next)}
 }
 
@@ -96,7 +96,7 @@ function retirementOf(row: OfficialRow, {retiresOn}: FormRead, next: OfficialRow
 }
 
 /** The changed fields with their old and new values, and the day from which they count where that is recorded. */
-function toldOf({row, rows, asked: params, values}: Sent, steps: Correction['steps']) {
+function loggedChanges({row, rows, asked: params, values}: Sent, steps: Correction['steps']) {
   const {before, after} = fieldsChanged(row, rowOfToday(row, values, []))
   for (const {kind, step} of steps) {
     const current = rows[kind].find((each) => each.supersededAt === null && each.pending === 0)

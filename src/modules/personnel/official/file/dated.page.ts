@@ -36,7 +36,7 @@ function tableRows(officialId: string, kind: DatedKind, all: DatedRows, director
   return all[kind].map((each) => ({
     id: each.id,
     since: each.validFrom,
-    ...said(kind, each, directory, locale),
+    ...describeRow(kind, each, directory, locale),
     recordedAt: each.recordedAt,
     superseded: each.supersededAt !== null,
     state: stateOf(each, each === holding, locale),
@@ -47,7 +47,7 @@ function tableRows(officialId: string, kind: DatedKind, all: DatedRows, director
 
 const isForthcoming = ({pending, supersededAt}: Dated): boolean => pending === 1 && supersededAt === null
 
-function said(kind: DatedKind, row: DatedRows[DatedKind][number], directory: Directory, {t}: DatedContext) {
+function describeRow(kind: DatedKind, row: DatedRows[DatedKind][number], directory: Directory, {t}: DatedContext) {
   if ('salary' in row)
     return {
       what: row.salary === null ? t('layout.none') : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`,

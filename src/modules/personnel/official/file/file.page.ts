@@ -137,8 +137,8 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
 
 /** The fields that the reader may see, by name, for programs: days in ISO format, pay in satang. */
 function valuesOfToday({row, maskedId}: OfficialFile, may: May): Record<string, unknown> {
-  const told = loggedFields.filter(may).map((field) => [field, row[field]])
-  return {...Object.fromEntries(told), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
+  const readable = loggedFields.filter(may).map((field) => [field, row[field]])
+  return {...Object.fromEntries(readable), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
 }
 
 function valuesThen(then: OfficialThen, may: May): Record<string, unknown> {

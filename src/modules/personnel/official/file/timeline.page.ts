@@ -3,7 +3,7 @@
 
 import type {Translate} from '#core'
 import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
-import {certificatesTold} from '../../certificate/official-certificates.ts'
+import {certificateEvents} from '../../certificate/official-certificates.ts'
 import {type Entry, isKnown, type Moment} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {describeEntry} from '../../entry/entry-summary.ts'
@@ -35,9 +35,9 @@ type Locale = {t: Translate; lang: Lang}
 
 /** The events by year, newest first; those without a day come last. `year` is in the reader's calendar. */
 export function timelineOf(story: Story, locale: Locale): {year: string; items: TimelineEntry[]}[] {
-  const told = [...ofService(story, locale), ...ofEntries(story, locale), ...story.more]
-  told.sort((a, b) => compare(b.on ?? '', a.on ?? '') || Number(a.quiet !== null) - Number(b.quiet !== null))
-  const years = Map.groupBy(told, ({on}) => (on === null ? null : yearOf(on)))
+  const events = [...ofService(story, locale), ...ofEntries(story, locale), ...story.more]
+  events.sort((a, b) => compare(b.on ?? '', a.on ?? '') || Number(a.quiet !== null) - Number(b.quiet !== null))
+  const years = Map.groupBy(events, ({on}) => (on === null ? null : yearOf(on)))
   return [...years].map(([year, items]) => ({year: yearText(year, locale), items}))
 }
 
@@ -49,30 +49,30 @@ const yearText = (year: number | null, {t, lang}: Locale): string =>
     : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistOffset : year})
 
 function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t}: Locale): TimelineEntry[] {
-  const told: TimelineEntry[] = []
+  const events: TimelineEntry[] = []
   if (enteredOn !== null && (moment === null || enteredOn <= moment.asOf))
-    told.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
+    events.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
   for (const row of rows.posting) {
     const {what, note} = postWords(row, {directory, restsOn}, t)
-    told.push({on: row.validFrom, what, note: noted(note, row, t), quiet: quietOf(row, t)})
+    events.push({on: row.validFrom, what, note: noted(note, row, t), quiet: quietOf(row, t)})
   }
   if (may('salary'))
     for (const row of rows.salary.filter(({salary}) => salary !== null))
-      told.push({
+      events.push({
         on: row.validFrom,
         what: t('entry.timeline.salary', {amount: formatBaht(row.salary ?? 0)}),
         note: noted(restsOn.get(row.id), row, t),
         quiet: quietOf(row, t),
       })
   for (const row of rows.status)
-    told.push({
+    events.push({
       on: row.validFrom,
       what: t('entry.timeline.status', {status: row.status}),
       note: noted(restsOn.get(row.id), row, t),
       quiet: quietOf(row, t),
     })
   // a value that never had a day and was never corrected is no event
-  return told.filter(({on, quiet}) => on !== null || quiet !== null)
+  return events.filter(({on, quiet}) => on !== null || quiet !== null)
 }
 
 function postWords(row: PostingRow, {directory, restsOn}: Pick<Story, 'directory' | 'restsOn'>, t: Translate) {
@@ -131,8 +131,8 @@ export function storyOf(
     ? at.entries.filter((entry) => isKnown(entry, moment.knownOn) && (entry.validFrom ?? '') <= moment.asOf)
     : at.entries
   const enteredOn = may('enteredOn') ? at.row.enteredOn : null
-  const told = [...rows.posting, ...(may('salary') ? rows.salary : []), ...rows.status]
-  const wrote = (id: string) => told.some((row) => row.id === id) || entries.some(({entryId}) => entryId === id)
+  const datedRows = [...rows.posting, ...(may('salary') ? rows.salary : []), ...rows.status]
+  const wrote = (id: string) => datedRows.some((row) => row.id === id) || entries.some(({entryId}) => entryId === id)
   return {
     enteredOn,
     rows,
@@ -142,6 +142,6 @@ export function storyOf(
     moment,
     today,
     restsOn: ordersByRow(orders, t),
-    more: [...ordersBeside(orders, wrote, {moment, t}), ...certificatesTold(certificates, moment, t)],
+    more: [...ordersBeside(orders, wrote, {moment, t}), ...certificateEvents(certificates, moment, t)],
   }
 }

@@ -13,7 +13,7 @@ import {readMoment} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
 import {officialByIndex, type Place} from '../search/index.ts'
 import {type Chosen, exportedOfficials, exportedOn, valuesOn} from './export.store.ts'
-import {countToExport, questionOn, wayTo} from './list.read.ts'
+import {countToExport, questionOn, readStrategy} from './list.read.ts'
 import {type Filter, narrow, type Query, readFilter, scopeOf, unitsWithin} from './list.ts'
 
 export const exportForms = ['xlsx', 'csv'] as const
@@ -106,7 +106,7 @@ async function chosenBy({db, keys}: Deps, ability: Ability, filter: Filter, dire
   const narrowed = narrow(scope, filter, directory)
   const id = readNationalId(filter.text)
   const holder = id.ok ? await officialByIndex(db, nationalIdIndex(keys, id.id)) : undefined
-  if (!holder) return {...narrowed, ...(await wayTo(db, scope, filter, narrowed))}
+  if (!holder) return {...narrowed, ...(await readStrategy(db, scope, filter, narrowed))}
   const within = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   return {units: [], own: {id: holder.id, within}, only: filter.only, text: '', wide: false}
 }

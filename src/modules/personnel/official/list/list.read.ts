@@ -54,9 +54,9 @@ export async function readOfficials({db, keys}: Register, ability: Ability, quer
   const narrowed = narrow(scope, filter, directory)
   const one = filter.text === '' ? null : await byNationalId({db, keys}, ability, filter, directory)
   if (one) return {rows: one, filter, directory, total: one.length, earlier: false, later: false}
-  const {shown, ...way} = await wayTo(db, scope, filter, narrowed)
+  const {shown, ...strategy} = await readStrategy(db, scope, filter, narrowed)
   const {from, back} = readPlace(query)
-  const page = await readPage((place) => listOfficials(db, {...narrowed, ...way, ...place}), from, back)
+  const page = await readPage((place) => listOfficials(db, {...narrowed, ...strategy, ...place}), from, back)
   return {...page, filter, directory, total: narrowed.text === '' ? shown : null}
 }
 
@@ -106,13 +106,13 @@ export async function officialsToCorrect(db: Reader, ability: Ability, text: str
   const filter = {text, unit: '', only: {}, key: ''}
   const narrowed = narrow(scope, filter, await directoryFor(db, ability))
   if (narrowed.text === '') return []
-  const way = await wayTo(db, scope, filter, narrowed)
-  const rows = await listOfficials(db, {...narrowed, ...way, from: null, back: false, limit: limit + 1})
+  const strategy = await readStrategy(db, scope, filter, narrowed)
+  const rows = await listOfficials(db, {...narrowed, ...strategy, from: null, back: false, limit: limit + 1})
   return rows.filter((row) => can(ability, 'correct', 'Official', row)).slice(0, limit)
 }
 
 /** The number of officials that match a question, and the best way to read them. */
-export async function wayTo(db: Reader, scope: Scope, filter: Filter, narrowed: Narrowed) {
+export async function readStrategy(db: Reader, scope: Scope, filter: Filter, narrowed: Narrowed) {
   const {shown, wide} = await size(db, scope, filter, narrowed)
   return {shown, wide, shelves: wide && narrowed.text !== '' ? await bucketsFor(db, narrowed.text) : null}
 }
@@ -168,7 +168,7 @@ export async function questionOn(
 ): Promise<Omit<ThenQuestion, keyof PlaceQuery>> {
   const everywhere = {...filter, unit: '', only: {}, key: ''}
   const reach = narrow(scope, everywhere, directory)
-  const {wide, shelves: buckets} = await wayTo(db, scope, everywhere, reach)
+  const {wide, shelves: buckets} = await readStrategy(db, scope, everywhere, reach)
   const within = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   return {...reach, only: filter.only, within, wide: wide || within !== null, shelves: buckets}
 }

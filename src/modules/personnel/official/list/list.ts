@@ -23,13 +23,13 @@ let lastKey = 0
  * @throws Error for any other rule, because a list could not apply it
  */
 export function scopeOf(ability: Ability, action: 'read' | 'export' | 'correct'): Scope {
-  const kept = scopes.get(ability) ?? new Map<string, Scope>()
-  const known = kept.get(action)
+  const cached = scopes.get(ability) ?? new Map<string, Scope>()
+  const known = cached.get(action)
   if (known) return known
   lastKey += 1
   const scope = {...readScope(ability, action), key: lastKey}
-  kept.set(action, scope)
-  scopes.set(ability, kept)
+  cached.set(action, scope)
+  scopes.set(ability, cached)
   return scope
 }
 

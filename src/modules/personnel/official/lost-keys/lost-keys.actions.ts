@@ -31,12 +31,12 @@ export async function adoptNewKeys(
   return transact(deps, caller, async (tx) => {
     await adoptKeys(tx.db, keys)
     await expireImports(tx.db, tx.now)
-    const told = {given: 0, missing: 0}
+    const counts = {given: 0, missing: 0}
     for (const row of await identities(tx.db)) {
       if (readableNationalId(keys, row) !== null) continue
       const [found, ...others] = known.get(whoIs(row)) ?? []
       if (!found || others.length > 0) {
-        told.missing++
+        counts.missing++
         continue
       }
       const {nationalId} = found.official
@@ -51,15 +51,15 @@ export async function adoptNewKeys(
         subjectId: row.id,
         unitId: row.unitId,
       })
-      told.given++
+      counts.given++
     }
     tx.record({
       type: 'backup.key.renewed',
       subject: 'Backup',
       subjectId: caller.requestId ?? 'keys',
       unitId: null,
-      after: told,
+      after: counts,
     })
-    return told
+    return counts
   })
 }

@@ -29,9 +29,11 @@ export async function standingOn<Row extends Standing>(db: Reader, rows: readonl
   ])
   return entered.map((row) => {
     const posting = postings.get(row.id) ?? {}
-    const told = postingColumns.filter((name) => name in row && name in posting).map((name) => [name, posting[name]])
+    const postingValues = postingColumns
+      .filter((name) => name in row && name in posting)
+      .map((name) => [name, posting[name]])
     const {status} = {...row, ...statuses.get(row.id)}
-    return {...row, ...Object.fromEntries(told), status}
+    return {...row, ...Object.fromEntries(postingValues), status}
   })
 }
 

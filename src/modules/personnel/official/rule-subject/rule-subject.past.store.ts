@@ -2,14 +2,14 @@ import {inBatches, type Reader, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {CircumstancePastTable} from '../../tables.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {circumstanceFields, circumstancesHeld, type PastCircumstances} from './rule-subject.ts'
+import {circumstanceFields, type PastCircumstances, pickCircumstances} from './rule-subject.ts'
 
 /**
  * Keeps the former values of a file that is about to change, with the day until which they applied. A second change
  * on the same day does not add to them, because a slip corrected on the same day was never true. `id` is that of the
  * order line that makes the change.
  */
-export async function keepCircumstances(
+export async function archiveCircumstances(
   db: Writer,
   before: OfficialRow,
   after: OfficialRow,
@@ -17,16 +17,16 @@ export async function keepCircumstances(
 ): Promise<void> {
   if (circumstanceFields.every((field) => before[field] === after[field])) return
   const officialId = before.id
-  const kept = await db
+  const existing = await db
     .selectFrom('officialCircumstancePast')
     .select('id')
     .where('officialId', '=', officialId)
     .where('untilDay', '=', untilDay)
     .where('supersededAt', 'is', null)
     .executeTakeFirst()
-  if (kept) return
-  const held = circumstancesHeld(before)
-  const row: CircumstancePastTable = {id, officialId, untilDay, ...held, recordedAt: now, supersededAt: null}
+  if (existing) return
+  const previous = pickCircumstances(before)
+  const row: CircumstancePastTable = {id, officialId, untilDay, ...previous, recordedAt: now, supersededAt: null}
   await db.insertInto('officialCircumstancePast').values(row).execute()
 }
 

@@ -101,7 +101,7 @@ export type CircumstancesThen = Omit<Circumstances, 'probationEvaluations' | 'pr
   probationExtended: number | null
 }
 
-export const circumstancesHeld = (row: Circumstances): Circumstances => ({
+export const pickCircumstances = (row: Circumstances): Circumstances => ({
   onProbationSince: row.onProbationSince,
   probationEvaluations: row.probationEvaluations,
   probationExtended: row.probationExtended,

@@ -10,7 +10,7 @@ import type {Unit} from '../../workbook/unit-lookup.ts'
 import {unitWords} from '../../workbook/unit-words.ts'
 import type {AnnexField, ReadField} from './annex.ts'
 
-type Held = Omit<Column<ReadField>, 'field' | 'heading'>
+type ColumnSpec = Omit<Column<ReadField>, 'field' | 'heading'>
 
 const office = '(?:หน่วยงาน|ส่วนราชการ|สังกัด)'
 const post = '(?:ชื่อ)?ตำแหน่ง(?:ในสายงาน|(?:และ)?ระดับ)?'
@@ -39,14 +39,14 @@ function splitPlace(cell: string, unit: Vocabulary) {
   return {toUnitId: text.replace(title, ' '), toPositionTitle: title}
 }
 
-const splitTitle: NonNullable<Held['split']> = (text, beside) => {
+const splitTitle: NonNullable<ColumnSpec['split']> = (text, beside) => {
   const parts = levelOffTitle(text, beside('toPositionLevel'))
   return parts && {toPositionTitle: parts.title, toPositionLevel: parts.level}
 }
 
 /** `คงเดิม` says what an empty cell does. */
 const unlessAsBefore =
-  (field: ReadField, split: Held['split']): NonNullable<Held['split']> =>
+  (field: ReadField, split: ColumnSpec['split']): NonNullable<ColumnSpec['split']> =>
   (text, beside) =>
     /^\(?(?:คง|ตาม|เหมือน|เท่า|ตำแหน่ง|สังกัด|เลขที่|อัตรา|ระดับ)*เดิม\)?$/.test(cleanText(text))
       ? {[field]: ''}
@@ -59,7 +59,7 @@ const consentLabels = listedWords('consent', [
 
 export function annexForm({headings, required}: Columns<AnnexField>, units: readonly Unit[]): TableForm<ReadField> {
   const {unit} = unitWords(units)
-  const held: Record<AnnexField, Held> = {
+  const specs: Record<AnnexField, ColumnSpec> = {
     nationalId: {kind: 'nationalId', key: true, also: everyday.nationalId},
     name: {kind: 'text', key: true, also: [...everyday.wholeName, 'ชื่อ', ...everyday.firstName], split: nameAndId},
     toUnitId: {kind: unit, ...ofNew(office, 'ย้ายไป', 'ไปช่วยราชการที่')},
@@ -79,8 +79,8 @@ export function annexForm({headings, required}: Columns<AnnexField>, units: read
     field,
     heading: headings[field],
     needed: required.includes(field),
-    ...held[field],
-    ...(field.startsWith('to') && {split: unlessAsBefore(field, held[field].split)}),
+    ...specs[field],
+    ...(field.startsWith('to') && {split: unlessAsBefore(field, specs[field].split)}),
   }))
   const others: Column<ReadField>[] = [
     {field: 'surname', heading: 'นามสกุล', also: everyday.surname, kind: 'text', key: true},

@@ -68,11 +68,11 @@ export async function checkAnnex(
   }
   const lines = await linesOf(db, order.id)
   const inDraft = new Map(lines.map((line) => [line.officialId, line]))
-  const given = read.map((each) => each.given)
-  const ids = [...lines, ...given].map(({officialId}) => officialId)
+  const inputs = read.map((each) => each.given)
+  const ids = [...lines, ...inputs].map(({officialId}) => officialId)
   const officials = await officialsByIds(db, [...new Set(ids)])
-  const problems = await problemsOfInput(sight, lines, given, officials)
-  const wanted = (await rowsOfLines(db, order, lastPlace(lines), given, officials)).map((line, at) => ({
+  const problems = await problemsOfInput(sight, lines, inputs, officials)
+  const wanted = (await rowsOfLines(db, order, lastPlace(lines), inputs, officials)).map((line, at) => ({
     line,
     row: read[at]?.row as AnnexRow,
     problems: problems[at]?.map(atCell) ?? [],

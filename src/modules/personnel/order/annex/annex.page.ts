@@ -104,7 +104,7 @@ export function annexPage(
       sheet: null,
       ...rowAt(each.row, sheets),
       name: each.name,
-      says: 'line' in each ? saidBy(each, directory, t) : null,
+      says: 'line' in each ? describeLine(each, directory, t) : null,
       warning: 'line' in each && each.warning ? warningText(each.warning, t) : null,
       problems: 'problems' in each ? describeProblems(each.problems, t) : [],
     })),
@@ -113,7 +113,7 @@ export function annexPage(
 }
 
 /** What the line changes for the official, in one sentence. */
-const saidBy = ({line}: TakenRow, directory: Directory, t: Translate): string =>
+const describeLine = ({line}: TakenRow, directory: Directory, t: Translate): string =>
   [
     postName({
       positionTitle: line.toPositionTitle,

@@ -10,7 +10,7 @@ import {fieldsChanged} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
 import {derivedAnew, type OfficialRow, postingOf, valuesOf} from '../../official/official-row.ts'
 import {overwriteRows} from '../../official/official-write.store.ts'
-import {keepCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
+import {archiveCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import type {Dated} from '../../tables.ts'
 import {withPosts} from '../line/line.posts.store.ts'
 import {dueOrders, linesOf, markLines, orderById, orderLines, orders} from '../order.store.ts'
@@ -95,23 +95,23 @@ async function holdUp(tx: Tx, id: string, problems: LineProblem[]): Promise<void
   await orders.change(tx, order, {heldUp: text}, 'held-up')
 }
 
-async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], held: ReadonlyMap<string, OfficialRow>) {
+async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked: ReadonlyMap<string, OfficialRow>) {
   const transfers = await transfersOf(tx.db, order, lines)
   const changes = lines.flatMap((line) => {
-    const row = held.get(line.officialId)
+    const row = locked.get(line.officialId)
     return row ? [{line, row, next: rowAfter(tx, order, line, row, transfers.get(line.id))}] : []
   })
   for (const kind of Object.keys(datedTables) as DatedKind[]) {
-    const said = changes.filter(({line}) => kindsWritten(line).includes(kind))
+    const ofKind = changes.filter(({line}) => kindsWritten(line).includes(kind))
     await insertMany(
       tx.db,
       datedTables[kind],
-      said.map(({line, next}) => ({
+      ofKind.map(({line, next}) => ({
         ...datedRow(tx, line.id, line.officialId, order.effectiveOn, 0),
         ...valuesOfKind(kind, next),
       })),
     )
-    const ending = said.filter(({line}) => backOn(line) !== null)
+    const ending = ofKind.filter(({line}) => backOn(line) !== null)
     await insertMany(
       tx.db,
       datedTables[kind],
@@ -125,7 +125,7 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], held: R
   for (const {line, row, next} of changes)
     if (line.action === 'probation-passed') {
       await orderLines.update(tx, line, {heldBefore: JSON.stringify({onProbationSince: row.onProbationSince})})
-      await keepCircumstances(tx.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: tx.now})
+      await archiveCircumstances(tx.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: tx.now})
     }
   await writeTransfers(tx, order, changes, transfers)
   return changes

@@ -10,7 +10,7 @@ import {leftService} from '../../official/official-status.ts'
 import {levelBelongsTo} from '../../position/position-level.ts'
 import {actingProblems} from '../acting/acting.actions.ts'
 import {postProblems} from '../line/line.posts.store.ts'
-import {valuesGiven} from '../line-values.ts'
+import {explicitValues} from '../line-values.ts'
 import {type LatestDays, latestDays, linesOf, officialsByIds, orderById} from '../order.store.ts'
 import {givesPower, kindsWritten, type LineProblem, type OrderAction, undoes} from '../order.ts'
 import {renewalProblems} from '../renewal/renewal.actions.ts'
@@ -22,7 +22,7 @@ type Values = OfficialValues & {positionId: string | null}
 
 /** The values of the official from the day of the order on. What the line leaves open stays as it is. */
 export function valuesAfter(line: OrderLineTable, row: OfficialRow, on: Day): Values {
-  const input = valuesGiven(line, on)
+  const input = explicitValues(line, on)
   const isNamed = input.positionNumber !== undefined
   const fillsPost = input.positionSince !== undefined
   const positionId = fillsPost ? (line.toPositionId ?? (isNamed ? null : row.positionId)) : row.positionId
@@ -138,7 +138,7 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
 /** A line may give only the type or only the level, which must then fit the other one in the file. */
 export function levelProblems(line: OrderLineTable, row: OfficialRow): Message[] {
   // the day has no bearing on type and level
-  const values = valuesGiven(line, row.enteredOn)
+  const values = explicitValues(line, row.enteredOn)
   if (!values.positionType && !values.positionLevel) return []
   if (row.personnelType !== civilServant)
     return [{key: 'order.problem.levelOfEmployee', values: {kind: row.personnelType}}]

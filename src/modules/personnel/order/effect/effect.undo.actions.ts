@@ -38,13 +38,13 @@ export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promi
 /** Takes back what these lines wrote. @returns each file before and after, for the caller to tell */
 export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
-  const held = await lockOfficials(tx.db, ids)
+  const locked = await lockOfficials(tx.db, ids)
   await keyAnew(
     tx.db,
     lines.map(({id}) => id),
   )
-  await undoRenewals(tx, lines, reason, held)
-  await undoTransfers(tx, lines, reason, held)
+  await undoRenewals(tx, lines, reason, locked)
+  await undoTransfers(tx, lines, reason, locked)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
   await supersedeCircumstances(tx.db, passed, tx.now)
   for (const kind of kinds) {
@@ -55,7 +55,7 @@ export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason:
   const holding = new Map<DatedKind, Awaited<ReturnType<typeof holdingOn>>>()
   for (const kind of kinds) holding.set(kind, await holdingOn(tx.db, datedTables[kind], ids, tx.today))
   const changes = lines.flatMap((line) => {
-    const row = held.get(line.officialId)
+    const row = locked.get(line.officialId)
     return row ? [{row, next: rowBefore(tx, line, row, holding)}] : []
   })
   await overwriteRows(tx.db, changes)

@@ -12,7 +12,7 @@ import type {LineFacts} from './facts.fields.ts'
  * invalid for a day in the future
  */
 export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts): Promise<void> {
-  const {line, order} = await lineHeld(tx, lineId)
+  const {line, order} = await lockLine(tx, lineId)
   if (!binding.includes(order.state)) throw conflict('order.problem.bindsNobody')
   if (order.version !== input.version) throw conflict('order.problem.changedMeanwhile')
   if ((input.submittedOn ?? '') > tx.today) throw invalidField('submittedOn', 'order.problem.notYet')
@@ -24,7 +24,7 @@ export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts):
   await orders.change(tx, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})
 }
 
-async function lineHeld(tx: Tx, lineId: string): Promise<{line: OrderLineTable; order: OrderTable}> {
+async function lockLine(tx: Tx, lineId: string): Promise<{line: OrderLineTable; order: OrderTable}> {
   const line = await lineById(tx.db, lineId)
   if (!line || !(await orders.one(tx.db, tx.ability, line.orderId))) throw notFound()
   const order = await orders.locked(tx, line.orderId, null)

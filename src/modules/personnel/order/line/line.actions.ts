@@ -103,13 +103,13 @@ type Officials = ReadonlyMap<string, OfficialRow>
 export async function problemsOfInput(
   {db, ability, actor}: Sight,
   lines: readonly OrderLineTable[],
-  given: readonly LineInput[],
+  inputs: readonly LineInput[],
   officials: Officials,
 ): Promise<Problem[][]> {
-  const unitIds = [...new Set(given.flatMap(({toUnitId}) => toUnitId ?? []))]
+  const unitIds = [...new Set(inputs.flatMap(({toUnitId}) => toUnitId ?? []))]
   const units = await visibleUnits(db, ability, unitIds)
   const present = new Set(lines.map(({officialId}) => officialId))
-  return given.map(({officialId, toUnitId}) => {
+  return inputs.map(({officialId, toUnitId}) => {
     const problems: Problem[] = []
     const wrong = (field: string, key: string) => problems.push({field, message: {key}})
     const official = officials.get(officialId)
@@ -135,11 +135,11 @@ export async function rowsOfLines(
   db: Reader,
   order: OrderTable,
   last: number,
-  given: readonly LineInput[],
+  inputs: readonly LineInput[],
   officials: Officials,
 ): Promise<OrderLineTable[]> {
   const action = await actionOfLines(db, order)
-  const lines = given.map((line, at) => newRow(order, action, last + at + 1, line))
+  const lines = inputs.map((line, at) => newRow(order, action, last + at + 1, line))
   return filledFromPosts(db, await withPosts(db, lines, officials, {isNew: true}))
 }
 

@@ -35,9 +35,9 @@ export async function withPosts(
       unitId: line.toUnitId ?? unitId,
     }
   }
-  const asked = lines.flatMap((line) => named(line) ?? [])
-  if (asked.length === 0) return [...lines]
-  const candidatesOf = await candidatesFor(db, asked)
+  const namedPosts = lines.flatMap((line) => named(line) ?? [])
+  if (namedPosts.length === 0) return [...lines]
+  const candidatesOf = await candidatesFor(db, namedPosts)
   return lines.map((line) => {
     const one = named(line)
     if (one === null) return line
@@ -85,7 +85,7 @@ export async function postProblems(
   const untitled = (await withPosts(db, named, people)).map((line) => ({...line, toPositionTitle: null}))
   const lines = await withPosts(db, untitled, people)
   const repeated = repeatedIn(lines)
-  const held = await unfilled(db, lines, order.effectiveOn)
+  const unavailable = await unfilled(db, lines, order.effectiveOn)
   const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(numberWritings))]
   const input = await postsGivenOn(db, order.id, numbers, order.effectiveOn)
   return new Map(
@@ -94,7 +94,7 @@ export async function postProblems(
       const other = number === null ? undefined : input.get(postKey(line))
       const taken =
         other === undefined ? [] : [{key: 'order.problem.postGiven', values: {number: number ?? '', order: other}}]
-      return [line.id, [...(repeated.get(line.id) ?? []), ...(held.get(line.id) ?? []), ...taken]]
+      return [line.id, [...(repeated.get(line.id) ?? []), ...(unavailable.get(line.id) ?? []), ...taken]]
     }),
   )
 }

@@ -8,7 +8,7 @@ import {departmentsOf} from '../../position/department.ts'
 import {holdersIn, seatOf} from '../../position/shared-post.store.ts'
 import {allUnits} from '../../unit/unit.store.ts'
 import {levelProblems} from '../effect/effect.ts'
-import {valuesGiven} from '../line-values.ts'
+import {explicitValues} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
 import {emptiesPost, undoes} from '../order.ts'
 import {onEveOf} from '../paper/paper.page.ts'
@@ -27,7 +27,7 @@ async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLin
     const row = people.get(line.officialId)
     if (!row) return []
     const before = {...row, ...postings.get(row.id), ...salaries.get(row.id), id: row.id}
-    return [{line, before, after: {...before, ...valuesGiven(line, order.effectiveOn)}}]
+    return [{line, before, after: {...before, ...explicitValues(line, order.effectiveOn)}}]
   })
 }
 

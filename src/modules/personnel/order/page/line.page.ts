@@ -75,11 +75,11 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
       .filter(Boolean)
       .join(' · '),
     warning: warning ? warningText(warning, t) : null,
-    ...waysOf(order, line, name, reading),
+    ...actionsOf(order, line, name, reading),
   }
 }
 
-function waysOf(order: OrderTable, {id}: OrderLineTable, name: string, {may, t}: Reading) {
+function actionsOf(order: OrderTable, {id}: OrderLineTable, name: string, {may, t}: Reading) {
   const inDraft = may && order.state === 'draft'
   const at = `${inDraft ? orderPath(order.id) : correctionPath(order.id)}/lines/${id}`
   const change = `${at}/change`

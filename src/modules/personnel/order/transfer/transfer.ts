@@ -3,13 +3,13 @@ import type {Translate} from '#core'
 import {sameText} from '#thai'
 import type {OrderLineTable} from '../tables.ts'
 
-const asked = ['department', 'registerKeeper', 'payer'] as const
+const transferFields = ['department', 'registerKeeper', 'payer'] as const
 
 /** As in the entry `belonging` of a file, and in a post. Null: not known. */
-export type Belonging = Record<(typeof asked)[number] | 'ministry' | 'administration', string | null>
+export type Belonging = Record<(typeof transferFields)[number] | 'ministry' | 'administration', string | null>
 
 /** `open`: what the file knew of the old department, and nothing says of the new one. */
-export type Transfer = {to: Belonging; leavesPost: boolean; open: (typeof asked)[number][]}
+export type Transfer = {to: Belonging; leavesPost: boolean; open: (typeof transferFields)[number][]}
 
 export type Move = {
   was: Belonging
@@ -26,16 +26,16 @@ export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
   const to = belongingAfter(line, move)
   if (was.department !== null && sameText(to.department, was.department)) {
     const within = {...was, registerKeeper: to.registerKeeper ?? was.registerKeeper, payer: to.payer ?? was.payer}
-    return line.action === 'transfer' && asked.some((name) => within[name] !== was[name])
+    return line.action === 'transfer' && transferFields.some((name) => within[name] !== was[name])
       ? {to: within, leavesPost: false, open: []}
       : null
   }
   // a numbered post stays with its department
   const isOther = was.department !== null || move.ministries.from !== move.ministries.to
   const leavesPost = line.action === 'transfer' && line.toPositionNumber === null && isOther
-  if (!leavesPost && was.ministry === null && asked.every((name) => was[name] === null && to[name] === null))
+  if (!leavesPost && was.ministry === null && transferFields.every((name) => was[name] === null && to[name] === null))
     return null
-  return {to, leavesPost, open: asked.filter((name) => was[name] !== null && to[name] === null)}
+  return {to, leavesPost, open: transferFields.filter((name) => was[name] !== null && to[name] === null)}
 }
 
 /** An order of another kind shows it only by its post, or by a unit of another ministry. */
@@ -62,4 +62,4 @@ function belongingAfter(line: OrderLineTable, {was, posts, ministries}: Move): B
 }
 
 export const belongingWords = (to: Belonging | undefined, t: Translate): string[] =>
-  to ? asked.map((name) => t(`order.changeOf.${name}`, {name: to[name] ?? t('order.fact.unknown')})) : []
+  to ? transferFields.map((name) => t(`order.changeOf.${name}`, {name: to[name] ?? t('order.fact.unknown')})) : []
