@@ -2,13 +2,14 @@ import {type Action, type Caller, can, canSome, type Deps, translator} from '#co
 import {codeOf} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
+import {pagerOf} from '#web'
 import {answerDeadline, ownProvince} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts'
 import {
   copyUntil,
   hasCopy,
-  ownWays,
+  ownDataLinks,
   type RequestTable,
   requestBadge,
   requestPath,
@@ -83,13 +84,13 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
     title: t('dataRequest.many'),
     crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: null}],
     record: canSome(ability, 'record', requestSubject) ? `${requestsPath}/new` : null,
-    own: actor.officialId && {...ownWays(actor.officialId), all: null},
+    own: actor.officialId && {...ownDataLinks(actor.officialId), all: null},
     rows: [
       ...items(waiting),
       ...(before ? [] : await correctionItems(deps, caller, lang)),
       ...items(answered.slice(0, pageSize)),
     ],
-    pager: {more: next !== null || before !== null, first: before && requestsPath, next},
+    pager: pagerOf(before && requestsPath, next),
   }
 }
 

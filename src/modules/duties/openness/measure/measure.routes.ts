@@ -77,16 +77,12 @@ function measureForms(router: Routes, deps: Deps): void {
     run: (tx, year, input) => measures.add(tx, 'edit', {...input, ...year}),
     created: true,
   })
-  // the form is a measure's only page, so those who may only read it are led to its year
-  router.get(measurePath(':id'), async (ctx, next) => {
-    const row = await measureIn(ctx, deps)
-    if (can(ctx.state.caller.ability, 'edit', measureSubject, row)) return next()
-    ctx.status = 303
-    ctx.redirect(measuresOfYear(row.fiscalYear))
-  })
   form('change', {
     path: measurePath(':id'),
-    load: editable,
+    load: (ctx) => (ctx.method === 'POST' ? editable(ctx) : measureIn(ctx, deps)),
+    // the form is a measure's only page, so those who may only read it are led to its year
+    elsewhere: (row, {state}) =>
+      can(state.caller.ability, 'edit', measureSubject, row) ? null : measuresOfYear(row.fiscalYear),
     ...ofMeasure,
     values: (row) => row,
     version: (row) => row.version,
@@ -104,14 +100,14 @@ function measureForms(router: Routes, deps: Deps): void {
   })
 }
 
-const yearsKept = 20
+const yearsBack = 20
 
 /** This year where none is named. @throws Refusal not-found */
 async function readRequest(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
   const unitId = await provinceUnit(db)
   const now = fiscalYearOf(clock.today())
   const year = Number(queryOf(ctx).year ?? now)
-  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept
+  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsBack
   if (!unitId || !isYear || !can(ctx.state.caller.ability, action, measureSubject, {unitId})) throw notFound()
   return {unitId, year}
 }
