@@ -8,7 +8,7 @@ import {handoverRoutes} from './handover/handover.routes.ts'
 import {hidingRoutes} from './hiding/hiding.routes.ts'
 import {joiningRoutes} from './joining/joining.routes.ts'
 import {linkRoutes} from './link/link.routes.ts'
-import {listRoutes} from './list/list.routes.ts'
+import {matterListRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
 import {outingRoutes} from './mobile/outing.routes.ts'
 import {outsideRoutes} from './outside/outside.routes.ts'
@@ -20,7 +20,7 @@ import {tellingRoutes} from './telling/telling.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
   deskRoutes(router, deps)
-  listRoutes(router, deps)
+  matterListRoutes(router, deps)
   entryRoutes(router, deps)
   petitionerRoutes(router, deps)
   joiningRoutes(router, deps)

@@ -3,7 +3,7 @@ import {clockRoutes} from './clock/clock.routes.ts'
 import {complainantRoutes} from './complainant/complainant.routes.ts'
 import {complaintRoutes} from './complaint/complaint.routes.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
-import {listRoutes} from './docket/list/list.routes.ts'
+import {docketListRoutes} from './docket/list/list.routes.ts'
 import {peopleRoutes} from './docket/people/people.routes.ts'
 import {giftRoutes} from './gift/gift.routes.ts'
 import {policyRoutes} from './gift/policy.routes.ts'
@@ -17,7 +17,7 @@ import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
-  listRoutes(router, deps)
+  docketListRoutes(router, deps)
   docketRoutes(router, deps)
   peopleRoutes(router, deps)
   ownRoutes(router, deps)

@@ -1,5 +1,7 @@
 // What the desk adds to the page of a matter: its petitioner, and the matters that belong to it.
+
 import {filesOfRecord} from '#services/files'
+import {withQuery} from '#web'
 import {entryPath} from '../entry/entry.ts'
 import {takesOthers} from '../joining/joining.actions.ts'
 import {joinedTo, knownAs, mattersAbout} from '../joining/joining.store.ts'
@@ -66,7 +68,7 @@ export const relatedSection: Section = async (reading) => {
   const withId = (wanted: string | null) => named.filter((row) => row.id === wanted)
   const top = groupsOf({joinedTo: withId(joinedToId)})
   const main = groupsOf({about: withId(aboutId), later, joined})
-  const href = `${entryPath}?${new URLSearchParams({about: matterNumber(matter)})}`
+  const href = withQuery(entryPath, {about: matterNumber(matter)})
   return {
     ...(top && {top}),
     ...(main && {main}),

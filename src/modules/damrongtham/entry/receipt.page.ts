@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
-import {type Ctx, portalsOf, translatorFor} from '#web'
+import {type Ctx, portalsOf, translatorFor, withQuery} from '#web'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {entryPath} from './entry.ts'
@@ -23,7 +23,7 @@ export async function showReceipt(ctx: Ctx, deps: Deps, matter: MatterTable, cod
     crumbs: [],
     id: matter.id,
     back: matterPath(matter.id),
-    another: typeof mobile === 'string' && mobile ? `${entryPath}?${new URLSearchParams({mobile})}` : entryPath,
+    another: withQuery(entryPath, {mobile: typeof mobile === 'string' ? mobile : null}),
     office: await readSetting(deps.db, 'office.name', deps.clock.today()),
     number: matterNumber(matter),
     received: formatDay(matter.receivedOn, 'th', 'long'),

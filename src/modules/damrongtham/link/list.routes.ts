@@ -3,7 +3,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, formModel, queryOf, show, translatorFor} from '#web'
+import {type Ctx, formModel, pagerOf, queryOf, show, translatorFor, withQuery} from '#web'
 import {agencyKinds} from './letter.ts'
 import {type Bucket, buckets, linksOn} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
@@ -26,8 +26,7 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
   const params = {shelf: bucket, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
   const rows = await linksOn(deps.db, ability, params, today)
-  const address = (more: Record<string, string> = {}) =>
-    `${linksPath}?${new URLSearchParams({show: bucket, ...(agency && {agency: agency.id}), ...more})}`
+  const pathWith = (more = {}) => withQuery(linksPath, {show: bucket, agency: agency?.id, ...more})
   const options = agencies.map(({id, name}) => ({value: id, label: name}))
   const field = {
     name: 'agency',
@@ -39,22 +38,18 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
   const title = t(isInside ? 'link.many' : 'link.navAgency')
   const clear = `${linksPath}?show=${bucket}`
-  const pager = {
-    first: page > 1 ? address() : null,
-    next: rows.length > perPage ? address({page: `${page + 1}`}) : null,
-  }
   show(ctx, deps, 'damrongtham/link/index', {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(bucket === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${bucket}`)}),
-    tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: address({show}), current: show === bucket})),
+    tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: pathWith({show}), current: show === bucket})),
     filters: isInside
       ? {action: linksPath, count: agency ? 1 : 0, keep: [{name: 'show', value: bucket}], fields}
       : null,
     chips: agency ? [{label: agency.name, href: clear}] : [],
     clear,
     rows: rows.slice(0, perPage).map((row) => ({...row, href: linkPath(row.id), badge: linkBadge(row, today, t)})),
-    pager: {...pager, more: pager.first !== null || pager.next !== null},
+    pager: pagerOf(page > 1 ? pathWith() : null, rows.length > perPage ? pathWith({page: page + 1}) : null),
     empty: {why: t('link.list.none'), todo: isInside ? t('link.list.todo') : null, action: null},
   })
 }

@@ -1,6 +1,6 @@
 import {type Translate, translator} from '#core'
 import {formatDay, type Lang} from '#thai'
-import {type FieldDefinition, formModel} from '#web'
+import {type FieldDefinition, formModel, pagerOf} from '#web'
 import type {Lists} from '../lists.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterNumber, matterPath, matterStates, mattersPath, natures, stateBadge} from '../matter/matter.ts'
@@ -81,7 +81,7 @@ export function mattersPage({asked: {before, ...params}, rows, person, lists, th
     clear: listPath({q}),
     items,
     next,
-    pager: {more: Boolean(next || before), first: before ? listPath(params) : null, next},
+    pager: pagerOf(before ? listPath(params) : null, next),
     empty: {
       why: t(isNarrowed ? 'desk.list.nothingFound' : 'desk.list.none'),
       todo: isNarrowed ? t(person === null ? 'desk.list.tryLess' : 'desk.list.tryExact') : null,

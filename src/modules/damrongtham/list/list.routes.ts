@@ -12,7 +12,7 @@ import {mattersPage} from './list.page.ts'
 import {listed} from './list.store.ts'
 import {parseQuery} from './list.ts'
 
-export function listRoutes(router: Routes, deps: Deps): void {
+export function matterListRoutes(router: Routes, deps: Deps): void {
   router.get(mattersPath, (ctx) => showList(ctx, deps, null))
   // by POST, so that no name stands in an address
   formGroup(router, deps, {messages: 'desk'})('search', {

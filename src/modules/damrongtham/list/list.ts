@@ -1,6 +1,8 @@
 // What is asked of the list of matters.
+
 import {idPattern} from '#lib'
 import {arabicDigits, cleanText} from '#thai'
+import {withQuery} from '#web'
 import {mattersPath} from '../matter/matter.ts'
 
 export const atOnce = 50
@@ -17,10 +19,8 @@ export function parseQuery(query: Record<string, string>): ListQuery {
   return Object.fromEntries(given.filter(([name, value]) => (fits[name] ?? /./).test(value)))
 }
 
-export function listPath(params: Partial<Record<keyof ListQuery, string | undefined>>): string {
-  const query = new URLSearchParams(Object.entries(params).filter((pair): pair is [string, string] => Boolean(pair[1])))
-  return query.size > 0 ? `${mattersPath}?${query}` : mattersPath
-}
+export const listPath = (params: Partial<Record<keyof ListQuery, string | undefined>>): string =>
+  withQuery(mattersPath, params)
 
 export type MatterNumber = {number: number; fiscalYear: number}
 

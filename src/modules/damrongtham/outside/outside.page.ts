@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {readSetting} from '#services/settings'
-import {type FieldDefinition, type FormState, formModel} from '#web'
+import {type FieldDefinition, type FormState, formModel, pagerOf} from '#web'
 import {deskPath, matterNumber, matterPath} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import {progressOf} from '../report/report.ts'
@@ -72,7 +72,7 @@ export function waitingPage(
         field: form.list[at],
       }
     }),
-    pager: {more: Boolean(last || after), first: after && here, next: last ? `${here}&after=${last.id}` : null},
+    pager: pagerOf(after && here, last ? `${here}&after=${last.id}` : null),
     empty: {why: t('outside.none', {system}), todo: null, action: null},
   }
 }

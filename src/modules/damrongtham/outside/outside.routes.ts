@@ -2,9 +2,9 @@ import {type Deps, translator} from '#core'
 import {conflict, idPattern, idsOf, invalidField, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {mostDirect, takeSheet} from '#services/exports'
-import {receiveTable, tableUpload} from '#services/imports'
+import {receiving, tableUpload} from '#services/imports'
 import {readSetting} from '#services/settings'
-import {type Ctx, done, field, formGroup, queryOf, type Routes, type State, sendWorkbook, translatorFor} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, type State, sendWorkbook, translatorFor} from '#web'
 import {problemAt, wholeNumber} from '#web/fields'
 import {barredAmong} from '../concern/concern.store.ts'
 import {matterForms, tickedIds} from '../desk/matter-form.ts'
@@ -86,8 +86,7 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
     fields: {file: tableUpload('outside.import.file', mostRows)},
     lead: ({system}) => ({system}),
     page: ({system}) => ({action: systemPath(system, '/import')}),
-    handle: ({system}, _, {ctx}) => receiveTable(ctx, deps, 'outside', {system}),
-    respond: ({location, flash, created}, _, ctx) => done(ctx, location, flash, created),
+    ...receiving(deps, 'outside', ({system}: {system: string}) => ({system})),
   })
   matterForms(
     router,

@@ -1,8 +1,9 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
+import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
-import {type Ctx, confirmButton, formGroup, listPage, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, loadById, type Routes, show, translatorFor} from '#web'
 import {publishManual, reviseManual, withdrawManual} from './manual.actions.ts'
 import {manualFields} from './permission.fields.ts'
 import {feeOf, manualModel, tabsOf, topCrumb} from './permission.page.ts'
@@ -18,7 +19,7 @@ const badgeOf = ({state}: ManualTable, t: Translate) => ({
 })
 
 export function manualRoutes(router: Routes, deps: Deps): void {
-  router.get(manualsPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, manualList(deps))
   const form = formGroup(router, deps, {
     messages: 'manual',
     above: (_, t) => above(t),
@@ -78,40 +79,38 @@ export function publicManualRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability} = ctx.state.caller
-  const t = translatorFor(ctx)
-  if (!canSome(ability, 'read', manualSubject)) throw notFound()
-  const rows = await manuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
-  const items = rows.sort(byTitle).map((row) => ({
-    href: manualPath(row.id),
-    name: row.title,
-    under: row.agency,
-    days: String(row.days),
-    fee: feeOf(row, t),
-    badge: badgeOf(row, t),
-  }))
-  const keeps = canSome(ability, 'edit', manualSubject)
-  const place = {
-    title: t('manual.many'),
-    crumbs: [topCrumb(t), {label: t('manual.many'), href: null}],
-    ...(keeps && {lead: t('manual.lead'), add: `${manualsPath}/new`, addLabel: t('manual.add')}),
-    ...tabsOf('manuals', t),
-    empty: {why: t('manual.none'), todo: null, action: null},
-  }
-  const page = listPage(
-    place,
-    'manual.field.title',
-    items,
-    [
-      {label: 'manual.field.days', of: (it) => it.days, as: 'number'},
-      {label: 'manual.field.fee', of: (it) => it.fee, as: 'number'},
-      {label: 'manual.field.state', of: (it) => it.badge},
+const manualList = (deps: Deps) =>
+  plainList(deps, {
+    path: manualsPath,
+    messages: 'manual',
+    allows: (ability) => canSome(ability, 'read', manualSubject),
+    async items({ability, t}) {
+      const rows = await manuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
+      return rows.sort(byTitle).map((row) => ({
+        href: manualPath(row.id),
+        name: row.title,
+        under: row.agency,
+        days: String(row.days),
+        fee: feeOf(row, t),
+        badge: badgeOf(row, t),
+      }))
+    },
+    head: 'manual.field.title',
+    columns: [
+      {label: 'manual.field.days', of: ({days}) => days, as: 'number'},
+      {label: 'manual.field.fee', of: ({fee}) => fee, as: 'number'},
+      {label: 'manual.field.state', of: ({badge}) => badge},
     ],
-    t,
-  )
-  show(ctx, deps, 'list', page)
-}
+    above: (t) => [topCrumb(t)],
+    place: ({ability, t}) => ({
+      ...(canSome(ability, 'edit', manualSubject) && {
+        lead: t('manual.lead'),
+        add: `${manualsPath}/new`,
+        addLabel: t('manual.add'),
+      }),
+      ...tabsOf('manuals', t),
+    }),
+  })
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
   const manual = await loadById(deps, manuals, 'read')(ctx)

@@ -4,7 +4,19 @@ import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {formatDay} from '#thai'
-import {type Ctx, formGroup, listPage, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  listPage,
+  loadById,
+  pagerOf,
+  panelsOf,
+  queryOf,
+  type Routes,
+  show,
+  translatorFor,
+  withQuery,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {named, stepForm} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -94,8 +106,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     due: row.dueOn && formatDay(row.dueOn, lang, 'short'),
     badge: requestBadge(row, today, t),
   }))
-  const first = tab === 'ended' ? `${requestsPath}?ended=yes` : requestsPath
-  const next = rows.length > pageSize ? `${first}${tab === 'ended' ? '&' : '?'}before=${rows[pageSize - 1]?.id}` : null
+  const filter = {ended: tab === 'ended' ? 'yes' : null}
+  const next = rows.length > pageSize ? withQuery(requestsPath, {...filter, before: rows[pageSize - 1]?.id}) : null
   const place = {
     title: t('permission.many'),
     crumbs: [{label: t('permission.many'), href: null}],
@@ -103,7 +115,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     add: canSome(caller.ability, 'edit', requestSubject) ? manualsPath : null,
     addLabel: t('permission.receive.title'),
     ...tabsOf(tab, t),
-    pager: {more: next !== null || before !== null, first: before && first, next},
+    pager: pagerOf(before && withQuery(requestsPath, filter), next),
     empty: {why: t('permission.none'), todo: null, action: null},
   }
   const page = listPage(

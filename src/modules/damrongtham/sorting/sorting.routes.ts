@@ -14,7 +14,6 @@ import {choicesOf} from '../entry/entry.ts'
 import {handoverPath} from '../handover/handover.ts'
 import {listsOn} from '../lists.ts'
 import {matterPath} from '../matter/matter.ts'
-import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {waysTo} from '../telling/telling.actions.ts'
 import {wayOptions} from '../telling/telling.fields.ts'
@@ -25,16 +24,13 @@ import {endsFor, maySort, sortingPath} from './sorting.ts'
 export function sortingRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const topicsForHr = () => readSetting(db, 'centre.hrTopics', clock.today())
-  router.get(sortingPath(':id'), async (ctx, next) => {
-    const matter = await openMatter(ctx, deps, 'edit')
-    return maySort(matter) ? next() : ctx.redirect(matterPath(matter.id))
-  })
   matterForms(
     router,
     deps,
     'matter',
   )('sorting', {
     path: sortingPath(':id'),
+    elsewhere: (matter) => (maySort(matter) ? null : matterPath(matter.id)),
     fields: sortingFields,
     async adapt(matter) {
       const {topic, importance} = choicesOf(await listsOn(db, clock.today()), matter)

@@ -28,23 +28,12 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     if (!can(ctx.state.caller.ability, action(matter), matterSubject, matter)) throw forbidden()
     return matter
   }
-  const editable = loadFor(() => 'edit')
   const closable = loadFor(closedBy)
   const settleable = loadFor(() => 'settle')
 
-  // a form that has nothing to do now leads back to the matter
-  for (const [name, load, isPossible] of [
-    ['telling', editable, async (matter: MatterTable) => (await tellableNow(matter)).length > 0],
-    ['closing', closable, (matter: MatterTable) => endsOf(matter).length > 0],
-    ['reopening', settleable, ({state}: MatterTable) => state === 'closed'],
-  ] as const)
-    router.get(below(':id', name), async (ctx, next) => {
-      const matter = await load(ctx)
-      return (await isPossible(matter)) ? next() : ctx.redirect(matterPath(matter.id))
-    })
-
   form('telling', {
     ...at('telling'),
+    elsewhere: async (matter) => ((await tellableNow(matter)).length > 0 ? null : matterPath(matter.id)),
     fields: tellingFields,
     async widgets(matter, t) {
       const whats = await tellableNow(matter)
@@ -70,6 +59,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
   form('closing', {
     ...at('closing'),
     load: closable,
+    elsewhere: (matter) => (endsOf(matter).length > 0 ? null : matterPath(matter.id)),
     fields: closingFields,
     widgets(matter, t) {
       const options = optionsOf(endsOf(matter), 'matter.outcome', t)
@@ -82,6 +72,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
   form('reopening', {
     ...at('reopening'),
     load: settleable,
+    elsewhere: ({id, state}) => (state === 'closed' ? null : matterPath(id)),
     fields: {words: field.textarea(longest, wordsIn('reopening'))},
     run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),
   })

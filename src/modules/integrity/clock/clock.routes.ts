@@ -1,18 +1,13 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {type Ctx, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
 import {docketTabs, hasLists} from '../docket/tabs.ts'
 import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
-import {clocksPath, type Owner, owners} from './clock.ts'
+import {clocksPath, owners} from './clock.ts'
 import {watchedBy} from './ticking.ts'
 
 export function clockRoutes(router: Routes, deps: Deps): void {
   router.get(clocksPath, (ctx) => showClocks(ctx, deps))
-}
-
-function pathOf(whose: Owner | null, page = 1): string {
-  const query = new URLSearchParams({...(whose && {whose}), ...(page > 1 && {page: String(page)})})
-  return query.size > 0 ? `${clocksPath}?${query}` : clocksPath
 }
 
 async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
@@ -23,7 +18,7 @@ async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
   const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
   const [watched, wording] = await Promise.all([watchedBy(deps, caller), wordingOf(deps, lang, t)])
   const found = clocksByDay(watched, {whose, skip: (page - 1) * pageSize}, wording)
-  const next = found.total > page * pageSize ? pathOf(whose, page + 1) : null
+  const next = found.total > page * pageSize ? withQuery(clocksPath, {whose, page: page + 1}) : null
   const title = t('deadline.title')
   show(ctx, deps, 'integrity/clock/index', {
     title,
@@ -32,12 +27,12 @@ async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
     sentence: t('deadline.sentence', {total: found.total, overdue: found.overdue, today: wording.today}),
     owners: [null, ...owners].map((each) => ({
       label: t(`deadline.whose.${each ?? 'all'}`),
-      href: pathOf(each),
+      href: withQuery(clocksPath, {whose: each}),
       current: each === whose,
     })),
     only: whose && t(`deadline.whose.${whose}`),
     ...found,
-    pager: {more: page > 1 || next !== null, first: page > 1 ? pathOf(whose) : null, next},
+    pager: pagerOf(page > 1 ? withQuery(clocksPath, {whose}) : null, next),
     empty: {why: t('deadline.none'), todo: t('deadline.noneWhy'), action: null},
   })
 }

@@ -1,7 +1,7 @@
-import {type Ability, can, canSome, type Translate, translator} from '#core'
+import {can, canSome, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, figure, memo, text} from '#services/approvals'
-import {type Day, formatBaht, formatDay, type Lang} from '#thai'
-import {listPage} from '#web'
+import {type Day, formatBaht, formatDay} from '#thai'
+import {listPage, type PageReader} from '#web'
 import {interestsPath} from '../interest/interest.ts'
 import {factsOf, linksOf} from '../record-changes.ts'
 import {giftChanges, isChangeable, rulingsOf} from './gift.actions.ts'
@@ -9,9 +9,7 @@ import {giftName, giftPath, giftSubject, giftsPath, itemsOf, policiesPath} from 
 import type {GiftLaw} from './law.ts'
 import type {GiftTable} from './tables.ts'
 
-export type PageReader = {ability: Ability; lang: Lang; t: Translate}
-
-export const giftTabs = (current: string, {ability, t}: Omit<PageReader, 'lang'>) => ({
+export const giftTabs = (current: string, {ability, t}: Pick<PageReader, 'ability' | 't'>) => ({
   tabsLabel: t('gift.nav'),
   tabs: [
     {label: t('gift.many'), href: giftsPath},

@@ -7,18 +7,12 @@ import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
-import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
+import {type Ctx, loadById, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {giftPage, giftSheet, giftsPage} from './gift.page.ts'
 import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
 import {giftPath, giftSubject, giftsPath} from './gift.ts'
 import {giftChangeRoutes, giftReportRoutes} from './gift-form.routes.ts'
 import {giftLaw} from './law.ts'
-
-export const readerOf = (ctx: Ctx): PageReader => ({
-  ability: ctx.state.caller.ability,
-  lang: ctx.state.lang,
-  t: translatorFor(ctx),
-})
 
 export function giftRoutes(router: Routes, deps: Deps): void {
   router.get(giftsPath, (ctx) => showGifts(ctx, deps))
@@ -29,7 +23,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx)
+  const reader = readerOf(ctx, deps)
   const today = deps.clock.today()
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
   const kept = fiscalYearOf((await firstGiftOn(deps.db, reader.ability)) ?? today)
@@ -44,7 +38,7 @@ async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const reader = readerOf(ctx)
+  const reader = readerOf(ctx, deps)
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
   if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsPath})
   const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit

@@ -4,10 +4,9 @@ import {provinceUnit} from '#modules/compliance'
 import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, loadById, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, listPage, loadById, type Routes, readerOf, show} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
-import {readerOf} from './gift.routes.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
 import {proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
 import {policyPaper, policySheet} from './policy.paper.ts'
@@ -62,7 +61,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
 const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
 
 async function showPolicies(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, lang, t} = readerOf(ctx)
+  const {ability, lang, t} = readerOf(ctx, deps)
   if (!canSome(ability, 'read', policySubject)) throw notFound()
   const rows = await policies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
   const place = {

@@ -4,11 +4,10 @@ import {directoryFor} from '#modules/personnel'
 import {deletedById, showDeleted} from '#services/disposal'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {flag} from '#web/fields'
 import {agencyField, agencyOptions, files, reasonFields} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
-import {readerOf} from '../gift/gift.routes.ts'
 import {giftLaw} from '../gift/law.ts'
 import {dayProblems, firstDay, requireOpen} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
@@ -123,7 +122,7 @@ function fromOf(ctx: Ctx): string | null {
 
 /** Whoever may see only his own finds these here. */
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx)
+  const reader = readerOf(ctx, deps)
   const ownId = ctx.state.caller.actor.officialId
   const {db} = deps
   if (!canSome(reader.ability, 'list', interestSubject)) {
@@ -141,7 +140,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** The address names an official or, as on a disposal list, one of his interests. */
 async function showAsked(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, t} = readerOf(ctx)
+  const {ability, t} = readerOf(ctx, deps)
   const id = String(ctx.params.id)
   if (await deletedById(deps.db, interestSubject, id))
     return showDeleted(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsPath})
@@ -149,7 +148,7 @@ async function showAsked(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<void> {
-  const reader = readerOf(ctx)
+  const reader = readerOf(ctx, deps)
   const {db} = deps
   const {ability, lang, t} = reader
   const holder = await act.holderOf(db, ability, officialId, deps.clock.today())
@@ -174,7 +173,7 @@ async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<
 }
 
 async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx)
+  const reader = readerOf(ctx, deps)
   const {caller, lang} = ctx.state
   const {db} = deps
   const change = await loadById(deps, postChanges, 'read')(ctx)

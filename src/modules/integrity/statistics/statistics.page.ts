@@ -1,9 +1,11 @@
 // The same tables for the page, the paper and the workbook.
+
 import type {Reader, Translate} from '#core'
 import type {Figure} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {type Unrecorded, unrecordedOf} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
+import {withQuery} from '#web'
 import {complaintRecords} from '../records-begin.store.ts'
 import {type Figures, type Month, type Shares, statisticsPath} from './statistics.ts'
 
@@ -24,7 +26,7 @@ export const unrecordedIn = (db: Reader, year: number, today: Day, t: Translate)
   unrecordedOf(db, complaintRecords, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
 
 export const pathOf = ({year, report, edition}: StatisticsParams, end = ''): string =>
-  `${statisticsPath}${end}?year=${year}&report=${report}&edition=${edition}`
+  withQuery(statisticsPath + end, {year, report, edition})
 
 type Cell = number | string
 type Table = {name: string; title: string; head: string[]; rows: Cell[][]}

@@ -1,6 +1,6 @@
 import type {Ability, Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {formModel} from '#web'
+import {formModel, pagerOf} from '#web'
 import {stateBadge} from '../docket.page.ts'
 import {complaintsPath, docketPath} from '../docket.ts'
 import {docketTabs, mayEnter} from '../tabs.ts'
@@ -44,7 +44,7 @@ function emptyOf(params: ListQuery, t: Translate) {
     : {why: t('dockets.notFound', {q: params.q}), todo: t('dockets.onlyOwn'), action: elsewhere}
 }
 
-export function listPage({rows, more}: Listed, params: ListQuery, ability: Ability, today: Day, t: Translate) {
+export function docketsPage({rows, more}: Listed, params: ListQuery, ability: Ability, today: Day, t: Translate) {
   const {list, q, state, after} = params
   const title = t(`docket.${list}`)
   const last = rows.at(-1)
@@ -75,7 +75,7 @@ export function listPage({rows, more}: Listed, params: ListQuery, ability: Abili
       badge: stateBadge(state, t),
     })),
     next,
-    pager: {more: after !== null || next !== null, first: after && listPath({...params, after: null}), next},
+    pager: pagerOf(after && listPath({...params, after: null}), next),
     empty: emptyOf(params, t),
   }
 }

@@ -1,5 +1,7 @@
 // The two lists of dockets: complaints, and those that became cases.
+
 import {cleanText, type Day, isDay} from '#thai'
+import {withQuery} from '#web'
 import {casesPath, complaintsPath} from '../docket.ts'
 
 export const lists = {complaints: complaintsPath, cases: casesPath} as const
@@ -43,7 +45,4 @@ export function fieldsOf({q, year, state, after}: ListQuery): [string, string][]
   return Object.entries(fields).filter(([, value]) => value !== '')
 }
 
-export function listPath(params: ListQuery): string {
-  const query = String(new URLSearchParams(fieldsOf(params)))
-  return query === '' ? lists[params.list] : `${lists[params.list]}?${query}`
-}
+export const listPath = (params: ListQuery): string => withQuery(lists[params.list], fieldsOf(params))
