@@ -6,11 +6,9 @@ export {
   addingForm,
   asSender,
   type Following,
-  filesField,
+  fileFields,
   type Sender,
   type Sent,
   secretFiles,
-  showsWriterField,
-  strangersForm,
 } from './portal.ts'
 export {isReceiptCode, newReceiptCode, randomCode, receiptHash} from './receipt-code.ts'

@@ -1,27 +1,30 @@
 // What every portal has: a form that gives a receipt code, and a progress page for whoever returns with the code.
-import {z} from 'zod'
+
 import {type Deps, type Reader, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
+import {refusedNotice} from '#services/accounts'
 import {type CleanedUpload, cleanUploads, fileProblems, uploadsOf} from '#services/files'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
   callerOf,
-  type Done,
-  type FormState,
+  done,
+  type Fields,
+  type Form,
   formGroup,
   formRoute,
   fresh,
+  type Input,
   type Portal,
+  parseFields,
   type Routes,
   show,
   translatorFor,
   wantsJson,
 } from '#web'
-import {readForm, requiredText} from '#web/fields'
 import {allowance, limit} from './allowance.ts'
 import {gateOf, refuseFor} from './gate.ts'
-import {asSender, codePage, type Following, type Sender, type Sent} from './portal.ts'
+import {asSender, codeFields, codePage, type Following, type Sender, type Sent} from './portal.ts'
 import {receiptHash} from './receipt-code.ts'
 import {strangersFiles} from './strangers-files.ts'
 import {type Visit, visitsAt} from './visit.ts'
@@ -31,11 +34,8 @@ type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
 export type PortalHandlers<S extends Sender> = {
   portal: Omit<Portal, 'read'>
-  /** Its file of messages, with `follow`, `another`, `lost.signed` and `lost.anonymous`. */
+  /** Its file of messages, with `title`, `follow`, `another`, `lost.signed` and `lost.anonymous`. */
   area: string
-  showForm(ctx: Ctx, formState: FormState, ticket: string): Promise<void>
-  /** Reads the form. @returns a function that stores the submission @throws Refusal invalid */
-  readLetter(ctx: Ctx): Promise<(tx: Tx) => Promise<{code: string}>>
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
   showProgress(ctx: Ctx, following: Following<S>, sent: Sent): Promise<void>
   /** The forms on the progress page, by the last segment of their paths. */
@@ -43,7 +43,20 @@ export type PortalHandlers<S extends Sender> = {
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
 
-export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, handlers: PortalHandlers<S>): void {
+/** The form that gives a receipt code. */
+type Letter<F extends Fields> = Pick<Form<unknown, NoInfer<F>, unknown>, 'adapt' | 'widgets' | 'values' | 'check'> & {
+  fields: F
+  view: string
+  /** What its template needs beside the form. */
+  details(): Promise<object>
+  send(tx: Tx, input: Input<NoInfer<F>>): Promise<{code: string}>
+}
+
+export function portalRoutes<S extends Sender, F extends Fields>(
+  router: Routes,
+  deps: Deps,
+  {letter, ...handlers}: PortalHandlers<S> & {letter: Letter<F>},
+): void {
   const path = `/${handlers.portal.under}`
   const gate = gateOf(deps)
   const visiting = visitsOf(deps, handlers)
@@ -53,14 +66,23 @@ export function portalRoutes<S extends Sender>(router: Routes, deps: Deps, handl
     if (!(await handlers.portal.isOpen(deps))) throw notFound()
     return next()
   })
-  formRoute(router, {
+  formGroup(router, deps, {messages: handlers.area})<unknown, F, {code: string}>('letter', {
+    ...letter,
     path,
-    show: (ctx, formState) => handlers.showForm(ctx, formState, gate.ticketFor(ctx)),
-    async submit(ctx) {
-      const keep = await handlers.readLetter(ctx)
-      const {code} = await gate.pass(ctx, () => transact(deps, asSender(ctx.state.caller), keep))
-      return visiting.letIn(ctx, {code, isNew: true})
+    async model(_, {form, state}, ctx) {
+      const t = translatorFor(ctx)
+      return {
+        title: t(`${handlers.area}.title`),
+        crumbs: [],
+        ...(await letter.details()),
+        ticket: gate.ticketFor(ctx),
+        form: {...form, submission: null},
+        refused: refusedNotice(state, t),
+      }
     },
+    handle: (_, input, {ctx}) =>
+      gate.pass(ctx, () => transact(deps, asSender(ctx.state.caller), (tx) => letter.send(tx, input))),
+    respond: ({code}, _, ctx) => visiting.letIn(ctx, {code, isNew: true}),
   })
   codeRoutes(router, deps, visiting)
   addingRoutes(router, deps, handlers, visiting)
@@ -104,18 +126,13 @@ function visitsOf<S extends Sender>(deps: Deps, handlers: PortalHandlers<S>) {
   }
 
   /** Redirects to the progress page; a JSON client gets it directly. */
-  async function letIn(ctx: Ctx, visit: Visit, flash?: Message): Promise<Done | null> {
-    if (wantsJson(ctx)) {
-      await showVisit(ctx, visit, {form: null, formState: fresh})
-      return null
-    }
+  async function letIn(ctx: Ctx, visit: Visit, flash?: Message): Promise<void> {
+    if (wantsJson(ctx)) return showVisit(ctx, visit, {form: null, formState: fresh})
     visits.keep(ctx, visit)
-    return {location: pagePath, ...(flash && {flash})}
+    await done(ctx, pagePath, flash)
   }
   return {address: pagePath, visits, following, showVisit, letIn}
 }
-
-const codeInput = z.object({code: requiredText(60)})
 
 function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visiting<S>): void {
   const {address: path, visits, following, showVisit, letIn} = visiting
@@ -124,13 +141,14 @@ function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visi
     path,
     show: (ctx, formState) => showVisit(ctx, formState.values ? null : visits.of(ctx), {form: null, formState}),
     async submit(ctx) {
-      const visit = {code: readForm(codeInput, ctx.state.body).code, isNew: false}
+      const visit = {code: parseFields(codeFields, ctx.state.body).code, isNew: false}
       const now = Date.parse(deps.clock.now())
       refuseFor(ctx, guesses.wait(ctx.state.address, now))
       guesses.take(ctx.state.address, now)
       if (!(await following(visit))) throw invalidField('code', 'door.problem.code')
       guesses.take(ctx.state.address, now, -1)
-      return letIn(ctx, visit)
+      await letIn(ctx, visit)
+      return null
     },
   })
   formGroup(router, deps, {messages: 'door', back: () => path})('end', {
@@ -150,8 +168,8 @@ function addingRoutes<S extends Sender>(
   const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
   const takeFiles = strangersFiles(deps)
 
-  /** A rate-limited form for whoever has entered a receipt code. */
-  const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<Done | null>) =>
+  /** A form for whoever has entered a receipt code. Not in `formGroup`: it is counted before its body is read. */
+  const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<void>) =>
     formRoute(router, {
       path: `${path}/${form}`,
       show: (ctx, formState) => showVisit(ctx, visits.of(ctx), {form, formState}),
@@ -161,7 +179,8 @@ function addingRoutes<S extends Sender>(
         if (!found) throw conflict('door.problem.left')
         refuseFor(ctx, additions.wait(found.sender.id, now))
         additions.take(found.sender.id, now)
-        return submit(ctx, found)
+        await submit(ctx, found)
+        return null
       },
     })
 

@@ -1,11 +1,12 @@
 // What a petitioner does himself, without an account.
-import type {z} from 'zod'
+
 import {type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
 import {receivedNow} from '#services/portal'
 import {addDays} from '#thai'
+import type {Input} from '#web'
 import {takesOthers} from '../joining/joining.actions.ts'
 import {addNote, beginMatter, sealUnclean} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -15,7 +16,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {writeHelped} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
 import {matterById, openUnder} from './tell.store.ts'
-import type {answerInput, TellInput} from './tell.ts'
+import type {answerFields, TellInput} from './tell.ts'
 
 const sameLetterDays = 30
 
@@ -60,7 +61,7 @@ export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, 
 }
 
 /** Unless all is well, his answer waits for the centre as anything else that he adds. @throws Refusal conflict */
-export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: z.output<typeof answerInput>) {
+export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: Input<typeof answerFields>) {
   const matter = await matters.locked(tx, id, null)
   await writeHelped(tx, matter, helped)
   if (helped === 'yes' && comment === null) return

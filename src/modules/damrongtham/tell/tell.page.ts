@@ -3,18 +3,9 @@
 import type {Deps, Translate} from '#core'
 import {refusedNotice} from '#services/accounts'
 import {officeNames} from '#services/approvals'
-import {
-  addingForm,
-  type Following,
-  filesField,
-  type Sender,
-  type Sent,
-  showsWriterField,
-  strangersForm,
-} from '#services/portal'
+import {addingForm, type Following, fileFields, type Sender, type Sent} from '#services/portal'
 import {readSettings} from '#services/settings'
-import {type FieldDefinition, type FormState, optionsOf} from '#web'
-import {listsOn} from '../lists.ts'
+import type {Fields} from '#web'
 import {answerClock, isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -23,23 +14,14 @@ import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {answerDeadline} from '../telling/deadline.ts'
 import {closingText} from '../telling/telling.page.ts'
 import {notesOfKind, resultOf} from '../telling/telling.store.ts'
-import {helpedAnswers, longest} from '../telling/telling.ts'
 import {mattersOnWay} from './tell.actions.ts'
-import {tellFields} from './tell.ts'
+import {additionFields, answerFields} from './tell.ts'
 
 const settingsOf = ({db, clock}: Deps) => readSettings(db, ['office.name', 'report.open'], clock.today())
 
-export async function tellPage(deps: Deps, ticket: string, formState: FormState, t: Translate) {
-  const [lists, setting] = await Promise.all([listsOn(deps.db, deps.clock.today()), settingsOf(deps)])
-  return {
-    title: t('tell.title'),
-    crumbs: [],
-    office: setting('office.name'),
-    hasReport: setting('report.open') === 'on',
-    ticket,
-    form: strangersForm(tellFields(lists, t), {...formState, values: formState.values ?? {replyWay: 'page'}}, t),
-    refused: refusedNotice(formState, t),
-  }
+export async function formDetails(deps: Deps) {
+  const setting = await settingsOf(deps)
+  return {office: setting('office.name'), hasReport: setting('report.open') === 'on'}
 }
 
 /** State and agency are those of the matter that leads; what he was told and asked stands in his own. */
@@ -73,14 +55,9 @@ export async function progressPage(deps: Deps, following: Following<MatterTable 
   const isHandedOver = now.state === 'handed-over'
   const {isAsked, ...stands} = isHandedOver ? nothing : await standing(deps, sender, now)
   const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
-  const words: FieldDefinition[] = [{name: 'words', kind: 'textarea', label: 'tell.field.words', max: longest}]
-  const helped: FieldDefinition[] = [
-    {name: 'helped', kind: 'radios', label: 'tell.field.helped', options: optionsOf(helpedAnswers, 'matter.helped', t)},
-    {name: 'comment', kind: 'textarea', label: 'tell.field.comment', max: longest, rows: 3, optional: true},
-  ]
   // what he typed comes back even when it can no longer be kept
-  const form = (name: string, fields: FieldDefinition[], isOffered: boolean) =>
-    isOffered || (sent.form === name && sent.formState.values) ? addingForm(name, fields, sent, t) : null
+  const form = (name: string, fields: Fields, isOffered: boolean) =>
+    isOffered || (sent.form === name && sent.formState.values) ? addingForm(name, fields, 'tell', sent, t) : null
   return {
     title: t(visit.isNew ? 'door.received' : 'tell.follow'),
     crumbs: [],
@@ -93,9 +70,9 @@ export async function progressPage(deps: Deps, following: Following<MatterTable 
     ...stands,
     handedOver: isHandedOver ? {toldOn: now.toldOn, hasReport: (await settingsOf(deps))('report.open') === 'on'} : null,
     refused: refusedNotice(sent.formState, t),
-    helped: form('helped', helped, isAsked),
-    words: form('words', words, isOpen(now)),
-    files: form('files', [filesField(megabytes), ...(isUnknown(sender) ? [showsWriterField] : [])], isOpen(now)),
+    helped: form('helped', answerFields, isAsked),
+    words: form('words', additionFields, isOpen(now)),
+    files: form('files', fileFields(megabytes, isUnknown(sender)), isOpen(now)),
     sealsFiles: isUnknown(sender),
   }
 }

@@ -1,16 +1,15 @@
 import type {Deps} from '#core'
 import {portalRoutes, secretFiles} from '#services/portal'
-import {type Routes, show, translatorFor} from '#web'
-import {readForm} from '#web/fields'
+import {parseFields, type Routes, show, translatorFor} from '#web'
 import {listsOn} from '../lists.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {publicManualRoutes} from '../permission/manual.routes.ts'
 import {thai} from '../telling/telling.ts'
 import {addToMatter, answer, sendMatter} from './tell.actions.ts'
-import {progressPage, tellPage} from './tell.page.ts'
+import {formDetails, progressPage} from './tell.page.ts'
 import {tellPortal} from './tell.portal.ts'
 import {matterByReceipt} from './tell.store.ts'
-import {answerInput, petitionerProblems, tellInput, textInput} from './tell.ts'
+import {additionFields, answerFields, petitionerProblems, placeField, tellFields} from './tell.ts'
 
 export function tellRoutes(router: Routes, deps: Deps): void {
   // these are read also while the portal is closed
@@ -18,18 +17,14 @@ export function tellRoutes(router: Routes, deps: Deps): void {
   portalRoutes(router, deps, {
     portal: tellPortal,
     area: 'tell',
-    async showForm(ctx, formState, ticket) {
-      show(
-        ctx,
-        deps,
-        'damrongtham/tell/form',
-        await tellPage(deps, ticket, formState, translatorFor(ctx)),
-        formState.status,
-      )
-    },
-    async readLetter({state: {body}}) {
-      const told = readForm(tellInput(await listsOn(deps.db, deps.clock.today())), body, petitionerProblems(body))
-      return (tx) => sendMatter(tx, deps, told)
+    letter: {
+      view: 'damrongtham/tell/form',
+      details: () => formDetails(deps),
+      fields: tellFields,
+      adapt: async () => ({place: placeField((await listsOn(deps.db, deps.clock.today())).places)}),
+      values: () => ({replyWay: 'page'}),
+      check: petitionerProblems,
+      send: (tx, input) => sendMatter(tx, deps, input),
     },
     senderOf: matterByReceipt,
     async showProgress(ctx, following, sent) {
@@ -38,11 +33,11 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     },
     forms: {
       words({state}, {id}) {
-        const {words: text} = readForm(textInput, state.body)
+        const {words: text} = parseFields(additionFields, state.body)
         return {keep: (tx) => addToMatter(tx, deps, id, text), flash: {key: 'door.said.words'}}
       },
       helped({state}, {id}) {
-        const input = readForm(answerInput, state.body)
+        const input = parseFields(answerFields, state.body)
         return {keep: (tx) => answer(tx, deps, id, input), flash: {key: 'tell.thanks'}}
       },
     },

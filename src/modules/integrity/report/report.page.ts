@@ -3,36 +3,20 @@
 import type {Reader, Translate} from '#core'
 import type {Keys} from '#lib'
 import {refusedNotice} from '#services/accounts'
-import {
-  addingForm,
-  type Following,
-  filesField,
-  type Sender,
-  type Sent,
-  showsWriterField,
-  strangersForm,
-} from '#services/portal'
+import {addingForm, type Following, fileFields, type Sender, type Sent} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {type Day, withoutOthers} from '#thai'
-import type {FormState} from '#web'
 import {newsForCentre} from '../centre/centre.ts'
 import {complainantsOf} from '../complainant/complainant.store.ts'
 import {identityOf} from '../complainant/complainant.ts'
 import type {ComplainantTable} from '../complainant/tables.ts'
-import {letterFields} from '../complaint/letter.ts'
 import {dossiersOf} from '../docket/docket.store.ts'
 import {isEnd} from '../docket/docket.ts'
 import {ever} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {idsJoinedTo} from '../screening/joined.store.ts'
 import {docketsOnWay} from './report.actions.ts'
-import {additionFields, shownFields} from './report.fields.ts'
-
-export function reportPage(office: string, ticket: string, formState: FormState, t: Translate) {
-  const {nationalId: _, ...fields} = letterFields
-  const form = strangersForm(shownFields(fields, t), formState, t)
-  return {title: t('publicReport.title'), crumbs: [], office, ticket, form, refused: refusedNotice(formState, t)}
-}
+import {additionFields} from './report.fields.ts'
 
 /** Five words for some thirty states: which of them it is would tell what becomes of an official. */
 function progressOf({state, caseOn}: DocketTable) {
@@ -76,8 +60,6 @@ export async function progressPage(
   const now = way.at(-1) as DocketTable
   const progress = progressOf(now)
   const elsewhere = own.desk === null ? 'nobody' : sender.namesGovernor === 1 ? 'governor' : null
-  const words = shownFields(additionFields, t)
-  const files = [filesField(megabytes), showsWriterField]
   return {
     title: t(visit.isNew ? 'door.received' : 'publicReport.follow'),
     crumbs: [],
@@ -97,7 +79,8 @@ export async function progressPage(
     refused: refusedNotice(sent.formState, t),
     isOpen: !isEnd(now.state),
     // what he typed comes back even when it can no longer be added
-    words: isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', words, sent, t),
-    files: addingForm('files', files, sent, t),
+    words:
+      isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', additionFields, 'publicReport', sent, t),
+    files: addingForm('files', fileFields(megabytes, true), 'publicReport', sent, t),
   }
 }

@@ -5,28 +5,23 @@ import {portalRoutes, secretFiles} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {parseFields, type Routes, show, translatorFor} from '#web'
 import {complainantByReceipt} from '../complainant/complainant.store.ts'
+import {letterFields, signatureProblems} from '../complaint/letter.ts'
 import {addToComplaint, sendLetter} from './report.actions.ts'
-import {additionFields, letterIn} from './report.fields.ts'
-import {progressPage, reportPage} from './report.page.ts'
+import {additionFields} from './report.fields.ts'
+import {progressPage} from './report.page.ts'
 import {reportPortal} from './report.portal.ts'
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   portalRoutes(router, deps, {
     portal: reportPortal,
     area: 'publicReport',
-    async showForm(ctx, formState, ticket) {
-      const office = await readSetting(deps.db, 'office.name', deps.clock.today())
-      show(
-        ctx,
-        deps,
-        'integrity/report/form',
-        reportPage(office, ticket, formState, translatorFor(ctx)),
-        formState.status,
-      )
-    },
-    async readLetter({state: {body}}) {
-      const letter = letterIn(body)
-      return (tx) => sendLetter(tx, deps, letter)
+    letter: {
+      view: 'integrity/report/form',
+      details: async () => ({office: await readSetting(deps.db, 'office.name', deps.clock.today())}),
+      fields: letterFields,
+      widgets: () => ({nationalId: null}),
+      check: signatureProblems,
+      send: (tx, letter) => sendLetter(tx, deps, letter),
     },
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
