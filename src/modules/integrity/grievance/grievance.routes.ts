@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
-import {type Fields, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Fields, field, formGroup, type Routes} from '#web'
 import {complaintsPath, docketPath} from '../docket/docket.ts'
 import {fieldsOf, firstOf} from '../step/step-form.ts'
 import {fileGrievance, grievanceForm} from './grievance.actions.ts'
@@ -17,8 +17,8 @@ export function grievanceRoutes(router: Routes, deps: Deps): void {
   })('new', {
     path: newGrievancePath,
     fields,
-    adapt: ({asks}, ctx) => ({
-      ...fieldsOf(asks, 'grievance.field', translatorFor(ctx)),
+    adapt: ({asks}) => ({
+      ...fieldsOf(asks, 'grievance.field'),
       files: field.files({accept: acceptedFiles()}),
     }),
     values: ({asks}) => firstOf(asks),

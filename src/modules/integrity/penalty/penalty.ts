@@ -3,7 +3,7 @@
 import type {Problem} from '#lib'
 import type {Penalty} from '#modules/committee'
 import {type Day, formatBaht} from '#thai'
-import * as read from '#web/fields'
+import {field} from '#web'
 import {act} from '../acts.ts'
 import {basisOf, findingOf, isSerious, isUncharged, leftOn, opinionOf} from '../branch/basis.ts'
 import type {Details, Effect} from '../docket/details.ts'
@@ -94,8 +94,7 @@ const figures = (values: readonly number[]) => values.map(String).map((value) =>
 const short = {width: 'medium'} as const
 
 const salaryAsk: ask.Ask<number | null> = {
-  field: {kind: 'money', optional: true, help: 'penalty.penalty-ordered.salaryHelp'},
-  schema: read.optionalBaht(),
+  ...field.money({}, {optional: true, help: 'penalty.penalty-ordered.salaryHelp'}),
   say: (satang) => (satang === null ? null : formatBaht(satang)),
 }
 

@@ -1,20 +1,18 @@
 // The questions of a step's form: each is its field, how it is read, and how the answer is put into words.
 import {z} from 'zod'
-import type {Reader} from '#core'
+import type {Reader, Translate} from '#core'
 import type {Message} from '#lib'
 import {namesTyped} from '#modules/committee'
 import {officialsCalled, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {type Day, numberKey} from '#thai'
-import type {FieldDefinition, Option} from '#web'
+import {field, type Option} from '#web'
 import * as read from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 
 /** `word`: a message key, for a label that is not a name. */
 export type Choice<V extends string = string> = {value: V} & ({word: string} | Pick<Option, 'label' | 'help'>)
 
-export type Ask<T = unknown> = {
-  field: Omit<FieldDefinition, 'name' | 'label' | 'options'> & {label?: string; choices?: readonly Choice[]}
-  schema: z.ZodType<T>
+export type Ask<T = unknown> = field.Field<T> & {
   /** Null: it is not shown under the step. */
   say(answer: T): StepSummary[number]['value'] | null
   /** What the field holds at first, as typed. */
@@ -24,15 +22,10 @@ export type Ask<T = unknown> = {
 export type Asks = Record<string, Ask>
 export type Answers<A extends Asks> = {[Name in keyof A]: NonNullable<A[Name]> extends Ask<infer T> ? T : never}
 
-type More = Partial<Ask['field']> & Pick<Ask, 'first'>
+type More = Partial<field.Widget> & Pick<Ask, 'first'>
 
-const ask = <T>(
-  field: Ask['field'],
-  schema: z.ZodType<T>,
-  say: Ask<T>['say'],
-  {first, ...more}: More = {},
-): Ask<T> => ({
-  field: {...field, ...more},
+const ask = <T>({widget, schema}: field.Field<T>, say: Ask<T>['say'], {first, ...more}: More = {}): Ask<T> => ({
+  widget: {...widget, ...more},
   schema,
   say,
   ...(first !== undefined && {first}),
@@ -40,28 +33,24 @@ const ask = <T>(
 
 const asTyped = (text: string | null) => text
 const asDay = (day: Day | null): Message | null => (day === null ? null : {key: 'docket.day', values: {day}})
-const optional = {optional: true}
+const optional = {optional: true} as const
 
-export const text = (max: number, more?: More) =>
-  ask<string>({kind: 'text', max}, read.requiredText(max), asTyped, more)
-export const optionalText = (max: number, more?: More) =>
-  ask({kind: 'text', max, ...optional}, read.optionalText(max), asTyped, more)
-export const lines = (max: number, more?: More) =>
-  ask<string>({kind: 'textarea', max}, read.requiredText(max), asTyped, more)
-export const optionalLines = (max: number, more?: More) =>
-  ask({kind: 'textarea', max, ...optional}, read.optionalText(max), asTyped, more)
-export const day = (more?: More) => ask<Day>({kind: 'date'}, read.thaiDate(), asDay, more)
-export const optionalDay = (more?: More) => ask({kind: 'date', ...optional}, read.optionalThaiDate(), asDay, more)
-export const number = (min: number, max: number, more?: More) =>
-  ask<number>({kind: 'number'}, read.wholeNumber(min, max), String, more)
-export const flag = (more?: More) =>
-  ask({kind: 'checkbox', ...optional}, read.flag(), (is) => (is ? {key: 'layout.yes'} : null), more)
+export const text = (max: number, more?: More) => ask<string>(field.text(max), asTyped, more)
+export const optionalText = (max: number, more?: More) => ask(field.text(max, optional), asTyped, more)
+export const lines = (max: number, more?: More) => ask<string>(field.textarea(max), asTyped, more)
+export const optionalLines = (max: number, more?: More) => ask(field.textarea(max, optional), asTyped, more)
+export const day = (more?: More) => ask<Day>(field.date(), asDay, more)
+export const optionalDay = (more?: More) => ask(field.date(optional), asDay, more)
+export const number = (min: number, max: number, more?: More) => ask<number>(field.integer(min, max), String, more)
+export const flag = (more?: More) => ask(field.checkbox(optional), (is) => (is ? {key: 'layout.yes'} : null), more)
 
 /** Values whose labels are the messages `<words>.<value>`. */
 export const worded = <const V extends string>(keyPrefix: string, values: readonly V[]): Choice<V>[] =>
   values.map((value) => ({value, word: `${keyPrefix}.${value}`}))
 
 const valuesOf = <V extends string>(choices: readonly Choice<V>[]) => choices.map(({value}) => value)
+const optionsOf = (choices: readonly Choice[]) => (t: Translate) =>
+  choices.map((each) => ('word' in each ? {value: each.value, label: t(each.word)} : each))
 const kindFor = (choices: readonly Choice[]) => (choices.length > 7 ? 'select' : 'radios')
 
 function wordOf(choices: readonly Choice[], value: string): string | Message {
@@ -70,20 +59,25 @@ function wordOf(choices: readonly Choice[], value: string): string | Message {
 }
 
 export const one = <V extends string>(choices: readonly Choice<V>[], more?: More) =>
-  ask<V>({kind: kindFor(choices), choices}, read.choice(valuesOf(choices)), (value) => wordOf(choices, value), more)
+  ask<V>(
+    field.custom({kind: kindFor(choices), options: optionsOf(choices)}, read.choice(valuesOf(choices))),
+    (value) => wordOf(choices, value),
+    more,
+  )
 
 export const optionalOne = <V extends string>(choices: readonly Choice<V>[], more?: More) =>
   ask<V | null>(
-    {kind: 'select', choices, ...optional},
-    read.optionalChoice(valuesOf(choices)),
+    field.custom({kind: 'select', options: optionsOf(choices), ...optional}, read.optionalChoice(valuesOf(choices))),
     (value) => value && wordOf(choices, value),
     more,
   )
 
 export const some = <V extends string>(choices: readonly Choice<V>[], more?: More) =>
   ask<V[]>(
-    {kind: 'checkboxes', choices},
-    read.choices(valuesOf(choices)).transform((values) => [...new Set(values)]),
+    field.custom(
+      {kind: 'checkboxes', options: optionsOf(choices)},
+      read.choices(valuesOf(choices)).transform((values) => [...new Set(values)]),
+    ),
     (values) => (values.length > 0 ? values.map((value) => wordOf(choices, value)) : null),
     more,
   )
@@ -113,18 +107,16 @@ export async function officialMeant({db, provinceId, day}: Where, typed: string)
 }
 
 /** An official of the register, by his name; null when nothing was typed. */
-export const optionalOfficial = (where: Where, more?: More) =>
-  ask<PostHeld | null>(
-    {kind: 'text', max: 240, help: 'docket.help.official', ...optional},
-    read.optionalText(240).transform(async (typed, context) => {
-      const found = typed === null ? null : await officialMeant(where, typed)
-      if (found === null || !('key' in found)) return found
-      context.addIssue({code: 'custom', message: found.key, params: found.values})
-      return z.NEVER
-    }),
-    (held) => held && [held.name, held.post].filter(Boolean).join(' '),
-    more,
-  )
+export function optionalOfficial(where: Where, more?: More): Ask<PostHeld | null> {
+  const {widget, schema} = field.text(240, {help: 'docket.help.official', ...optional})
+  const lookedUp = schema.transform(async (typed, context) => {
+    const found = typed === null ? null : await officialMeant(where, typed)
+    if (found === null || !('key' in found)) return found
+    context.addIssue({code: 'custom', message: found.key, params: found.values})
+    return z.NEVER
+  })
+  return ask({widget, schema: lookedUp}, (held) => held && [held.name, held.post].filter(Boolean).join(' '), more)
+}
 
 export function official(where: Where, more?: More): Ask<PostHeld> {
   const params = optionalOfficial(where, {optional: false, ...more})

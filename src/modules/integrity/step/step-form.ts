@@ -5,7 +5,7 @@ import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {formatDay} from '#thai'
-import {type Fields, field, type State, type Upload} from '#web'
+import {type Fields, field, type State, type Upload, widgetsOf} from '#web'
 import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import {unnamedProblems} from '../inquiry/unnamed.ts'
@@ -15,9 +15,9 @@ import type {At, Draft, Refuse, Shared, StepKind} from './step.ts'
 
 const sharedNames = ['onDay', 'letter', 'words', 'files']
 
-function labelOf({area, kind, own = []}: StepKind, name: string, {field}: Pick<ask.Ask, 'field'>): string {
+function labelOf({area, kind, own = []}: StepKind, name: string, {widget}: field.Field): string {
   const isShared = sharedNames.includes(name) && !(own as readonly string[]).includes(name)
-  return field.label ?? (isShared ? `docket.field.${name}` : `${area}.${kind}.${name}`)
+  return widget.label ?? (isShared ? `docket.field.${name}` : `${area}.${kind}.${name}`)
 }
 
 const longest = 20_000
@@ -33,17 +33,12 @@ async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
   }
 }
 
-function widgetOf({field: {choices, ...widget}}: Pick<ask.Ask, 'field'>, t: Translate) {
-  const options = choices?.map((each) => ('word' in each ? {value: each.value, label: t(each.word)} : each))
-  return {...widget, ...(options && {options})}
-}
-
 /** Questions as fields that are only shown: `readAsks` reads them under the docket's lock, as some ask the database. */
-export const fieldsOf = (asks: ask.Asks, labels: string, t: Translate): Fields =>
+export const fieldsOf = (asks: ask.Asks, labels: string): Fields =>
   Object.fromEntries(
-    Object.entries(asks).map(([name, each]) => [
+    Object.entries(asks).map(([name, {widget}]) => [
       name,
-      field.custom({label: `${labels}.${name}`, ...widgetOf(each, t)}, z.unknown()),
+      field.custom({label: `${labels}.${name}`, ...widget}, z.unknown()),
     ]),
   )
 
@@ -53,12 +48,10 @@ export const firstOf = (asks: ask.Asks) =>
 /** Its fields, and what they hold at first. */
 export async function formOf(kind: StepKind, at: At, t: Translate) {
   const asks = await asksOf(kind, at)
-  const files = {kind: 'file', multiple: true, accept: acceptedFiles(), optional: kind.files === 'optional'} as const
-  const all = Object.entries({...asks, ...(kind.files && !kind.takenFrom?.(at) && {files: {field: files}})})
-  return {
-    fields: all.map(([name, each]) => ({...widgetOf(each, t), name, label: labelOf(kind, name, each)})),
-    first: firstOf(asks),
-  }
+  const files = field.files({accept: acceptedFiles(), optional: kind.files === 'optional'})
+  const all: Fields = {...asks, ...(kind.files && !kind.takenFrom?.(at) && {files})}
+  const labels = Object.entries(all).map(([name, each]) => [name, {label: labelOf(kind, name, each)}])
+  return {fields: widgetsOf(all, kind.area, t, Object.fromEntries(labels)).visible, first: firstOf(asks)}
 }
 
 /** Each answer that can be read, and what is wrong with the others. */

@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps} from '#core'
-import {type Ctx, type Fields, type Routes, translatorFor} from '#web'
+import type {Ctx, Fields, Routes} from '#web'
 import {memberAdmission} from '../../resolution/admission.ts'
 import {fieldsOf, firstOf, readAsks} from '../../step/step-form.ts'
 import {atWork} from '../../step/step-write.ts'
@@ -24,7 +24,7 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
         return {...opened, who: null, today: deps.clock.today(), deps, db: deps.db, ability, row: ctx.params.row ?? ''}
       },
       fields,
-      adapt: async (at, ctx) => fieldsOf(await each.asks(at), `dockets.${each.name}`, translatorFor(ctx)),
+      adapt: async (at) => fieldsOf(await each.asks(at), `dockets.${each.name}`),
       values: async (at) => firstOf(await each.asks(at)),
       version: ({docket}) => each.versioned && docket.version,
       lead: (at) => ({name: each.about?.(at) ?? ''}),

@@ -25,7 +25,7 @@ export async function askWhom(at: At, roles: readonly Role[], others: readonly S
   )
   const personOf = (id: string | null): Somebody | null => people.find(({accountId}) => accountId === id) ?? null
   return {
-    account: {field: chosen.field, schema: chosen.schema.transform(personOf), say: () => null},
+    account: {widget: chosen.widget, schema: chosen.schema.transform(personOf), say: () => null},
     official: ask.optionalOfficial(inRegister(at), {label: 'dockets.field.official'}),
   }
 }
