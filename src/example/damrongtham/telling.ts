@@ -33,7 +33,8 @@ export type DemoAct = keyof typeof acts
 
 type On = {tx: Tx; deps: Deps; matter: MatterTable}
 
-const wayOf = ({replyWay}: MatterTable) => (replyWay === 'none' ? null : replyWay === 'page' ? 'in-person' : replyWay)
+const channelOf = ({replyWay}: MatterTable) =>
+  replyWay === 'none' ? null : replyWay === 'page' ? 'in-person' : replyWay
 
 function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text: string, elsewhere?: string) {
   const {id, nature, topic, importance, version} = matter
@@ -43,16 +44,23 @@ function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text
     end,
     words: text,
     elsewhere: elsewhere ?? null,
-    way: wayOf(matter),
+    way: channelOf(matter),
     version,
   })
 }
 
 async function say({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
-  const way = wayOf(matter)
+  const channel = channelOf(matter)
   const text = matter.state === 'closed' ? await usualText({...deps, db: tx.db}, matter) : usual
-  if (way)
-    await tell(tx, deps, matter.id, {what, way, words: text, onDay: tx.today, letter: null, version: matter.version})
+  if (channel)
+    await tell(tx, deps, matter.id, {
+      what,
+      way: channel,
+      words: text,
+      onDay: tx.today,
+      letter: null,
+      version: matter.version,
+    })
 }
 
 const close = (

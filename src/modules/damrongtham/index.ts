@@ -55,7 +55,7 @@ export const damrongtham: Module = {
     takeBackHandedOver,
     ...link.linkListeners,
     {hears: [matterSubject, 'AgendaItem'], listen: lazy(async () => (await import('./concern/follow.ts')).followBars)},
-    {hears: [matterSubject], listen: lazy(async () => (await import('./report/standing.store.ts')).keepStandings)},
+    {hears: [matterSubject], listen: lazy(async () => (await import('./report/standing.store.ts')).updateStandings)},
   ],
   imports: {outside: lazy(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
   panels: async (deps, caller, of, lang) =>

@@ -67,15 +67,15 @@ const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): s
 function paperAbilities(define: Abilities): void {
   const {allow, forbid, has, tied} = define
   const matter = disciplineMatter
-  const kept = tied(keptPapers)
+  const ownDecisions = tied(keptPapers)
   const barred = tied(barredPapers)
-  allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: kept}})
-  allow('recall', 'Decision', {id: {$in: kept}})
-  if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: kept}})
+  allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
+  allow('recall', 'Decision', {id: {$in: ownDecisions}})
+  if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
   // unlike other papers, they are not left to whoever once signed them
   const notHis = {matter, office: {$nin: offices.filter((office) => commanded(define, office).length > 0)}}
   forbid('decide', 'DecisionStep', notHis)
-  forbid('read', 'DecisionStep', {...notHis, decisionId: {$nin: kept}})
+  forbid('read', 'DecisionStep', {...notHis, decisionId: {$nin: ownDecisions}})
   if (barred.length === 0) return
   forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: barred}})
   forbid(['read', 'recall'], 'Decision', {id: {$in: barred}})

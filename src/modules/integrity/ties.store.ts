@@ -10,11 +10,11 @@ const latestEnded = 20
 export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
   const his = db.selectFrom('docketDuty').where('accountId', '=', accountId).where('endedOn', 'is', null)
   const own = his.where('restedOn', 'is', null).where((where) => where.not(isOver(db, day)))
-  const held = desks.filter((desk) => grants.some(({role}) => role === desk))
+  const ownDesks = desks.filter((desk) => grants.some(({role}) => role === desk))
   const tie = (name: string) => sql.lit(name).as('tie')
   const keeps = (where: ExpressionBuilder<Database, 'docket'>) =>
     where.or([
-      ...held.map((desk) => where(sql`coalesce(docket.desk, '')`, '=', desk)),
+      ...ownDesks.map((desk) => where(sql`coalesce(docket.desk, '')`, '=', desk)),
       where('docket.id', 'in', own.select('docketId').where('duty', '=', 'officer')),
     ])
   const bars = db
@@ -23,20 +23,20 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
     .where('liftedReason', 'is', null)
     .where((where) => where.or([where('accountId', '=', accountId), where('officialId', '=', officialId)]))
   const steps = db.selectFrom('docketStep').innerJoin('docket', 'docket.id', 'docketStep.docketId')
-  const kept = steps
+  const ownDecisions = steps
     .innerJoin('decision', 'decision.id', 'docketStep.decisionId')
     .where(keeps)
     .where('docket.id', 'not in', bars)
     .select([tie('kept'), 'decision.id'])
   // whoever recorded a signature, or came second, is shown how the paper ended
-  const justEnded = kept.orderBy('decision.closedAt', 'desc').limit(sql.lit(latestEnded))
+  const justEnded = ownDecisions.orderBy('decision.closedAt', 'desc').limit(sql.lit(latestEnded))
   // by the papers themselves: one that is being proposed is not yet known to its step
   const papers = steps
     .innerJoin('decision', (on) =>
       on.on('decision.subject', '=', 'DocketStep').onRef('decision.subjectId', '=', 'docketStep.id'),
     )
     .select([tie('barred'), 'decision.id'])
-  const rows = await kept
+  const rows = await ownDecisions
     .where('docketStep.state', '=', 'proposed')
     .union(db.selectFrom(justEnded.as('ended')).select(['ended.tie', 'ended.id']))
     .union(papers.where('docket.id', 'in', bars))

@@ -15,7 +15,7 @@ export const mostAtOnce = (megabytes: number): number => Math.max(megabytes, 40)
 
 export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
   // in megabytes: about 300 a day from one network, and 2,000 from all
-  const kept = limit({most: 300, seconds: 288}, {most: 2000, seconds: 43})
+  const quota = limit({most: 300, seconds: 288}, {most: 2000, seconds: 43})
   const travelling = new Map<Ctx, {sender: string; size: number}>()
 
   /** Aborts a sender's earlier upload: if he sends again, that connection broke, perhaps unnoticed by the server. */
@@ -37,7 +37,7 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
     if (size > mostAtOnce(megabytes) + 1)
       throw invalidField('files', 'door.tooMuch', {megabytes, together: mostAtOnce(megabytes)})
     cutEarlier(sender)
-    refuseFor(ctx, kept.wait(ctx.state.address, Date.parse(clock.now()), size))
+    refuseFor(ctx, quota.wait(ctx.state.address, Date.parse(clock.now()), size))
     const taken = [...travelling.values()].reduce((sum, each) => sum + each.size, 0)
     refuseFor(ctx, taken + size > roomMegabytes ? 60 : 0)
     travelling.set(ctx, {sender, size})
@@ -46,7 +46,7 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
       await readFiles(ctx, megabytes)
       ctx.req.setTimeout(0)
       if (ctx.state.unread) throw new Refusal('invalid', ctx.state.unread.reason, ctx.state.unread.problems)
-      kept.take(ctx.state.address, Date.parse(clock.now()), size)
+      quota.take(ctx.state.address, Date.parse(clock.now()), size)
       return await keep()
     } finally {
       travelling.delete(ctx)

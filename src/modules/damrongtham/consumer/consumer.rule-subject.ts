@@ -35,7 +35,7 @@ export const disputeRuleSubject: RuleSubject = {
       db,
       rows.map(({id}) => id),
     )
-    const held = Map.groupBy(
+    const meetingsByDispute = Map.groupBy(
       meetings.filter(({heldOn}) => heldOn !== null && (on === null || heldOn <= on)),
       ({disputeId}) => disputeId,
     )
@@ -47,8 +47,8 @@ export const disputeRuleSubject: RuleSubject = {
         label: `เรื่องที่ ${matterNumber(row)}`,
         facts: {
           noticesMissing: noticesMissing(row),
-          firstMediationOn: held.get(row.id)?.[0]?.heldOn ?? null,
-          mediations: held.get(row.id)?.length ?? 0,
+          firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,
+          mediations: meetingsByDispute.get(row.id)?.length ?? 0,
           settledOn: row.settledOn,
           unsettledKnownOn: row.unsettledKnownOn,
           referredOn: row.referredOn,

@@ -116,10 +116,10 @@ export async function disputesUnderWay(db: Reader, ability: Ability) {
       .execute(),
   ])
   const sheetOf = new Map(sheets.map((row) => [row.id, row]))
-  const held = Map.groupBy(meetings, (row) => row.disputeId)
+  const meetingsByDispute = Map.groupBy(meetings, (row) => row.disputeId)
   return matters.map((matter) => ({
     matter,
     dispute: sheetOf.get(matter.id) ?? null,
-    meetings: held.get(matter.id) ?? [],
+    meetings: meetingsByDispute.get(matter.id) ?? [],
   }))
 }

@@ -12,13 +12,13 @@ import {type Case, mediationEndsOn, mostMeetings} from './consumer.ts'
 import {inHand, sheetOf, step} from './sheet.steps.ts'
 
 const planned = ({meetings}: Case) => meetings.find(({heldOn}) => heldOn === null)
-const held = ({meetings}: Case) => meetings.filter(({heldOn}) => heldOn !== null)
+const meetingsHeld = ({meetings}: Case) => meetings.filter(({heldOn}) => heldOn !== null)
 
 /** Nothing that follows can lie before this day. */
-export const lastDay = (it: Case) => held(it).at(-1)?.heldOn ?? it.matter.receivedOn
+export const lastDay = (it: Case) => meetingsHeld(it).at(-1)?.heldOn ?? it.matter.receivedOn
 
 export const mayMeet = (it: Case): boolean =>
-  held(it).length < mostMeetings(it) && it.today <= (mediationEndsOn(it) ?? it.today)
+  meetingsHeld(it).length < mostMeetings(it) && it.today <= (mediationEndsOn(it) ?? it.today)
 
 const clockTime = requiredText(20)
   .transform((typed) => readClockTime(typed) ?? '')
@@ -46,7 +46,7 @@ export const invitation = step({
     const there = planned(it)
     // one that is written down afterwards was not invited to later than it met
     const invitedOn = input.plannedOn < tx.today ? input.plannedOn : tx.today
-    const row = {...input, invitedOn, disputeId: dispute.id, round: held(it).length + 1}
+    const row = {...input, invitedOn, disputeId: dispute.id, round: meetingsHeld(it).length + 1}
     const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(tx, dispute, {})
     await archiveIssued(tx, deps, disputePapers.invitation, id, {on: invitedOn})
@@ -54,7 +54,9 @@ export const invitation = step({
 })
 
 const resultsOf = (it: Case) =>
-  held(it).length + 1 < mostMeetings(it) ? (['agreed', 'again', 'failed'] as const) : (['agreed', 'failed'] as const)
+  meetingsHeld(it).length + 1 < mostMeetings(it)
+    ? (['agreed', 'again', 'failed'] as const)
+    : (['agreed', 'failed'] as const)
 
 export const record = step({
   offered: (it) => inHand(it) === 'record' && 'next',

@@ -13,7 +13,7 @@ import {petitionerSubject} from '../matter/petitioner.ts'
 import type {Reading, Section} from '../matter/section.ts'
 import {below} from './matter-form.ts'
 
-const waysIf = (when: boolean, {matter, t}: Reading, ...names: string[]) =>
+const actionsIf = (when: boolean, {matter, t}: Reading, ...names: string[]) =>
   when ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: below(matter.id, name), next: false})) : []
 
 export const petitionerSection: Section = async (reading) => {
@@ -35,7 +35,7 @@ export const petitionerSection: Section = async (reading) => {
       ...(isKnown ? [fact('mayShare', t(matter.mayShare ? 'desk.agreed' : 'desk.notAgreed'))] : []),
       ...(count > 0 ? [sealed] : []),
     ],
-    ways: waysIf(
+    ways: actionsIf(
       may.keep,
       reading,
       ...(isKnown ? ['reveal', 'contact', 'code'] : opensFiles ? ['reveal', 'contact'] : ['contact']),
@@ -43,7 +43,7 @@ export const petitionerSection: Section = async (reading) => {
   }
   return {
     aside: {view: 'damrongtham/desk/petitioner', model},
-    ways: [...waysIf(may.keep, reading, 'correction'), ...waysIf(may.settle, reading, 'hiding')],
+    ways: [...actionsIf(may.keep, reading, 'correction'), ...actionsIf(may.settle, reading, 'hiding')],
   }
 }
 
@@ -73,8 +73,8 @@ export const relatedSection: Section = async (reading) => {
     ...(top && {top}),
     ...(main && {main}),
     ways: [
-      ...waysIf(may.keep && state === 'joined', reading, 'parting'),
-      ...waysIf(may.keep && (await takesOthers(deps.db, matter)), reading, 'joining'),
+      ...actionsIf(may.keep && state === 'joined', reading, 'parting'),
+      ...actionsIf(may.keep && (await takesOthers(deps.db, matter)), reading, 'joining'),
       ...(may.keep && state !== 'new' ? [{name: 'about', label: t('desk.related.take'), href, next: false}] : []),
     ],
   }

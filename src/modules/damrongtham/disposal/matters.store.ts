@@ -136,9 +136,9 @@ export const disposableMatters: Disposable = {
     const there = matters.all(db, ability).where('destroyedOn', 'is', null)
     return number ? (await there.where((where) => where.and(number)).executeTakeFirst())?.id : undefined
   },
-  async contents({db, keys}, asked) {
+  async contents({db, keys}, requestedIds) {
     const groupOf = await groups(db)
-    const all = asked.map((id) => ({id, ids: groupOf(id).ids}))
+    const all = requestedIds.map((id) => ({id, ids: groupOf(id).ids}))
     const {matters, petitioners, ...others} = await rowsOf(
       db,
       all.flatMap(({ids}) => ids),

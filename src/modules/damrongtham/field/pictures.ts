@@ -21,7 +21,7 @@ export const pictureWidgets = (stored: readonly ShownFile[]) => ({
 export const pictureProblems = async ({db, clock}: Deps, {files = []}: Partial<Pictures>) =>
   files.length === 0 ? [] : fileProblems(files, await readSetting(db, 'files.megabytes', clock.today()))
 
-export async function keepPictures(tx: Tx, {files, remove}: Pictures, owner: Parameters<typeof attachAll>[2]) {
+export async function savePictures(tx: Tx, {files, remove}: Pictures, owner: Parameters<typeof attachAll>[2]) {
   for (const {id} of await filesOfRecord(tx.db, owner.subject, owner.subjectId))
     if (remove.includes(id)) await removeFile(tx, id)
   await attachAll(tx, files, owner)

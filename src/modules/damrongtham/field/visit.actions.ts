@@ -3,7 +3,7 @@ import {conflict} from '#lib'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
-import {keepPictures} from './pictures.ts'
+import {savePictures} from './pictures.ts'
 import type {VisitInput} from './visit.fields.ts'
 import {visits} from './visit.store.ts'
 import {type VisitTable, visitSubject} from './visit.ts'
@@ -16,7 +16,7 @@ export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, {files
   if (!isOpen(matter)) throw conflict('siteVisit.problem.ended')
   const {unitId} = matter
   const subjectId = await visits.add(tx, {...input, matterId}, 'visited', {unitId})
-  await keepPictures(tx, {files, remove}, {subject: visitSubject, subjectId, unitId, sealWith: keys})
+  await savePictures(tx, {files, remove}, {subject: visitSubject, subjectId, unitId, sealWith: keys})
 }
 
 /** The trail does not hold what was found, so the former words are kept as a note. @throws Refusal as above */
@@ -31,7 +31,7 @@ export async function correctVisit(
   const visit = await visits.locked(tx, id, version, {matterId})
   const {unitId} = matter
   await visits.change(tx, visit, input, 'visit-corrected', {unitId})
-  await keepPictures(tx, {files, remove}, {subject: visitSubject, subjectId: id, unitId, sealWith: keys})
+  await savePictures(tx, {files, remove}, {subject: visitSubject, subjectId: id, unitId, sealWith: keys})
   const names = {place: 'สถานที่', coordinates: 'พิกัด', visitors: 'ผู้ลงพื้นที่', found: 'ข้อเท็จจริงที่พบ'}
   const former = (['place', 'coordinates', 'visitors', 'found'] as const)
     .filter((name) => visit[name] !== null && visit[name] !== input[name])

@@ -105,14 +105,14 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
 
 /** What agencies and a consumer's sheet say. Their rows go out of everybody's sight with the matter. */
 async function gatheredIn(db: Reader, id: string): Promise<string[]> {
-  const said: string[] = []
+  const texts: string[] = []
   for (const link of await linksOf(db, id))
     for (const {kind, onDay, words: text} of (await entriesOf(db, [link.id])).reverse())
       if (['progress', 'answer', 'not-ours'].includes(kind))
-        said.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${text}`)
+        texts.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${text}`)
   const dispute = await disputeOf(db, id)
   const sheet = (['firmName', 'goods', 'damage', 'wish', 'evidence'] as const).flatMap((name) =>
     dispute?.[name] ? `${thai(`consumer.field.${name}`)}: ${dispute[name]}` : [],
   )
-  return [...said, ...(dispute ? [sheet.join('\n')] : [])]
+  return [...texts, ...(dispute ? [sheet.join('\n')] : [])]
 }

@@ -29,14 +29,14 @@ function receiptOf(name: ActName, link: LinkTable, {onDay, onPaper}: EntryDays, 
   return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
 }
 
-function changesOf(name: ActName, link: LinkTable, told: EntryDays, clock: LinkClock): Partial<LinkTable> {
-  const {onDay, dueOn} = told
+function changesOf(name: ActName, link: LinkTable, days: EntryDays, clock: LinkClock): Partial<LinkTable> {
+  const {onDay, dueOn} = days
   // a paper of an earlier day, entered late, takes no reminder back
   const news = onDay > (link.lastNewsOn ?? '')
-  const heard = {...receiptOf(name, link, told, clock), ...(news && {lastNewsOn: onDay, reminders: 0})}
+  const heard = {...receiptOf(name, link, days, clock), ...(news && {lastNewsOn: onDay, reminders: 0})}
   const reportedOn = link.reportedOn ?? onDay
   const all: Record<ActName, Partial<LinkTable>> = {
-    receipt: link.reminders === 0 ? heard : receiptOf(name, link, told, clock),
+    receipt: link.reminders === 0 ? heard : receiptOf(name, link, days, clock),
     progress: heard,
     answer: {...heard, state: 'answered', reportedOn},
     'not-ours': {...heard, state: 'not-ours', reportedOn},

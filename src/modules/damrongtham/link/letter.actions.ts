@@ -94,7 +94,7 @@ export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input:
   return submit(tx, deps, await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
 }
 
-async function heldFor(tx: Tx, id: string, version: number, when: (link: LinkTable) => boolean) {
+async function lockForChange(tx: Tx, id: string, version: number, when: (link: LinkTable) => boolean) {
   const {link} = await lockLink(tx, id)
   tx.require('edit', linkSubject, link)
   if (!when(link)) throw conflict('link.problem.overtaken')
@@ -105,7 +105,7 @@ async function heldFor(tx: Tx, id: string, version: number, when: (link: LinkTab
 
 /** Corrects a letter that is not signed yet, and submits it anew. */
 export async function correctLetter(tx: Tx, deps: Deps, id: string, version: number, input: Letter) {
-  const {link, ...place} = await heldFor(tx, id, version, isDraft)
+  const {link, ...place} = await lockForChange(tx, id, version, isDraft)
   const letter = await written(tx, deps, place, input, link)
   if (link.state === 'proposed') await withdrawRequest(tx, linkSubject, id)
   await links.change(tx, link, letter, 'corrected')
@@ -114,7 +114,7 @@ export async function correctLetter(tx: Tx, deps: Deps, id: string, version: num
 
 /** Sends what an agency gave back to the right one. @returns the id of the new link */
 export async function passOn(tx: Tx, deps: Deps, id: string, version: number, input: Letter): Promise<string> {
-  const {link, origin, others} = await heldFor(tx, id, version, ({state}) => state === 'not-ours')
+  const {link, origin, others} = await lockForChange(tx, id, version, ({state}) => state === 'not-ours')
   const letter = await written(tx, deps, {origin, others: [...others, link]}, input)
   await links.change(tx, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link

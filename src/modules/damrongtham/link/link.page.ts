@@ -12,7 +12,7 @@ import type {ActName, EntryTable, LinkTable} from './tables.ts'
 export type Reader = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
 
 /** `paper`: the decision that waits for a signature. */
-export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): ActionLink[] {
+export function actionsOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): ActionLink[] {
   const {ability, accountId, t} = reader
   const linkTo = (name: string, next: boolean, href = `${linkPath(link.id)}/${name}`) => ({
     name,

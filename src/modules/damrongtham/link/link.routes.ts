@@ -14,7 +14,7 @@ import {linkClock} from './clock.ts'
 import {entryRoutes} from './entry.routes.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {dayFacts, entryLine, fact, isInner, letterFacts, noticeOf, waysOf} from './link.page.ts'
+import {actionsOf, dayFacts, entryLine, fact, isInner, letterFacts, noticeOf} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {entrySubject, isWithAgency, linkBadge, linkPath, linkSubject, linksPath, namesInformant} from './link.ts'
 import {showList} from './list.routes.ts'
@@ -63,7 +63,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const files = await filesForMany(deps, entrySubject, entryIds, t)
   const isTold = await tellsAgency(ctx, deps, link, origin)
   const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
-  const links = waysOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
+  const links = actionsOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
   const returned = paper && link.state === 'returned' ? await lastRemarks(db, paper.id) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const knowsPaper = paper && can(caller.ability, 'read', 'Decision', paper)

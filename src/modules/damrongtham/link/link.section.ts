@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {filesForMany} from '#services/files'
 import type {PanelsFor} from '#web'
 import type {Section} from '../matter/section.ts'
-import {entryLine, isInner, letterFacts, waysOf} from './link.page.ts'
+import {actionsOf, entryLine, isInner, letterFacts} from './link.page.ts'
 import {entriesOf, links, linksOf, originOf} from './link.store.ts'
 import {entrySubject, isLive, isSendable, linkBadge, linkPath, newLinkPath} from './link.ts'
 import {awaitedPaper} from './signer.ts'
@@ -25,7 +25,9 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
   const rows = await Promise.all(
     all.map(async (link) => {
       const paper = link.state === 'proposed' ? await awaitedPaper(db, link.id) : undefined
-      const links = waysOf(link, matter, paper, reader).filter(({name}) => name !== 'disclosed' && name !== 'revealed')
+      const links = actionsOf(link, matter, paper, reader).filter(
+        ({name}) => name !== 'disclosed' && name !== 'revealed',
+      )
       const isAnswered = link.state === 'answered' || link.state === 'checked'
       const last = (isAnswered ? answers : entries).find(({linkId}) => linkId === link.id)
       const {id, state, letter, agencyName, sentOn} = link

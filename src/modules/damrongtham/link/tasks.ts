@@ -18,12 +18,18 @@ export const linkTasks: NonNullable<Module['tasks']> = async ({db, clock}, {abil
       const more = {...(lastNewsOn && {cameOn: lastNewsOn}), ...(state === 'returned' && {notice: state})}
       return {label: {key: `link.task.${state}`}, about, href, dueOn: null, ...more}
     }
-    const asked = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
+    const taskKind = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
     const about = {key: 'link.task.about', values: {title, of: link.letter ?? ''}}
     // a new letter is to be looked at now, not among what is due in weeks
-    const isNew = asked === 'receipt' && !isOverdue(link, clock.today())
+    const isNew = taskKind === 'receipt' && !isOverdue(link, clock.today())
     const days = isNew ? {dueOn: null, cameOn: link.sentOn ?? clock.today()} : {dueOn: link.dueOn}
-    return {label: {key: `link.task.${asked}`}, about, href, ...days, ...(asked !== 'answer' && {notice: 'asked'})}
+    return {
+      label: {key: `link.task.${taskKind}`},
+      about,
+      href,
+      ...days,
+      ...(taskKind !== 'answer' && {notice: 'asked'}),
+    }
   })
 }
 

@@ -14,9 +14,9 @@ export type ListQuery = Partial<Record<(typeof filters)[number] | 'q' | 'before'
 export const nowhere = '-'
 
 export function parseQuery(query: Record<string, string>): ListQuery {
-  const given = [...filters, 'q', 'before'].map((name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const)
+  const pairs = [...filters, 'q', 'before'].map((name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const)
   const fits = {year: /^\d{4}$/, concern: /^unasked$/, before: idPattern} as Record<string, RegExp>
-  return Object.fromEntries(given.filter(([name, value]) => (fits[name] ?? /./).test(value)))
+  return Object.fromEntries(pairs.filter(([name, value]) => (fits[name] ?? /./).test(value)))
 }
 
 export const listPath = (params: Partial<Record<keyof ListQuery, string | undefined>>): string =>

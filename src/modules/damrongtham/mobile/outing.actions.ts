@@ -3,7 +3,7 @@ import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {readSetting} from '#services/settings'
 import {addYears, type Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {keepPictures} from '../field/pictures.ts'
+import {savePictures} from '../field/pictures.ts'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {CancellationInput, PlanInput, PostponementInput, ResultInput} from './outing.fields.ts'
@@ -68,7 +68,7 @@ export async function reportOuting(tx: Tx, id: string, {people, remarks, ...inpu
   const services = servicesFor(await readSetting(tx.db, 'centre.services', tx.today), outing)
   const served = services.map((name) => [name, counts.get(serviceKey(name))]).filter(([, count]) => count)
   await outings.change(tx, outing, {state: 'held', people, remarks, served: JSON.stringify(served)}, 'reported')
-  await keepPictures(tx, input, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
+  await savePictures(tx, input, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
 }
 
 /** A matter from the village is never refused for its outing: one that is unknown is left out. */

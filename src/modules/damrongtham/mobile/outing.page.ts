@@ -28,7 +28,7 @@ const servicesOf = (served: Served) => ({
   servings: sumOf(served.map(([, count]) => count)),
 })
 
-function waysOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
+function actionsOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
   const link = (name: string, href = `${outingPath(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
   // its link is opened before leaving for a village without a line
   const matter = link('matter', `${mattersPath}/new?mobile=${id}`)
@@ -56,7 +56,7 @@ export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[]
     title: `${t('outing.one')} ${outingName(outing, lang)}`,
     crumbs: [...outingCrumbs(outing, t), {label: villages, href: null}],
     badge: outingBadge(outing, today, t),
-    ...(keeps ? waysOf(outing, today, t) : {next: [], otherWays: []}),
+    ...(keeps ? actionsOf(outing, today, t) : {next: [], otherWays: []}),
     print: `${outingPath(id)}/print`,
     facts: [
       ...fact('onDay', formatDay(onDay, lang, 'long')),

@@ -32,9 +32,9 @@ export function outingRoutes(router: Routes, deps: Deps): void {
 async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
   const {ability} = ctx.state.caller
   const today = clock.today()
-  const {year: asked = ''} = queryOf(ctx)
+  const {year: typedYear = ''} = queryOf(ctx)
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
-  const year = /^2[56]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today)
+  const year = /^2[56]\d\d$/.test(typedYear) ? Number(typedYear) : fiscalYearOf(today)
   const all = await outingsOfYear(db, ability, year)
   const ids = all.map(({id}) => id)
   return yearPage(year, all, await mattersTaken(db, ability, ids), {today, lang, keeps: false})

@@ -125,11 +125,11 @@ function verdictOn(input: RowInput, there: Known, deps: Deps, wrong: Wrong): Ver
 function isSame(input: RowInput, matter: Like, {keys}: Deps): boolean {
   if (input.receivedOn !== matter.receivedOn) return false
   const row = {...input, ...indexesOf(keys, input)}
-  const told = (['district', 'subdistrict', 'nameIndex', 'phoneIndex'] as const).filter(
+  const comparable = (['district', 'subdistrict', 'nameIndex', 'phoneIndex'] as const).filter(
     (name) => row[name] && matter[name],
   )
-  if (told.some((name) => row[name] !== matter[name])) return false
-  return told.some((name) => name.endsWith('Index')) || searchText(input.title ?? '') === searchText(matter.title)
+  if (comparable.some((name) => row[name] !== matter[name])) return false
+  return comparable.some((name) => name.endsWith('Index')) || searchText(input.title ?? '') === searchText(matter.title)
 }
 
 const districtOf = ({district, subdistrict}: RowInput, {places}: Lists) =>

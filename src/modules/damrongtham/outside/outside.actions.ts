@@ -25,7 +25,7 @@ export type Ticked = {id: string; seen: number | null; reference?: string | null
  * Keeps numbers and ticks, all or none. A matter that changed after he saw it stays to be keyed.
  * @throws Refusal invalid: another matter has the number; conflict
  */
-export async function keepNumbers(tx: Tx, outside: Outside, all: readonly Ticked[]): Promise<void> {
+export async function saveNumbers(tx: Tx, outside: Outside, all: readonly Ticked[]): Promise<void> {
   await lockProvince(tx.db, outside.unitId)
   const keys = all.flatMap(({reference}) => (reference ? keyOf(reference) : []))
   const owners = new Map((await numbersKeyed(tx.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]))

@@ -13,7 +13,7 @@ import {openMatter} from '../matter/opened.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {withoutUnknown} from '../petitioner/naming.ts'
 import {petitionersOf} from '../petitioner/petitioner.store.ts'
-import {chooseColumns, keepNumbers} from './outside.actions.ts'
+import {chooseColumns, saveNumbers} from './outside.actions.ts'
 import {cellsOf, numberField, outsideCrumbs, pageSize, waitingPage} from './outside.page.ts'
 import {countWaiting, headingsIn, layoutOf, listWaiting, numberIn} from './outside.store.ts'
 import {
@@ -61,7 +61,7 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
       if (ids.length === 0 || ids.length > pageSize)
         throw invalidField('keyed', 'outside.problem.tick', {most: pageSize})
       const all = ids.map((id) => ({id, seen: seen.get(id) ?? null, field: numberField(id), reference: typed.get(id)}))
-      await keepNumbers(tx, outside, all)
+      await saveNumbers(tx, outside, all)
       return ids.length
     },
     flash: (count) => ({key: 'outside.said', values: {count}}),
@@ -117,7 +117,7 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
       action: `${numberPath(id)}?system=${encodeURIComponent(system)}`,
     }),
     run: (tx, {id, outside}, {reference, keyed, seen}, {version}) =>
-      keepNumbers(tx, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was: version}]),
+      saveNumbers(tx, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was: version}]),
     flash: 'outside.saidOne',
   })
   router.get(`${outsidePath}/export.xlsx`, (ctx) => sendWaiting(ctx, deps))

@@ -22,7 +22,7 @@ async function draw(
   return paperOf(deps, db, about, leaves)
 }
 
-const asked = (request: RequestTable, {title, agency}: ManualTable) =>
+const requestPhrase = (request: RequestTable, {title, agency}: ManualTable) =>
   `คำขอที่ ${matterNumber(request)} เรื่อง ${title} ซึ่ง${agency}เป็นผู้พิจารณา เมื่อวันที่ ${longDay(request.receivedOn)}`
 
 const nothingElse = 'เจ้าหน้าที่จะไม่เรียกเอกสารหรือหลักฐานอื่นเพิ่มเติมอีก'
@@ -64,8 +64,8 @@ function note(request: RequestTable, manual: ManualTable): [Leaf] {
 function result(request: RequestTable, manual: ManualTable): [Leaf] | null {
   const {decision, decidedOn, toldOn, grounds, supplyBy} = request
   if (!toldOn || !decidedOn || decision === 'withdrawn') return null
-  const opening = `ตามที่ท่านได้ยื่น${asked(request, manual)} นั้น`
-  const said =
+  const opening = `ตามที่ท่านได้ยื่น${requestPhrase(request, manual)} นั้น`
+  const body =
     decision === 'returned'
       ? [
           text(`${opening} จังหวัดขอคืนคำขอ เนื่องจากไม่ได้รับเอกสารต่อไปนี้ภายในวันที่ ${longDay(supplyBy ?? decidedOn)}`),
@@ -86,7 +86,7 @@ function result(request: RequestTable, manual: ManualTable): [Leaf] | null {
       on: toldOn,
       to: request.applicant,
       letter: request.letter,
-      blocks: [...said, text(`จึงเรียนมาเพื่อทราบ${rights}`)],
+      blocks: [...body, text(`จึงเรียนมาเพื่อทราบ${rights}`)],
     },
   ]
 }
@@ -121,7 +121,7 @@ export const requestPapers = {
           {
             ...{title: 'แจ้งเหตุแห่งความล่าช้าในการพิจารณาคำขอ', on, letter, to: request.applicant},
             blocks: [
-              text(`ตามที่ท่านได้ยื่น${asked(request, manual)} นั้น`),
+              text(`ตามที่ท่านได้ยื่น${requestPhrase(request, manual)} นั้น`),
               late,
               text('จึงเรียนมาเพื่อทราบ และขออภัยในความล่าช้า ทั้งนี้ ได้ส่งสำเนาหนังสือนี้ให้ ก.พ.ร. ทราบด้วยแล้ว'),
             ],
@@ -130,7 +130,7 @@ export const requestPapers = {
             ...{title: 'ส่งสำเนาหนังสือแจ้งเหตุแห่งความล่าช้า', on, letter, to: 'เลขาธิการ ก.พ.ร.'},
             enclosed: 'สำเนาหนังสือแจ้งผู้ยื่นคำขอ 1 ฉบับ',
             blocks: [
-              text(`ด้วยจังหวัดได้รับ${asked(request, manual)} และยังพิจารณาไม่แล้วเสร็จตามกำหนด`),
+              text(`ด้วยจังหวัดได้รับ${requestPhrase(request, manual)} และยังพิจารณาไม่แล้วเสร็จตามกำหนด`),
               text('จังหวัดได้แจ้งผู้ยื่นคำขอแล้วตามสิ่งที่ส่งมาด้วย จึงเรียนมาเพื่อโปรดทราบ'),
             ],
           },

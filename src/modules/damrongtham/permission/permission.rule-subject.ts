@@ -34,12 +34,12 @@ export const requestRuleSubject: RuleSubject = {
   keeper: 'centre-head',
   async facts({db}, which, on = null) {
     const rows = await requestsJudged(db, which)
-    const given = await delaysOf(
+    const delays = await delaysOf(
       db,
       rows.map(({id}) => id),
     )
     const letters = Map.groupBy(
-      given.filter(({explainedOn}) => on === null || explainedOn <= on),
+      delays.filter(({explainedOn}) => on === null || explainedOn <= on),
       ({requestId}) => requestId,
     )
     return rows

@@ -28,12 +28,12 @@ const firstDay: Day = '1900-01-01'
 const atOnce = 500
 
 /** Hears of every change to a matter, whichever action made it. */
-export async function keepStandings(tx: Tx, events: readonly Recorded[]): Promise<void> {
+export async function updateStandings(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const ids = [...new Set(events.flatMap(({subjectId}) => subjectId ?? []))]
-  for (let at = 0; at < ids.length; at += atOnce) await keepSome(tx, ids.slice(at, at + atOnce))
+  for (let at = 0; at < ids.length; at += atOnce) await updateBatch(tx, ids.slice(at, at + atOnce))
 }
 
-async function keepSome({db, today}: Tx, ids: string[]): Promise<void> {
+async function updateBatch({db, today}: Tx, ids: string[]): Promise<void> {
   const found = await db
     .selectFrom('matter')
     .leftJoin('matterStanding as was', (join) =>

@@ -6,7 +6,7 @@ import type {Concern} from '../concern/concern.form.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {endingProblems, end as endMatter} from '../telling/closing.actions.ts'
-import {problemIf, waysTo} from '../telling/telling.actions.ts'
+import {problemIf, replyChannelsOf} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
 import type {Sorting} from './sorting.fields.ts'
 import {maySort} from './sorting.ts'
@@ -19,7 +19,7 @@ export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting,
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const ending = end === 'advised' || end === 'referred' ? {outcome: end, words: text, elsewhere} : null
   if (!maySort(matter) || (ending && matter.state !== 'new')) throw conflict('sorting.problem.sorted')
-  const way = input.way === 'later' ? null : input.way
+  const channel = input.way === 'later' ? null : input.way
   const isForHr = (await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
   const problems = [
     ...concern.problems,
@@ -28,7 +28,7 @@ export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting,
     ...(ending ? endingProblems(ending, false) : []),
     ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
   ]
-  if (ending && way && !(await waysTo(deps, tx.db, matter)).includes(way))
+  if (ending && channel && !(await replyChannelsOf(deps, tx.db, matter)).includes(channel))
     problems.push({field: 'way', message: {key: 'telling.problem.way'}})
   if (problems.length > 0) throw invalid(problems)
   if (end === 'ours') await addNote(tx, deps, matter, {kind: 'sorted', words: text ?? thai('sorting.end.ours')})
@@ -38,5 +38,5 @@ export async function sortMatter(tx: Tx, deps: Deps, id: string, input: Sorting,
   // one for the HR group waits for its hand-over out of sight
   const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: tx.today})}
   await matters.change(tx, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
-  if (ending) await endMatter(tx, deps, await matters.locked(tx, id, null), ending, way)
+  if (ending) await endMatter(tx, deps, await matters.locked(tx, id, null), ending, channel)
 }

@@ -15,8 +15,8 @@ import {handoverPath} from '../handover/handover.ts'
 import {listsOn} from '../lists.ts'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {waysTo} from '../telling/telling.actions.ts'
-import {wayOptions} from '../telling/telling.fields.ts'
+import {replyChannelsOf} from '../telling/telling.actions.ts'
+import {replyChannelOptions} from '../telling/telling.fields.ts'
 import {sortMatter} from './sorting.actions.ts'
 import {type SortingInput, sortingFields} from './sorting.fields.ts'
 import {endsFor, maySort, sortingPath} from './sorting.ts'
@@ -49,12 +49,12 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
       }))
       const names = barLines((await barsOf(db, matter.id)).filter(isSettled), t).map(({label}) => label)
       const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
-      const ways = wayOptions(matter, await waysTo(deps, db, matter), t)
+      const channelOptions = replyChannelOptions(matter, await replyChannelsOf(deps, db, matter), t)
       return {
         end: {options: ends},
         named: {...closedTo, optional: names.length > 0 || matter.concernAskedOn !== null},
         topic: {optional: false},
-        way: {options: [...ways, {value: 'later', label: t('sorting.later')}]},
+        way: {options: [...channelOptions, {value: 'later', label: t('sorting.later')}]},
         ...(matter.state === 'ours' && !state.body.elsewhere && {elsewhere: null, way: null}),
       }
     },
@@ -62,8 +62,8 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
       const {nature, topic, importance, urgent, state, replyWay} = matter
       const isAdvice = state === 'new' && (nature === 'advice' || nature === 'information')
       const end = (await topicsForHr()).includes(topic ?? '') ? 'hr' : isAdvice ? 'advised' : 'ours'
-      const way = (await waysTo(deps, db, matter)).find((each) => each === replyWay) ?? 'later'
-      return {end, nature, topic, importance, urgent, way, ...concernValues(await barsOf(db, matter.id))}
+      const channel = (await replyChannelsOf(deps, db, matter)).find((each) => each === replyWay) ?? 'later'
+      return {end, nature, topic, importance, urgent, way: channel, ...concernValues(await barsOf(db, matter.id))}
     },
     version: ({version}) => version,
     page: (matter, t) => ({...leadAbout('sorting')(matter, t), hidden: [{name: 'asksConcern', value: 'yes'}]}),

@@ -21,17 +21,17 @@ import type {answerFields, TellInput} from './tell.ts'
 const sameLetterDays = 30
 
 /** The same letter from the same sender is joined to the first at once. Either way he gets a code of his own. */
-export async function sendMatter(tx: Tx, deps: Deps, told: TellInput): Promise<{code: string}> {
+export async function sendMatter(tx: Tx, deps: Deps, input: TellInput): Promise<{code: string}> {
   const unitId = await provinceUnit(tx.db)
   if (unitId === null) throw notFound()
-  const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = told
+  const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = input
   const where = {district: place?.district ?? null, subdistrict: place?.subdistrict ?? null, spot}
-  const payload = {what, ...where, petitionerKind, replyWay, mayShare: Number(told.mayShare)}
+  const payload = {what, ...where, petitionerKind, replyWay, mayShare: Number(input.mayShare)}
   const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
   const arrival = {unitId, receivedOn: await receivedNow(tx.db, deps.clock), channel: thai('tell.channel')}
   const entry = {...arrival, ...payload, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
   const {matter, code} = await beginMatter(tx, deps, entry, {identity})
-  const same = {...payload, ...indexesOf(deps.keys, told)}
+  const same = {...payload, ...indexesOf(deps.keys, input)}
   const earlier = (await openUnder(tx.db, title, addDays(tx.today, -sameLetterDays))).find(
     (other) => other.id !== matter.id && !differs(other, same),
   )
@@ -42,20 +42,20 @@ export async function sendMatter(tx: Tx, deps: Deps, told: TellInput): Promise<{
 }
 
 /** His own matter, and then each that the one before was joined to. */
-export async function mattersOnWay(db: Reader, own: MatterTable): Promise<MatterTable[]> {
-  const way = [own]
-  for (let id = own.joinedToId; id !== null && !way.some((matter) => matter.id === id); ) {
+export async function joinChainOf(db: Reader, own: MatterTable): Promise<MatterTable[]> {
+  const chain = [own]
+  for (let id = own.joinedToId; id !== null && !chain.some((matter) => matter.id === id); ) {
     const matter = await matterById(db, id)
-    way.push(matter)
+    chain.push(matter)
     id = matter.joinedToId
   }
-  return way
+  return chain
 }
 
 /** It is stored with his own matter, also while that is joined. @throws Refusal conflict: it has ended, or is HR's */
 export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, files: readonly CleanedUpload[] = []) {
   const matter = await matters.locked(tx, id, null)
-  if (!isOpen((await mattersOnWay(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
+  if (!isOpen((await joinChainOf(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
   const uploads = isUnknown(matter) ? await sealUnclean(tx, deps.keys, id, files) : files
   await addNote(tx, deps, matter, {kind: 'added', words: text, uploads, onDay: await receivedNow(tx.db, deps.clock)})
 }

@@ -14,7 +14,7 @@ import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {answerDeadline} from '../telling/deadline.ts'
 import {closingText} from '../telling/telling.page.ts'
 import {notesOfKind, resultOf} from '../telling/telling.store.ts'
-import {mattersOnWay} from './tell.actions.ts'
+import {joinChainOf} from './tell.actions.ts'
 import {additionFields, answerFields} from './tell.ts'
 
 const settingsOf = ({db, clock}: Deps) => readSettings(db, ['office.name', 'report.open'], clock.today())
@@ -50,8 +50,8 @@ const nothing = {agency: null, dueOn: null, closedOn: null, told: [], closing: n
 
 export async function progressPage(deps: Deps, following: Following<MatterTable & Sender>, sent: Sent, t: Translate) {
   const {sender, visit, megabytes} = following
-  const way = await mattersOnWay(deps.db, sender)
-  const now = way.at(-1) as MatterTable
+  const chain = await joinChainOf(deps.db, sender)
+  const now = chain.at(-1) as MatterTable
   const isHandedOver = now.state === 'handed-over'
   const {isAsked, ...stands} = isHandedOver ? nothing : await standing(deps, sender, now)
   const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
@@ -66,7 +66,7 @@ export async function progressPage(deps: Deps, following: Following<MatterTable 
     receivedOn: sender.receivedOn,
     progress,
     progressWords: t(`tell.progress.${progress}`),
-    isJoined: way.length > 1,
+    isJoined: chain.length > 1,
     ...stands,
     handedOver: isHandedOver ? {toldOn: now.toldOn, hasReport: (await settingsOf(deps))('report.open') === 'on'} : null,
     refused: refusedNotice(sent.formState, t),

@@ -10,7 +10,7 @@ import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {lapseResultsOf, problemIf, wasTold, waysTo, wordsTo, writeTelling} from './telling.actions.ts'
+import {lapseResultsOf, problemIf, replyChannelsOf, wasTold, wordsTo, writeTelling} from './telling.actions.ts'
 import type {Closing} from './telling.fields.ts'
 import {resultOf} from './telling.store.ts'
 import {closedBy, endsOf, thai, type Way, whyOnlyWithdrawn} from './telling.ts'
@@ -46,7 +46,7 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing
   ]
   if (problems.length > 0) throw invalid(problems)
   // the page shows these words from now on, so whoever looks there has been told
-  await end(tx, deps, matter, input, (await waysTo(deps, tx.db, matter)).includes('page') ? 'page' : null)
+  await end(tx, deps, matter, input, (await replyChannelsOf(deps, tx.db, matter)).includes('page') ? 'page' : null)
 }
 
 /** Closes a locked matter. `way`: he is told now. */

@@ -16,7 +16,7 @@ import {joinedTo, notesOfKind, overtakenResults, resultOf, resultsWith, tellings
 import {type Helped, type TellingTable, tellable, thai, type Way, ways} from './telling.ts'
 
 /** The ways by which he can be reached. The page counts only for one who said that he would look there. */
-export async function waysTo({keys, clock}: Deps, db: Reader, matter: MatterTable): Promise<Way[]> {
+export async function replyChannelsOf({keys, clock}: Deps, db: Reader, matter: MatterTable): Promise<Way[]> {
   const identity = identityOf(keys, await petitionerOf(db, matter.id))
   const reaches = {
     phone: Boolean(identity?.phone),
@@ -49,7 +49,7 @@ export async function tell(tx: Tx, deps: Deps, id: string, input: Telling): Prom
   const text = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
   const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
-    ...problemIf('way', 'telling.problem.way', !(await waysTo(deps, tx.db, matter)).includes(way)),
+    ...problemIf('way', 'telling.problem.way', !(await replyChannelsOf(deps, tx.db, matter)).includes(way)),
     ...problemIf('onDay', 'telling.problem.day', onDay > tx.today || (onDay < matter.receivedOn && onDay < tx.today)),
     ...problemIf('words', 'form.required', text === ''),
     ...problemIf('alone', 'telling.problem.alone', alone && what === 'result'),

@@ -7,7 +7,7 @@ import {helpedAnswers, longest, type Way, ways} from './telling.ts'
 
 export const wordsIn = (area: string) => ({label: `${area}.words`, help: `${area}.wordsHelp`})
 
-export const wayOptions = ({replyWay}: MatterTable, ways: readonly Way[], t: Translate): Option[] =>
+export const replyChannelOptions = ({replyWay}: MatterTable, ways: readonly Way[], t: Translate): Option[] =>
   ways.map((value) => ({
     value,
     label: t(`matter.replyWay.${value}`),

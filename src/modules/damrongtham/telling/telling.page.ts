@@ -59,7 +59,7 @@ export const tellingSection: Section = async ({deps, matter, may, t}) => {
   const result = told.find(({stands}) => stands === 1)
   const isBusy =
     matter.state === 'ours' && ((await linksOf(db, id)).some(isLive) || (await disputeAwaits(db, id)) !== null)
-  const open = may.keep ? waysOn(matter, may.settle, result, isBusy) : []
+  const open = may.keep ? tellingActionsOf(matter, may.settle, result, isBusy) : []
   return {
     ...((isOwed || told.length > 0) && {aside: {view: 'damrongtham/telling/_panel', model}}),
     ways: open.map(([name, next]): ActionLink => ({name, label: t(`${name}.title`), href: below(id, name), next})),
@@ -67,7 +67,7 @@ export const tellingSection: Section = async ({deps, matter, may, t}) => {
 }
 
 /** The forms that are open, each with whether the matter waits for it. `isBusy`: with a letter or a dispute. */
-function waysOn(
+function tellingActionsOf(
   matter: MatterTable,
   settles: boolean,
   result: TellingTable | undefined,

@@ -8,8 +8,8 @@ import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {note, noteHelped, tell, waysTo} from './telling.actions.ts'
-import {askingFields, closingFields, tellingFields, wayOptions, wordsIn} from './telling.fields.ts'
+import {note, noteHelped, replyChannelsOf, tell} from './telling.actions.ts'
+import {askingFields, closingFields, replyChannelOptions, tellingFields, wordsIn} from './telling.fields.ts'
 import {usualText} from './telling.page.ts'
 import {joinedTo, resultOf} from './telling.store.ts'
 import {closedBy, endsOf, longest, tellable, whyOnlyWithdrawn} from './telling.ts'
@@ -38,15 +38,15 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     async widgets(matter, t) {
       const whats = await tellableNow(matter)
       if (whats.length === 0) return {...onlyWords, what: null, alone: null, way: null, onDay: null, letter: null}
-      const ways = await waysTo(deps, deps.db, matter)
+      const channels = await replyChannelsOf(deps, deps.db, matter)
       const hasJoined = (await joinedTo(deps.db, matter.id)).length > 0
       const fixed = matter.state === 'answered' && {help: await usualText(deps, matter)}
       return {
         what: {options: optionsOf(whats, 'matter.told', t).map((option) => ({...option, ...fixed}))},
         words: fixed ? null : {optional: false},
         alone: hasJoined && whats.includes('progress') ? {} : null,
-        way: {options: wayOptions(matter, ways, t)},
-        letter: ways.includes('letter') ? {} : null,
+        way: {options: replyChannelOptions(matter, channels, t)},
+        letter: channels.includes('letter') ? {} : null,
       }
     },
     async values(matter) {

@@ -56,11 +56,11 @@ export const registerSection: Section = async (reading) => {
   })
   if (!opened.allowed.edit || watched.length === 0) return null
   const ids = watched.map(({officialId}) => officialId ?? '')
-  const [held, leavings] = await Promise.all([postsHeldOn(deps.db, ids, today), leavingOf(deps.db, ids, today)])
+  const [posts, leavings] = await Promise.all([postsHeldOn(deps.db, ids, today), leavingOf(deps.db, ids, today)])
   const notices = []
   for (const who of watched) {
     const isHis = ({officialId}: {officialId: string}) => officialId === who.officialId
-    const post = held.find(isHis)
+    const post = posts.find(isHis)
     const leaving = leavings.find(isHis)
     if (leaving && (leaving.how !== 'retired' || (leaving.on ?? today) <= addMonths(today, foresight)))
       notices.push(await leavingNotice(reading, who, leaving))

@@ -33,8 +33,8 @@ const idsOf = ({who}: At) => (who?.officialId ? [who.officialId] : [])
 /** His post in the register where that is another than the docket has, and then the docket's. */
 async function postsOf(at: At) {
   const before = postOf(at.who as AccusedTable)
-  const [held] = await postsHeldOn(at.db, idsOf(at), at.today)
-  return {before, now: held && hasAnotherPost(before, held) ? postOf(held) : before}
+  const [posting] = await postsHeldOn(at.db, idsOf(at), at.today)
+  return {before, now: posting && hasAnotherPost(before, posting) ? postOf(posting) : before}
 }
 
 type Posted = Pick<AccusedTable, 'agencyId' | 'positionType' | 'positionLevel' | 'personnelType'>

@@ -10,12 +10,12 @@ import {type Watched, watchedBy} from './ticking.ts'
 /** The others stand on the page of the clocks, to which a tile leads. */
 const mostTasks = 30
 
-const asked = new WeakMap<Caller, Promise<Watched[]>>()
+const cache = new WeakMap<Caller, Promise<Watched[]>>()
 
 /** Once for the tiles and the tasks of a request. */
 function watched(deps: Deps, caller: Caller): Promise<Watched[]> {
-  const known = asked.get(caller) ?? watchedBy(deps, caller)
-  asked.set(caller, known)
+  const known = cache.get(caller) ?? watchedBy(deps, caller)
+  cache.set(caller, known)
   return known
 }
 

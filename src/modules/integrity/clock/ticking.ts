@@ -18,13 +18,13 @@ export type NextStep = {kind: StepName; by: Exclude<Action, 'read'>; href: strin
 
 /** The step that meets a clock, if it can be taken now: one that is next before one that is only possible. */
 export function linkOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): NextStep | null {
-  const ways = clockKindOf(name).steps.flatMap((step) => {
+  const candidates = clockKindOf(name).steps.flatMap((step) => {
     const kind = kindOf(step)
     if (!kind?.by) return []
     const whom = kind.about === 'docket' ? [null] : dossier.accused.filter(({id}) => (accusedId ?? id) === id)
     return whom.map((who) => ({kind, who, when: whenOf(kind, {...dossier, who, today})}))
   })
-  const {kind, who} = ways.find(({when}) => when === 'next') ?? ways.find(({when}) => when) ?? {}
+  const {kind, who} = candidates.find(({when}) => when === 'next') ?? candidates.find(({when}) => when) ?? {}
   return kind?.by ? {kind: kind.kind, by: kind.by, href: newStepPath(dossier.docket.id, kind.kind, who?.id)} : null
 }
 

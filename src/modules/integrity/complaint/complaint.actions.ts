@@ -51,8 +51,8 @@ async function begin(tx: Tx, deps: Deps, {unitId, input, accused}: Entered): Pro
     dossier = (await writeStep(tx, atWork(tx, deps, dossier), record)).dossier
   }
   if (related === null) return dossier
-  const said = [{label: 'intake.field.related', value: related}]
-  return (await writeStep(tx, atWork(tx, deps, dossier), {kind: 'note', details: {}, said})).dossier
+  const summary = [{label: 'intake.field.related', value: related}]
+  return (await writeStep(tx, atWork(tx, deps, dossier), {kind: 'note', details: {}, said: summary})).dossier
 }
 
 /** Whoever enters a complaint works on it, unless it concerns him. */

@@ -82,12 +82,12 @@ export const disposableDockets: Disposable = {
       .where((where) => where('joinedToId', 'is', null).or('joinedToId', 'in', among))
     return (await found.executeTakeFirst())?.id
   },
-  async contents({db, keys}, asked) {
+  async contents({db, keys}, requestedIds) {
     const groupOf = await groups(db)
-    const {complainants, ...others} = await rowsOf(db, asked.flatMap(groupOf))
+    const {complainants, ...others} = await rowsOf(db, requestedIds.flatMap(groupOf))
     const identities = complainants.map((row) => ({docketId: row.docketId, ...identityOf(keys, row)}))
     const of = Map.groupBy([...identities, ...Object.values(others).flat()], ({docketId}) => docketId)
-    return asked.map((id) => {
+    return requestedIds.map((id) => {
       const ids = groupOf(id)
       return {id, ids, words: ids.flatMap((each) => of.get(each) ?? []).flatMap(wordsIn)}
     })

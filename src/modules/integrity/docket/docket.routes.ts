@@ -4,12 +4,12 @@ import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {showDestroyedDocket} from '../disposal/destroyed.routes.ts'
 import {sectionsOf} from '../sections.ts'
-import {shownSteps, waysIn, withReturned} from '../step/step.page.ts'
+import {shownSteps, stepLinksIn, withReturned} from '../step/step.page.ts'
 import {docketPage} from './docket.page.ts'
 import {dockets, stepRowsOf} from './docket.store.ts'
 import {docketPath, docketSubject, stepSubject} from './docket.ts'
 import {openDocket} from './lock.ts'
-import {accusedWays} from './people/people.page.ts'
+import {accusedActions} from './people/people.page.ts'
 
 export function docketRoutes(router: Routes, deps: Deps): void {
   router.get(docketPath(':id'), (ctx) => showDocket(ctx, deps))
@@ -30,11 +30,11 @@ async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
     sectionsOf({deps, caller, opened, lang, t}),
     panelsOf(deps, caller, {subject: docketSubject, id: docket.id}, lang),
     timelineFor(deps, caller, docketSubject, docket.id, lang, 5),
-    accusedWays({deps, caller, opened, lang, t}),
+    accusedActions({deps, caller, opened, lang, t}),
   ])
   const steps = shownSteps(opened, rows, stepFiles, t)
   const beside = {
-    ...withReturned(waysIn(opened, deps.clock.today(), t), steps.steps),
+    ...withReturned(stepLinksIn(opened, deps.clock.today(), t), steps.steps),
     ...steps,
     files,
     sections,

@@ -81,7 +81,7 @@ export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Prom
       .selectFrom(table as 'docketBar')
       .where('docketId', 'in', ids)
       .orderBy('id') as unknown as ReturnType<typeof db.selectFrom<T>>
-  const [accused, taken, held, barred] = await Promise.all([
+  const [accused, taken, openDuties, barred] = await Promise.all([
     byDocket(all('accused').selectAll().where('removedReason', 'is', null).execute()),
     byDocket(all('docketStep').select(stepColumns).where('state', 'in', ['done', 'proposed']).execute()),
     byDocket(all('docketDuty').selectAll().where('endedOn', 'is', null).execute()),
@@ -94,7 +94,7 @@ export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Prom
       accused: accused.get(docket.id) ?? [],
       steps: read.filter(({state}) => state === 'done').sort((one, other) => (one.place ?? 0) - (other.place ?? 0)),
       proposed: read.filter(({state}) => state === 'proposed'),
-      duties: held.get(docket.id) ?? [],
+      duties: openDuties.get(docket.id) ?? [],
       bars: barred.get(docket.id) ?? [],
     }
   })

@@ -19,12 +19,12 @@ const comingAfter = (db: Reader, day: Day) =>
     .execute()
 
 export async function watchersOn(db: Reader, day: Day): Promise<Watcher[]> {
-  const [held, coming, ...standing] = await Promise.all([
+  const [deskHolders, coming, ...standing] = await Promise.all([
     holders(db, desks, day).select('roleGrant.role').execute(),
     comingAfter(db, day),
     ...offices.filter((office) => office !== 'unit-head').map((office) => standIns(db, office, day)),
   ])
-  const ids = [...[...held, ...coming].map(({accountId}) => accountId), ...standing.flat()]
+  const ids = [...[...deskHolders, ...coming].map(({accountId}) => accountId), ...standing.flat()]
   if (ids.length === 0) return []
   const accounts = await db
     .selectFrom('account')
@@ -34,7 +34,9 @@ export async function watchersOn(db: Reader, day: Day): Promise<Watcher[]> {
     .execute()
   return accounts.map((account) => ({
     ...account,
-    holds: desks.filter((desk) => held.some(({accountId, role}) => accountId === account.accountId && role === desk)),
+    holds: desks.filter((desk) =>
+      deskHolders.some(({accountId, role}) => accountId === account.accountId && role === desk),
+    ),
   }))
 }
 

@@ -61,7 +61,8 @@ type Assigned = Pick<Somebody, 'officialId' | 'name'> & Partial<Pick<DutyTable, 
 export async function giveDuty(tx: Tx, dossier: Dossier, person: Assigned, duty: DutyTable['duty']) {
   const {officialId, name, untilOn = null, letter = null} = person
   const accountId = await accountOf(tx, person)
-  if (dossier.duties.some((held) => held.duty === duty && isSame(held, {officialId, accountId, name}))) return
+  if (dossier.duties.some((existing) => existing.duty === duty && isSame(existing, {officialId, accountId, name})))
+    return
   const {id: docketId, unitId} = dossier.docket
   await duties.add(tx, {docketId, officialId, accountId, name, duty, untilOn, letter}, 'assigned', {unitId})
   await renewAbilities(tx)

@@ -26,9 +26,9 @@ async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const today = deps.clock.today()
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
-  const kept = fiscalYearOf((await firstGiftOn(deps.db, reader.ability)) ?? today)
+  const firstStored = fiscalYearOf((await firstGiftOn(deps.db, reader.ability)) ?? today)
   const now = fiscalYearOf(today)
-  const first = Math.min(kept, (await firstYearDeleted(deps.db, giftSubject)) ?? kept)
+  const first = Math.min(firstStored, (await firstYearDeleted(deps.db, giftSubject)) ?? firstStored)
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
   const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
   const rows = await giftsListed(deps.db, reader.ability, year)

@@ -37,14 +37,14 @@ export const reportPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) 
   const all = await giftsOfYear(db, provinceId, fiscalYear)
   const period = `ปีงบประมาณ พ.ศ. ${fiscalYear} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(on < end ? on : end)}`
   const deleted = await deletedOfYear(db, giftSubject, provinceId, fiscalYear)
-  const told = {text: `${period} มีรายงานการรับของขวัญและของกำนัล ${all.length + deleted} ครั้ง`}
-  if (deleted > 0) return [told, {text: t('gift.deleted', {count: deleted})}]
+  const summary = {text: `${period} มีรายงานการรับของขวัญและของกำนัล ${all.length + deleted} ครั้ง`}
+  if (deleted > 0) return [summary, {text: t('gift.deleted', {count: deleted})}]
   if (all.length === 0) return [{text: `${period} ไม่มีรายงานการรับของขวัญและของกำนัล`}]
   const row = (label: string, is: (gift: GiftTable) => boolean) => [label, String(all.filter(is).length || 'ไม่มี')]
   const byOutcome = outcomes.map((each) => row(t(`gift.outcome.${each}`), ({outcome}) => outcome === each))
   const byGiver = givers.map((each) => row(t(`gift.giverIs.${each}`), ({giverIs}) => giverIs === each))
   return [
-    told,
+    summary,
     {
       table: {
         head: ['การดำเนินการ', 'จำนวน (ครั้ง)'],

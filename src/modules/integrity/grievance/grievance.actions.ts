@@ -47,15 +47,15 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
   const {aggrieved, title, what, causeKnownOn, receivedOn} = input
   const refuse = (field: string, key: string) => problems.push({field, message: {key}})
   const meant = input.superior ? await ask.officialMeant(where, input.superior) : null
-  const held = meant && !('key' in meant) ? meant : null
+  const posting = meant && !('key' in meant) ? meant : null
   if (meant && 'key' in meant && meant.key !== 'docket.problem.notInRegister')
     problems.push({field: 'superior', message: meant})
-  if (held && held.officialId === aggrieved?.officialId) refuse('superior', 'grievance.problem.himself')
+  if (posting && posting.officialId === aggrieved?.officialId) refuse('superior', 'grievance.problem.himself')
   if (receivedOn > tx.today) refuse('receivedOn', 'docket.problem.notYet')
   if (causeKnownOn > receivedOn) refuse('causeKnownOn', 'grievance.problem.knownLater')
   if (problems.length > 0) throw invalid(problems)
 
-  const superior = somebody(held ?? {name: input.superior})
+  const superior = somebody(posting ?? {name: input.superior})
   const watchers = await watchersOn(tx.db, tx.today)
   const cause = watchers.some((one) => one.holds.includes('governor') && isSame(one, superior))
     ? 'governor'
@@ -69,7 +69,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     what,
     receivedOn,
   } as const
-  const against = held ? withPost(held).slice(0, 240) : input.superior
+  const against = posting ? withPost(posting).slice(0, 240) : input.superior
   const {docket} = await beginDocket(
     tx,
     {...entry, unitId: where.provinceId, against},
@@ -89,7 +89,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     (await numbersOn({deps, db: tx.db}, causeKnownOn)).grievance,
     receivedOn,
   )
-  const said = [
+  const summary = [
     {label: 'grievance.field.aggrieved', value: withPost(aggrieved)},
     {label: 'grievance.field.causeKnownOn', value: {key: 'docket.day', values: {day: causeKnownOn}}},
     ...describeInTime(timely),
@@ -105,7 +105,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     kind: 'grievance-filed',
     onDay: receivedOn,
     details,
-    said,
+    said: summary,
     uploads,
   })
   return {id: docket.id, isFree}

@@ -75,8 +75,8 @@ type Composed = {members: Member[]; rankConfirmed?: boolean; fewest: number; acc
 export async function compositionProblems(at: At, order: Composed, sittingChair?: Member): Promise<Problem[]> {
   const {members, rankConfirmed, fewest, accused} = order
   const ids = [...members, ...accused].flatMap(({officialId}) => officialId ?? [])
-  const held = await postsHeldOn(at.db, ids, at.today)
-  const today = (person: {officialId: string | null}) => held.find(({officialId}) => officialId === person.officialId)
+  const posts = await postsHeldOn(at.db, ids, at.today)
+  const today = (person: {officialId: string | null}) => posts.find(({officialId}) => officialId === person.officialId)
   const problems = await namingProblems(at, members)
   for (const member of members) {
     const {personnelType = civilServant, status} = today(member) ?? {}

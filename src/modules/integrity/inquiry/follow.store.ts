@@ -12,6 +12,6 @@ export async function docketsWithMembers(db: Reader): Promise<string[]> {
     .where('docketStep.kind', 'in', ['fact-finding-ordered', 'inquiry-ordered'])
     .where('docketStep.state', '=', 'done')
     .select('docketStep.docketId')
-  const held = db.selectFrom('docketDuty').where('duty', '=', 'investigator').where('endedOn', 'is', null)
-  return (await ordered.union(held.select('docketId')).execute()).map(({docketId}) => docketId)
+  const openDuties = db.selectFrom('docketDuty').where('duty', '=', 'investigator').where('endedOn', 'is', null)
+  return (await ordered.union(openDuties.select('docketId')).execute()).map(({docketId}) => docketId)
 }

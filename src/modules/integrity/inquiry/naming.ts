@@ -92,8 +92,8 @@ export async function membersTyped(at: At, typed: Typed, refuse: Refuse, before:
 
   async function registered(line: string, name: string) {
     const sat = before.filter((member) => member.officialId !== null && member.name === line)
-    const [held] = sat.length === 1 ? await postsHeldOn(at.db, [sat[0]?.officialId ?? ''], at.today) : []
-    const found = held ?? (await ask.officialMeant(where, line))
+    const [posts] = sat.length === 1 ? await postsHeldOn(at.db, [sat[0]?.officialId ?? ''], at.today) : []
+    const found = posts ?? (await ask.officialMeant(where, line))
     if (!('key' in found)) return ofRegister(found)
     refuse(name, found.key, found.values)
     return unplaced(line)
@@ -113,9 +113,9 @@ export type Unfit = {member: Member; why: 'accused' | 'named' | 'kin' | 'recused
 export async function unfitAmong(at: At, members: readonly Member[]): Promise<Unfit[]> {
   const ids = members.flatMap(({officialId}) => officialId ?? [])
   const concerns = await concernsOf(at, at, members.map(asSomebody))
-  const held = await postsHeldOn(at.db, ids, at.today)
+  const posts = await postsHeldOn(at.db, ids, at.today)
   return members.flatMap((member, place) => {
-    const left = held.some(({officialId, status}) => officialId === member.officialId && status === leftService)
+    const left = posts.some(({officialId, status}) => officialId === member.officialId && status === leftService)
     const why = concerns[place] ?? (left ? 'left' : null)
     return why ? {member, why} : []
   })

@@ -59,14 +59,14 @@ function opinionText(at: At, {accusedId, guilt, section, penalty}: Opinion): str
 }
 
 function hearingBlocks(at: At, who: AccusedTable) {
-  const told = hearingOf({...at, who}).steps.flatMap((step) => {
+  const sentences = hearingOf({...at, who}).steps.flatMap((step) => {
     if (step.kind === 'charged') return `ข้อกล่าวหา: ${step.details.act ?? ''} (${step.details.section})`
     if (step.kind === 'charge-served') return `ทราบหรือถือว่าทราบข้อกล่าวหาเมื่อวันที่ ${longDay(step.details.knownOn)}`
     return step.kind === 'heard'
       ? `${thai(`inquiry.answer.${step.details.answer}`)} (${longDay(step.onDay)}) ${step.words ?? ''}`
       : []
   })
-  return part(`ข้อกล่าวหาและคำชี้แจงของ ${who.name}`, told.join('\n') || 'ไม่มีการแจ้งข้อกล่าวหา')
+  return part(`ข้อกล่าวหาและคำชี้แจงของ ${who.name}`, sentences.join('\n') || 'ไม่มีการแจ้งข้อกล่าวหา')
 }
 
 export const inquiryReported = stepKind({

@@ -63,7 +63,7 @@ export const statement = stepKind({
     const questioners = questionersOf(at)
     const who = at.accused.find(({id}) => id === accusedId)
     const role = witness ? 'พยาน' : 'ผู้ถูกกล่าวหา'
-    const asked = signing(keyed(questioners, present), questioners)
+    const signatures = signing(keyed(questioners, present), questioners)
     return {
       form: 'record',
       title: `บันทึกถ้อยคำของ${role}`,
@@ -79,7 +79,7 @@ export const statement = stepKind({
         ...part('ถ้อยคำ', text),
       ],
       closing: 'ข้าพเจ้าให้ถ้อยคำโดยไม่มีผู้ใดให้คำมั่นสัญญา ขู่เข็ญ หลอกลวง หรือบังคับ ได้อ่านหรือฟังบันทึกนี้แล้ว รับรองว่าถูกต้อง จึงลงลายมือชื่อไว้',
-      signers: [[`(${who?.name ?? witness?.name})`, role], [`(${blank})`, 'ผู้บันทึกถ้อยคำ'], ...asked],
+      signers: [[`(${who?.name ?? witness?.name})`, role], [`(${blank})`, 'ผู้บันทึกถ้อยคำ'], ...signatures],
     }
   },
 })

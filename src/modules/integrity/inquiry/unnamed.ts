@@ -33,7 +33,7 @@ function witnessIn(dossier: Dossier, text: string): string | undefined {
   const rest = withoutAccused(dossier, text)
   const firstNames = [...rest.matchAll(titled)].map(([, first]) => first)
   const written = searchText(rest)
-  const stands = (told: string | null) => told?.match(/\S \S|\S{12}/) && written.includes(searchText(told))
+  const stands = (phrase: string | null) => phrase?.match(/\S \S|\S{12}/) && written.includes(searchText(phrase))
   return (
     names.find((name) => stands(name) || firstNames.includes(name.split(' ')[0])) ??
     heard.flatMap(({post, address}) => [post, address]).find(stands) ??

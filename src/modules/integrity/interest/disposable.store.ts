@@ -37,7 +37,7 @@ async function eventsOf(db: Reader, row: InterestTable): Promise<string[]> {
     .execute()
   const others = (await ownInterests(db, [row.officialId])).filter(({id}) => id !== row.id)
   return toldBy.flatMap((names) => {
-    const isLike = (told: Partial<InterestTable> = {}) => names.every((name) => (told[name] ?? null) === row[name])
+    const isLike = (logged: Partial<InterestTable> = {}) => names.every((name) => (logged[name] ?? null) === row[name])
     return others.some(isLike) ? [] : events.filter(({body}) => isLike(JSON.parse(body).after)).map(({id}) => id)
   })
 }

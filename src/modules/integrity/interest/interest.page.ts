@@ -98,7 +98,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
   const links = linksOf(postChangeSteps, change, ability, t)
   const main = links.find(({name}) => name === 'declaration' || name === 'notice') ?? null
   const years = law('yearsAfterLeaving', effectiveOn)
-  const asked = postTaken
+  const obligation = postTaken
     ? t('postChange.taken', {days: law('giveUpDays', effectiveOn)})
     : t('postChange.left', {years, until: addDays(addMonths(effectiveOn, years * 12), -1)})
   return {
@@ -109,7 +109,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
     ],
     version: change.version,
     badge: badgeOf(change, interests, t),
-    lead: change.state === 'standing' ? asked : t('postChange.asksNothing'),
+    lead: change.state === 'standing' ? obligation : t('postChange.asksNothing'),
     main,
     menu: links
       .filter((link) => link !== main)

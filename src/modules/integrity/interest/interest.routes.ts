@@ -26,7 +26,7 @@ import type {PostChangeTable} from './tables.ts'
 
 export function interestRoutes(router: Routes, deps: Deps): void {
   router.get(interestsPath, (ctx) => showList(ctx, deps))
-  router.get(interestsOfPath(':id'), (ctx) => showAsked(ctx, deps))
+  router.get(interestsOfPath(':id'), (ctx) => showById(ctx, deps))
   interestFormRoutes(router, deps)
   router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
   postChangeFormRoutes(router, deps)
@@ -139,7 +139,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** The address names an official or, as on a disposal list, one of his interests. */
-async function showAsked(ctx: Ctx, deps: Deps): Promise<void> {
+async function showById(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, t} = readerOf(ctx, deps)
   const id = String(ctx.params.id)
   if (await deletedById(deps.db, interestSubject, id))

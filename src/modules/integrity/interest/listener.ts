@@ -38,17 +38,19 @@ async function changesBy({db, today}: Tx, {id, effectiveOn}: Order): Promise<Fou
   const rows = (await linesOfOrder(db, id)).filter(emptiesPost)
   if (rows.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)
-  const postOf = (held?: PostHeld) =>
-    held && held.status !== leftService && isListed(held, listed) ? [held.post, held.agency].join(' ').trim() : null
+  const postOf = (posting?: PostHeld) =>
+    posting && posting.status !== leftService && isListed(posting, listed)
+      ? [posting.post, posting.agency].join(' ').trim()
+      : null
   const newcomers = new Set(rows.filter(({action}) => action === 'instate').map(({officialId}) => officialId))
   const found: Found[] = []
   await inBatches([...new Set(rows.map(({officialId}) => officialId))], async (ids) => {
     const before = new Map(
-      (await postsHeldOn(db, ids, addDays(effectiveOn, -1))).map((held) => [held.officialId, held]),
+      (await postsHeldOn(db, ids, addDays(effectiveOn, -1))).map((posting) => [posting.officialId, posting]),
     )
-    for (const held of await postsHeldOn(db, ids, effectiveOn)) {
-      const {officialId, name} = held
-      const postTaken = postOf(held)
+    for (const posting of await postsHeldOn(db, ids, effectiveOn)) {
+      const {officialId, name} = posting
+      const postTaken = postOf(posting)
       const postLeft = newcomers.has(officialId) ? null : postOf(before.get(officialId))
       if (postTaken !== postLeft) found.push({officialId, name, postTaken, postLeft})
     }

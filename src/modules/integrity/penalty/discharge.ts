@@ -16,14 +16,14 @@ const orders = {
   left: ['มาตรา 100', 'จึงให้งดโทษ เนื่องจากเป็นความผิดวินัยอย่างไม่ร้ายแรงและผู้นี้ออกจากราชการแล้ว'],
   lapsed: ['มาตรา 100', 'จึงให้ยุติการดำเนินการโดยไม่ลงโทษ เนื่องจากพ้นกำหนดเวลาที่จะสั่งลงโทษผู้ซึ่งออกจากราชการแล้ว'],
 } as const
-type Way = keyof typeof orders
+type Ground = keyof typeof orders
 
 /** A resolution binds, and so does a finding of ป.ป.ช. or ป.ป.ท. as to guilt. */
-function waysOf(now: Now): Way[] {
+function groundsOf(now: Now): Ground[] {
   const resolved = last(now, 'resolved')?.details
   if (resolved?.guilt === 'none' || isUncharged(now)) return ['no-guilt']
   if (isSerious(now)) return leftOn(now) !== null && !findingOf(now) ? ['lapsed'] : []
-  const innocent: Way[] = resolved || findingOf(now) ? [] : ['no-guilt']
+  const innocent: Ground[] = resolved || findingOf(now) ? [] : ['no-guilt']
   if (isSpared(now)) return [...innocent, 'left']
   return resolvedPenalty(now) ? [] : [...innocent, 'pledge', 'warning']
 }
@@ -36,7 +36,7 @@ export const discharged = stepKind({
   signed: true,
   handed: true,
   when(now) {
-    const [first] = waysOf(now)
+    const [first] = groundsOf(now)
     // time runs out wherever the case stands
     return first === 'lapsed' ? possible(isUndecided(stateOf(now))) : next(first && isRipe(now))
   },
@@ -44,7 +44,10 @@ export const discharged = stepKind({
   isOrder: true,
   words: 'required',
   own: ['words'],
-  asks: async (at) => ({way: ask.one(ask.worded('penalty.discharge', waysOf(at))), ...(await filing.returnAsks(at))}),
+  asks: async (at) => ({
+    way: ask.one(ask.worded('penalty.discharge', groundsOf(at))),
+    ...(await filing.returnAsks(at)),
+  }),
   async details(at, input, refuse) {
     const {way, letter} = input
     if (letter !== null && suspensionOf(at)) refuse('letter', 'penalty.problem.numbersItself')
@@ -52,7 +55,7 @@ export const discharged = stepKind({
     return {outcome: way === 'no-guilt' ? way : 'remitted', way, ...(effect && {effect})}
   },
   async problems(at, {details: {way, effect}, onDay}) {
-    const isOvertaken = !waysOf(at).some((each) => each === way) || !effect !== !suspensionOf(at)
+    const isOvertaken = !groundsOf(at).some((each) => each === way) || !effect !== !suspensionOf(at)
     if (isOvertaken) return [{field: '', message: {key: 'docket.problem.overtaken'}}]
     const misread = resolutionProblems(at)
     if (misread.length > 0) return misread

@@ -41,7 +41,7 @@ const above: Record<string, [Holder, string]> = {
   'ทั่วไป ทักษะพิเศษ': ['director-general', '(9)'],
 }
 
-const held = (holder: Holder, clause: string | null): Power => ({
+const powerOfHolder = (holder: Holder, clause: string | null): Power => ({
   holder,
   missing: null,
   clause,
@@ -52,14 +52,14 @@ const lacking = (missing: Power['missing']): Power => ({holder: null, missing, c
 /** `administration` is that of the register of posts, or `elsewhere`: the provincial one of another province. */
 export function powerOver({personnelType, positionType, positionLevel: level, administration}: Placed): Power {
   if (personnelType === null) return lacking('personnelType')
-  if (personnelType !== civilServant) return held('outside-act', null)
+  if (personnelType !== civilServant) return powerOfHolder('outside-act', null)
   const higher = above[`${positionType} ${level}`]
-  if (higher) return held(...higher)
+  if (higher) return powerOfHolder(...higher)
   const inProvince = governorPower({kind: personnelType, positionType, level, administration: 'provincial'})
   if (inProvince?.discipline !== 'orders') return lacking('positionLevel')
   if (administration === null) return lacking('administration')
-  if (administration === 'central') return held('director-general', level === 'ชำนาญการพิเศษ' ? '(9)' : '(10)')
-  return held(administration === 'provincial' ? 'governor' : 'other-governor', '(11)')
+  if (administration === 'central') return powerOfHolder('director-general', level === 'ชำนาญการพิเศษ' ? '(9)' : '(10)')
+  return powerOfHolder(administration === 'provincial' ? 'governor' : 'other-governor', '(11)')
 }
 
 /** Known to be beyond the governor's power. */

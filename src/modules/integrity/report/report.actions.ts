@@ -38,14 +38,14 @@ export async function sendLetter(tx: Tx, {keys, clock}: Deps, letter: Letter): P
 }
 
 /** His own docket, and then each that the one before was joined to. */
-export async function docketsOnWay(db: Reader, docketId: string): Promise<DocketTable[]> {
-  const way: DocketTable[] = []
-  for (let id: string | null = docketId; id !== null && !way.some((docket) => docket.id === id); ) {
+export async function joinChainOf(db: Reader, docketId: string): Promise<DocketTable[]> {
+  const chain: DocketTable[] = []
+  for (let id: string | null = docketId; id !== null && !chain.some((docket) => docket.id === id); ) {
     const docket = await docketById(db, id)
-    way.push(docket)
+    chain.push(docket)
     id = docket.joinedToId
   }
-  return way
+  return chain
 }
 
 type Addition = {words?: string; named?: readonly Desk[]; files?: readonly CleanedUpload[]}
@@ -53,7 +53,7 @@ type Addition = {words?: string; named?: readonly Desk[]; files?: readonly Clean
 /** Adds to the docket in which the matter is dealt with now, and to his own, which may be parted again. @throws Refusal conflict: it has ended */
 export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTable, addition: Addition) {
   const {words: text, named = [], files = []} = addition
-  const {id} = (await docketsOnWay(tx.db, sender.docketId)).at(-1) as DocketTable
+  const {id} = (await joinChainOf(tx.db, sender.docketId)).at(-1) as DocketTable
   const dossier = await lockDocket(tx, id)
   if (isEnd(dossier.docket.state)) throw conflict('publicReport.problem.ended')
   const uploads = await sealUnclean(tx, deps.keys, sender.id, files)

@@ -15,7 +15,7 @@ import {isEnd} from '../docket/docket.ts'
 import {ever} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {idsJoinedTo} from '../screening/joined.store.ts'
-import {docketsOnWay} from './report.actions.ts'
+import {joinChainOf} from './report.actions.ts'
 import {additionFields} from './report.fields.ts'
 
 /** Five words for some thirty states: which of them it is would tell what becomes of an official. */
@@ -27,9 +27,9 @@ function progressOf({state, caseOn}: DocketTable) {
 }
 
 /** What was told in his own docket since he wrote; of one that it was joined to, the result since. Never another's name. */
-async function toldOn(db: Reader, keys: Keys, sender: ComplainantTable, way: DocketTable[], t: Translate) {
-  const dossiers = await dossiersOf(db, way)
-  const ids = new Set([...way.map(({id}) => id), ...(await idsJoinedTo(db, way.at(-1)?.id ?? ''))])
+async function toldOn(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
+  const dossiers = await dossiersOf(db, chain)
+  const ids = new Set([...chain.map(({id}) => id), ...(await idsJoinedTo(db, chain.at(-1)?.id ?? ''))])
   const writers = (await Promise.all([...ids].map((id) => complainantsOf(db, id)))).flat()
   const people = writers.map((row) => identityOf(keys, row))
   return dossiers.flatMap((dossier, at) => {
@@ -55,9 +55,9 @@ export async function progressPage(
   today: Day,
   t: Translate,
 ) {
-  const way = await docketsOnWay(db, sender.docketId)
-  const own = way[0] as DocketTable
-  const now = way.at(-1) as DocketTable
+  const chain = await joinChainOf(db, sender.docketId)
+  const own = chain[0] as DocketTable
+  const now = chain.at(-1) as DocketTable
   const progress = progressOf(now)
   const elsewhere = own.desk === null ? 'nobody' : sender.namesGovernor === 1 ? 'governor' : null
   return {
@@ -75,7 +75,7 @@ export async function progressPage(
       items: [],
     },
     atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
-    told: await toldOn(db, keys, sender, way, t),
+    told: await toldOn(db, keys, sender, chain, t),
     refused: refusedNotice(sent.formState, t),
     isOpen: !isEnd(now.state),
     // what he typed comes back even when it can no longer be added

@@ -48,7 +48,7 @@ export const memberAdmission = peopleForm({
   },
   async act(tx, at, {reason}) {
     const {id, name} = await named(at)
-    const said = [{label: 'dockets.memberAdmission.title', value: name}]
-    await writeStep(tx, at, {kind: 'note', details: {admits: id}, words: reason, said})
+    const summary = [{label: 'dockets.memberAdmission.title', value: name}]
+    await writeStep(tx, at, {kind: 'note', details: {admits: id}, words: reason, said: summary})
   },
 })

@@ -13,7 +13,7 @@ import type {BarTable} from '../docket/tables.ts'
 import {atWork, writeStep} from '../step/step-write.ts'
 import {answerIn, answerTo} from './resolution.ts'
 
-export async function keepInStep(tx: Tx, deps: Deps, ids: readonly string[]): Promise<void> {
+export async function syncResolutions(tx: Tx, deps: Deps, ids: readonly string[]): Promise<void> {
   for (const id of ids) {
     const sent = ever({...(await lockDocket(tx, id)), who: null}, 'sent-to-committee')
     for (const step of sent) {
@@ -21,7 +21,7 @@ export async function keepInStep(tx: Tx, deps: Deps, ids: readonly string[]): Pr
       if (!(await matter())) continue
       await takeBackIfOver(tx, step, await matter())
       await noteAnswer(tx, deps, step, await matter())
-      await keepApart(tx, id, await matter())
+      await barConcerned(tx, id, await matter())
       await barWhoLeft(tx, id, await matter())
     }
   }
@@ -60,9 +60,18 @@ async function noteAnswer(tx: Tx, deps: Deps, sent: Step, matter: Matter): Promi
     })
   }
   const {outcome, resolutionId, letter, words: text, onDay} = answer
-  const said = [{label: `verdict.${known ? 'corrected' : 'outcomeLabel'}`, value: {key: `verdict.outcome.${outcome}`}}]
+  const summary = [
+    {label: `verdict.${known ? 'corrected' : 'outcomeLabel'}`, value: {key: `verdict.outcome.${outcome}`}},
+  ]
   const details = {sentStepId: sent.id, outcome, resolutionId, late}
-  await writeStep(tx, at, {kind: 'committee-answered', details, said, letter, words: text, onDay: onDay ?? tx.today})
+  await writeStep(tx, at, {
+    kind: 'committee-answered',
+    details,
+    said: summary,
+    letter,
+    words: text,
+    onDay: onDay ?? tx.today,
+  })
 }
 
 async function barAll(tx: Tx, dossier: Dossier, people: [Reached, BarTable['why']][]): Promise<void> {
@@ -77,7 +86,7 @@ async function barAll(tx: Tx, dossier: Dossier, people: [Reached, BarTable['why'
 }
 
 /** Bars the members and secretaries whom the docket concerns, and makes them leave the room. */
-async function keepApart(tx: Tx, id: string, matter: Matter): Promise<void> {
+async function barConcerned(tx: Tx, id: string, matter: Matter): Promise<void> {
   const people = await peopleReached(tx, matter)
   await readmit(tx, await lockDocket(tx, id), people)
   const dossier = await lockDocket(tx, id)

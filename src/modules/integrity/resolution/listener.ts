@@ -21,6 +21,6 @@ export const matterListener = (deps: Deps): Listener => ({
   async listen(tx, events) {
     const changes = events.filter(({type}) => !idle.test(type))
     const ids = changes.length === 0 ? [] : await docketsTouched(tx.db, changes)
-    if (ids.length > 0) await (await import('./in-step.ts')).keepInStep(tx, deps, ids)
+    if (ids.length > 0) await (await import('./in-step.ts')).syncResolutions(tx, deps, ids)
   },
 })

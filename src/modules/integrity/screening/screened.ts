@@ -68,14 +68,14 @@ function proposalOf({accused}: At, end: ScreeningEnd, isPastGovernor: boolean): 
 
 function powerBlocks({accused}: At): DocumentBlock[] {
   if (accused.length === 0) return []
-  const told = accused.map((who) => {
+  const sentences = accused.map((who) => {
     const {holder, clause} = powerOver(who)
     if (holder === 'outside-act')
       return `${withPost(who)} เป็น${thai('power.outsideAct', {kind: who.personnelType ?? ''})}`
     if (holder === null) return `${withPost(who)} ยังไม่ทราบว่าผู้ใดเป็นผู้มีอำนาจ`
     return `${withPost(who)} อยู่ในอำนาจของ${commanderOf(who, thai)} ตามมาตรา 57 ${clause}`
   })
-  return [heading('ผู้ถูกร้องเรียนและผู้มีอำนาจ'), ...lines(told.join('\n'))]
+  return [heading('ผู้ถูกร้องเรียนและผู้มีอำนาจ'), ...lines(sentences.join('\n'))]
 }
 
 export const screened = stepKind({

@@ -59,8 +59,10 @@ function doneHere(at: At, who: AccusedTable): string {
     last(whose, 'fact-finding-reported', 'inquiry-reported'),
     last(whose, 'accused-moved'),
   ]
-  const told = done.flatMap((step) => (step ? `${thai(`docket.step.${step.kind}`)} เมื่อวันที่ ${longDay(step.onDay)}` : []))
-  return [`ผู้ถูกกล่าวหา ${withPost(who)}`, told.length > 0 && `(${told.join(', ')})`].filter(Boolean).join(' ')
+  const stepsDone = done.flatMap((step) =>
+    step ? `${thai(`docket.step.${step.kind}`)} เมื่อวันที่ ${longDay(step.onDay)}` : [],
+  )
+  return [`ผู้ถูกกล่าวหา ${withPost(who)}`, stepsDone.length > 0 && `(${stepsDone.join(', ')})`].filter(Boolean).join(' ')
 }
 
 export const sentOn = stepKind({

@@ -42,12 +42,15 @@ export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
     closesAt: await readSetting(db, 'office.closesAt', on),
     address: `${deps.config.publicUrl ?? ''}/${reportPortal.under}`,
   }
-  const ways = [...(isOpen ? ['web'] : []), 'letter', 'inPerson', 'centre']
+  const channels = [...(isOpen ? ['web'] : []), 'letter', 'inPerson', 'centre']
   return [
     {
       table: {
         head: [t('yearTold.channel.way'), t('yearTold.channel.how')],
-        rows: ways.map((way) => [t(`yearTold.channel.${way}`), t(`yearTold.channel.${way}Text`, values)]),
+        rows: channels.map((channel) => [
+          t(`yearTold.channel.${channel}`),
+          t(`yearTold.channel.${channel}Text`, values),
+        ]),
       },
     },
     {heading: t('yearTold.procedure.secrecy'), text: t('yearTold.procedure.secrecyText')},

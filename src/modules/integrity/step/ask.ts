@@ -98,12 +98,12 @@ export async function officialMeant({db, provinceId, day}: Where, typed: string)
     const posts = meant.map((each) => `${name} (${each.positionNumber ?? '-'})`).join(', ')
     return {key: 'agenda.problem.severalCalled', values: {name, posts}}
   }
-  const [held] = await postsHeldOn(
+  const [posting] = await postsHeldOn(
     db,
     meant.map(({id}) => id),
     day,
   )
-  return held ?? {key: 'docket.problem.notInRegister', values: {name}}
+  return posting ?? {key: 'docket.problem.notInRegister', values: {name}}
 }
 
 /** An official of the register, by his name; null when nothing was typed. */
@@ -115,10 +115,14 @@ export function optionalOfficial(where: Where, more?: More): Ask<PostHeld | null
     context.addIssue({code: 'custom', message: found.key, params: found.values})
     return z.NEVER
   })
-  return ask({widget, schema: lookedUp}, (held) => held && [held.name, held.post].filter(Boolean).join(' '), more)
+  return ask(
+    {widget, schema: lookedUp},
+    (posting) => posting && [posting.name, posting.post].filter(Boolean).join(' '),
+    more,
+  )
 }
 
 export function official(where: Where, more?: More): Ask<PostHeld> {
   const params = optionalOfficial(where, {optional: false, ...more})
-  return {...params, schema: params.schema.refine((held) => held !== null, 'form.required')} as Ask<PostHeld>
+  return {...params, schema: params.schema.refine((posting) => posting !== null, 'form.required')} as Ask<PostHeld>
 }

@@ -13,7 +13,7 @@ export async function orderNumberProblems({db, docket, today}: Where, text: stri
   return message ? [{field: 'letter', message}] : []
 }
 
-export function keepOrderNumber(tx: Tx, {deps, docket, today}: Where, stepId: string, text: string) {
+export function registerOrderNumber(tx: Tx, {deps, docket, today}: Where, stepId: string, text: string) {
   const holder = {subject: stepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
   return keepTypedOrderNumber(tx, deps, {provinceId: docket.unitId, text}, holder)
 }

@@ -24,10 +24,10 @@ const longest = 20_000
 
 async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
   const {signed, letter, words: text} = kind
-  const asked = !kind.takenFrom?.(at)
+  const isTyped = !kind.takenFrom?.(at)
   return {
-    ...(asked && !signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
-    ...(asked && letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
+    ...(isTyped && !signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
+    ...(isTyped && letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
     ...(await kind.asks?.(at)),
     ...(text && {words: (text === 'required' ? ask.lines : ask.optionalLines)(longest, {rows: 6})}),
   }
@@ -92,10 +92,10 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as Draft
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
   if (problems.length > 0) throw invalid(problems)
-  const said: StepSummary = Object.entries(asks).flatMap(([name, each]) => {
+  const summary: StepSummary = Object.entries(asks).flatMap(([name, each]) => {
     const value = sharedNames.includes(name) ? null : each.say(answers[name])
     return value === null ? [] : [{label: labelOf(kind, name, each), value}]
   })
   const typed = Object.fromEntries(Object.keys(asks).map((name) => [name, body[name]]))
-  return {draft, given: input, typed, said: kind.says?.(at, draft, said) ?? said}
+  return {draft, given: input, typed, said: kind.says?.(at, draft, summary) ?? summary}
 }

@@ -39,7 +39,10 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
   const {kind, onDay = tx.today, letter = null, words: text = null, said = [], paper, uploads = [], typed} = step
   const {deps, docket, who} = at
   const {unitId} = docket
-  const kept: ArchivedPaper | undefined = paper && {...paper, office: (await officeNames(deps, tx.db, unitId)).office}
+  const archived: ArchivedPaper | undefined = paper && {
+    ...paper,
+    office: (await officeNames(deps, tx.db, unitId)).office,
+  }
   const row = {
     docketId: docket.id,
     accusedId: who?.id ?? null,
@@ -49,7 +52,7 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
     words: text,
     details: JSON.stringify(step.details),
     said: JSON.stringify(said),
-    paper: kept ? JSON.stringify(kept) : null,
+    paper: archived ? JSON.stringify(archived) : null,
     ...(typed
       ? {state: 'proposed' as const, typed: JSON.stringify(typed)}
       : {state: 'done' as const, place: nextPlace(at)}),

@@ -12,7 +12,7 @@ import {guard, isBarred} from '../docket/guard.ts'
 import {lockDocketFor, restand} from '../docket/lock.ts'
 import {ever} from '../docket/standing.ts'
 import {kindOf} from '../kinds.ts'
-import {keepOrderNumber, orderNumberProblems} from './order-number.ts'
+import {orderNumberProblems, registerOrderNumber} from './order-number.ts'
 import {stepPaper} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
@@ -60,7 +60,7 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const paper = await kind.paper?.(at, draft, input)
   const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
   const {id, dossier: after} = await writeStep(tx, atWork(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id), step)
-  if (kind.isOrder && draft.letter) await keepOrderNumber(tx, at, id, draft.letter)
+  if (kind.isOrder && draft.letter) await registerOrderNumber(tx, at, id, draft.letter)
   if (kind.signed) await submit(tx, deps, kind, id, at)
   else await follow(tx, deps, after, id)
   return id
@@ -130,7 +130,7 @@ export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: strin
   if (kindOf(row.kind)?.isOrder) {
     const problems = await orderNumberProblems(at, letter)
     if (problems.length > 0) throw invalid(problems)
-    await keepOrderNumber(tx, at, id, letter)
+    await registerOrderNumber(tx, at, id, letter)
   }
   await steps.change(tx, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
   await archiveIssued(tx, deps, stepPaper, id, {on: tx.today})

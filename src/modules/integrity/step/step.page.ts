@@ -19,7 +19,7 @@ export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accu
   return who ? `${t(`docket.step.${kind}`)} (${who.name})` : t(`docket.step.${kind}`)
 }
 
-export const waysIn = (opened: Opened, today: Day, t: Translate): StepLink[] =>
+export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[] =>
   kinds
     .filter(({by}) => by !== null && opened.allowed[by])
     .flatMap((kind) =>

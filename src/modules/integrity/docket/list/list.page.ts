@@ -9,7 +9,7 @@ import {fieldsOf, type ListQuery, listPath, listStates, lists, usualState} from 
 
 const yearsOffered = 12
 
-const kept = (params: ListQuery, ...names: string[]) =>
+const hiddenFields = (params: ListQuery, ...names: string[]) =>
   fieldsOf(params).flatMap(([name, value]) => (names.includes(name) ? {name, value} : []))
 
 function filtersOf(params: ListQuery, today: Day, t: Translate) {
@@ -29,7 +29,7 @@ function filtersOf(params: ListQuery, today: Day, t: Translate) {
   ]
   const form = formModel({fields, submission: null}, {state, year: String(year ?? '')}, [], t)
   return {
-    filters: {action: lists[list], count: chips.length, keep: kept(params, 'q'), fields: form.list},
+    filters: {action: lists[list], count: chips.length, keep: hiddenFields(params, 'q'), fields: form.list},
     chips,
     clear: lists[list],
   }
@@ -60,7 +60,7 @@ export function docketsPage({rows, more}: Listed, params: ListQuery, ability: Ab
       q,
       label: t('list.search'),
       placeholder: t('dockets.sought'),
-      keep: kept(params, 'year', 'state'),
+      keep: hiddenFields(params, 'year', 'state'),
     },
     ...filtersOf(params, today, t),
     items: rows.map(({id, reference, kind, title, against, category, receivedOn, state, accused}) => ({

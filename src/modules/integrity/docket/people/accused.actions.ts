@@ -128,13 +128,13 @@ export const correction = peopleForm({
   async act(tx, at, {reason, ...changes}) {
     const {title, category} = at.docket
     await dockets.change(tx, at.docket, changes, 'corrected')
-    const said = [
+    const summary = [
       ...(title === changes.title ? [] : [{label: 'dockets.correction.titleWas', value: title}]),
       ...(category === changes.category
         ? []
         : [{label: 'dockets.correction.categoryWas', value: {key: `docket.category.${category}`}}]),
     ]
-    await writeStep(tx, at, {kind: 'note', details: {}, words: reason, said})
+    await writeStep(tx, at, {kind: 'note', details: {}, words: reason, said: summary})
     await requireEditable(tx, at)
   },
 })

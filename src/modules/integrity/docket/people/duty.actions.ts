@@ -20,7 +20,9 @@ const unfit = (at: At, input: Whom, duty: DutyTable['duty']) =>
   whomProblems(at, input, async (person, field) => {
     const [why] = await concernsOf(at, at, [person])
     if (why) return problem(field, 'concerned', {name: person.name, why})
-    const hasIt = at.duties.some((held) => held.duty === duty && isSame(held, person) && !isLapsed(held, at.today))
+    const hasIt = at.duties.some(
+      (existing) => existing.duty === duty && isSame(existing, person) && !isLapsed(existing, at.today),
+    )
     return hasIt && problem(field, 'assignedAlready', {name: person.name})
   })
 

@@ -11,7 +11,7 @@ import {accountsOf, dutiesToAdmit} from './people.store.ts'
 import {formPath, type PeopleForm} from './people.ts'
 
 /** The link to a form, if there is a reason for it and the reader may use it. */
-const waysOf =
+const formLinksOf =
   ({opened: {docket, allowed}, t}: Reading) =>
   (form: PeopleForm, when: unknown, row?: string) =>
     when && (form.by === 'read' || allowed[form.by])
@@ -19,9 +19,9 @@ const waysOf =
       : []
 
 /** An accused is asked about his account only after service: the question would tell him of the docket. */
-export async function accusedWays(reading: Reading) {
+export async function accusedActions(reading: Reading) {
   const {opened, deps} = reading
-  const link = waysOf(reading)
+  const link = formLinksOf(reading)
   const served = opened.accused.filter((who) => opened.allowed.edit && isServed({...opened, who}))
   const accounts = served.length > 0 ? await accountsOf(deps.db, officialsIn(served)) : []
   const of = opened.accused.map(({id, officialId, accountId}) => {
@@ -37,11 +37,11 @@ export async function accusedWays(reading: Reading) {
 
 /** Holders of an office whom a statement names. Whether that concerns them is for a person to judge. */
 async function mentioned({opened, deps}: Reading): Promise<string[]> {
-  const said = opened.steps.flatMap(({kind, words: text}) =>
+  const statements = opened.steps.flatMap(({kind, words: text}) =>
     kind === 'statement' || kind === 'heard' ? (text ?? []) : [],
   )
-  if (said.length === 0 || !opened.allowed.assign) return []
-  const written = searchText(...said)
+  if (statements.length === 0 || !opened.allowed.assign) return []
+  const written = searchText(...statements)
   const watchers = await watchersOn(deps.db, deps.clock.today())
   return watchers.filter((one) => standsIn(written, one) && !isBarred(opened, one)).map(({name}) => name)
 }
@@ -49,16 +49,16 @@ async function mentioned({opened, deps}: Reading): Promise<string[]> {
 export const peopleSection: Section = async (reading) => {
   const {opened, deps, caller, t} = reading
   const {docket, allowed} = opened
-  const link = waysOf(reading)
-  const held = opened.duties.filter((duty) => !isLapsed(duty, deps.clock.today()))
-  const isShut = held.some(({accountId, restedOn}) => accountId === null || restedOn !== null)
+  const link = formLinksOf(reading)
+  const duties = opened.duties.filter((duty) => !isLapsed(duty, deps.clock.today()))
+  const isShut = duties.some(({accountId, restedOn}) => accountId === null || restedOn !== null)
   const toAdmit = isShut && allowed.assign ? await dutiesToAdmit(deps.db, caller.ability, {docketId: docket.id}) : []
   const barred = opened.bars
     .filter((bar) => bar.liftedReason === null && !isAccused(opened, bar))
     .filter((bar, at, all) => all.findIndex((other) => other === bar || isSame(other, bar)) === at)
   const names = await mentioned(reading)
   const model = {
-    duties: held.map(({id, name, duty, letter, untilOn, accountId, restedOn}) => {
+    duties: duties.map(({id, name, duty, letter, untilOn, accountId, restedOn}) => {
       const account = toAdmit.find((each) => each.id === id)?.accountName
       const shut = accountId === null ? t('dockets.noAccount') : restedOn && t('dockets.rests', {day: restedOn})
       return {

@@ -17,13 +17,13 @@ export const docketsAfter = (db: Reader, after: string, of: {officialIds: string
     .$if(of !== null, (query) => {
       const officialIds = ['', ...(of?.officialIds ?? [])]
       const accountIds = ['', ...(of?.accountIds ?? [])]
-      const held = db.selectFrom('docketDuty').select('docketId').where('endedOn', 'is', null)
+      const openDuties = db.selectFrom('docketDuty').select('docketId').where('endedOn', 'is', null)
       const theirs = db
         .selectFrom('accused')
         .select('docketId')
         .where('officialId', 'in', officialIds)
-        .union(held.where('officialId', 'in', officialIds))
-        .union(held.where('accountId', 'in', accountIds))
+        .union(openDuties.where('officialId', 'in', officialIds))
+        .union(openDuties.where('accountId', 'in', accountIds))
       return query.where('id', 'in', db.selectFrom(theirs.as('theirs')).select('docketId'))
     })
     .orderBy('id')
@@ -64,7 +64,7 @@ export async function officialsOfEntries(db: Reader, entryIds: string[]): Promis
   return rows.map(({officialId}) => officialId)
 }
 
-const held = (db: Reader) =>
+const openDuties = (db: Reader) =>
   db
     .selectFrom('docketDuty')
     .innerJoin('docket', 'docket.id', 'docketDuty.docketId')
@@ -74,9 +74,9 @@ const held = (db: Reader) =>
 
 /** The duties that open dockets to these accounts. */
 export const dutiesOf = (db: Reader, accountIds: string[]) =>
-  held(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
+  openDuties(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
 
-export const dutiesOver = (db: Reader, day: Day) => held(db).where(isOver(db, day)).execute()
+export const dutiesOver = (db: Reader, day: Day) => openDuties(db).where(isOver(db, day)).execute()
 
 export const accusedWith = (db: Reader, accountIds: string[]) =>
   db

@@ -66,10 +66,10 @@ async function restFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof gran
   if (lost.length === 0) return
   const still = new Set((await holders(tx.db, ofHr, tx.today).execute()).map(({accountId}) => accountId))
   const gone = lost.map(({accountId}) => accountId).filter((id) => !still.has(id))
-  const held = await dutiesOf(tx.db, ['', ...gone])
+  const duties = await dutiesOf(tx.db, ['', ...gone])
   await rest(
     tx,
-    held.filter(({duty}) => duty === 'officer'),
+    duties.filter(({duty}) => duty === 'officer'),
   )
 }
 
