@@ -1,5 +1,7 @@
 // What the desk adds to the page of a matter: its petitioner, and the matters that belong to it.
+
 import {filesOfRecord} from '#services/files'
+import {withQuery} from '#web'
 import {entryPath} from '../entry/entry.ts'
 import {takesOthers} from '../joining/joining.actions.ts'
 import {joinedTo, knownAs, mattersAbout} from '../joining/joining.store.ts'
@@ -11,7 +13,7 @@ import {petitionerSubject} from '../matter/petitioner.ts'
 import type {Reading, Section} from '../matter/section.ts'
 import {below} from './matter-form.ts'
 
-const waysIf = (when: boolean, {matter, t}: Reading, ...names: string[]) =>
+const actionsIf = (when: boolean, {matter, t}: Reading, ...names: string[]) =>
   when ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: below(matter.id, name), next: false})) : []
 
 export const petitionerSection: Section = async (reading) => {
@@ -33,7 +35,7 @@ export const petitionerSection: Section = async (reading) => {
       ...(isKnown ? [fact('mayShare', t(matter.mayShare ? 'desk.agreed' : 'desk.notAgreed'))] : []),
       ...(count > 0 ? [sealed] : []),
     ],
-    ways: waysIf(
+    ways: actionsIf(
       may.keep,
       reading,
       ...(isKnown ? ['reveal', 'contact', 'code'] : opensFiles ? ['reveal', 'contact'] : ['contact']),
@@ -41,7 +43,7 @@ export const petitionerSection: Section = async (reading) => {
   }
   return {
     aside: {view: 'damrongtham/desk/petitioner', model},
-    ways: [...waysIf(may.keep, reading, 'correction'), ...waysIf(may.settle, reading, 'hiding')],
+    ways: [...actionsIf(may.keep, reading, 'correction'), ...actionsIf(may.settle, reading, 'hiding')],
   }
 }
 
@@ -66,13 +68,13 @@ export const relatedSection: Section = async (reading) => {
   const withId = (wanted: string | null) => named.filter((row) => row.id === wanted)
   const top = groupsOf({joinedTo: withId(joinedToId)})
   const main = groupsOf({about: withId(aboutId), later, joined})
-  const href = `${entryPath}?${new URLSearchParams({about: matterNumber(matter)})}`
+  const href = withQuery(entryPath, {about: matterNumber(matter)})
   return {
     ...(top && {top}),
     ...(main && {main}),
     ways: [
-      ...waysIf(may.keep && state === 'joined', reading, 'parting'),
-      ...waysIf(may.keep && (await takesOthers(deps.db, matter)), reading, 'joining'),
+      ...actionsIf(may.keep && state === 'joined', reading, 'parting'),
+      ...actionsIf(may.keep && (await takesOthers(deps.db, matter)), reading, 'joining'),
       ...(may.keep && state !== 'new' ? [{name: 'about', label: t('desk.related.take'), href, next: false}] : []),
     ],
   }

@@ -1,11 +1,12 @@
 // What a petitioner does himself, without an account.
-import type {z} from 'zod'
+
 import {type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
 import {receivedNow} from '#services/portal'
 import {addDays} from '#thai'
+import type {Input} from '#web'
 import {takesOthers} from '../joining/joining.actions.ts'
 import {addNote, beginMatter, sealUnclean} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -15,22 +16,22 @@ import type {MatterTable} from '../matter/tables.ts'
 import {writeHelped} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
 import {matterById, openUnder} from './tell.store.ts'
-import type {answerInput, TellInput} from './tell.ts'
+import type {answerFields, TellInput} from './tell.ts'
 
 const sameLetterDays = 30
 
 /** The same letter from the same sender is joined to the first at once. Either way he gets a code of his own. */
-export async function sendMatter(tx: Tx, deps: Deps, told: TellInput): Promise<{code: string}> {
+export async function sendMatter(tx: Tx, deps: Deps, input: TellInput): Promise<{code: string}> {
   const unitId = await provinceUnit(tx.db)
   if (unitId === null) throw notFound()
-  const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = told
+  const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = input
   const where = {district: place?.district ?? null, subdistrict: place?.subdistrict ?? null, spot}
-  const payload = {what, ...where, petitionerKind, replyWay, mayShare: Number(told.mayShare)}
+  const payload = {what, ...where, petitionerKind, replyWay, mayShare: Number(input.mayShare)}
   const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
   const arrival = {unitId, receivedOn: await receivedNow(tx.db, deps.clock), channel: thai('tell.channel')}
   const entry = {...arrival, ...payload, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
   const {matter, code} = await beginMatter(tx, deps, entry, {identity})
-  const same = {...payload, ...indexesOf(deps.keys, told)}
+  const same = {...payload, ...indexesOf(deps.keys, input)}
   const earlier = (await openUnder(tx.db, title, addDays(tx.today, -sameLetterDays))).find(
     (other) => other.id !== matter.id && !differs(other, same),
   )
@@ -41,26 +42,26 @@ export async function sendMatter(tx: Tx, deps: Deps, told: TellInput): Promise<{
 }
 
 /** His own matter, and then each that the one before was joined to. */
-export async function mattersOnWay(db: Reader, own: MatterTable): Promise<MatterTable[]> {
-  const way = [own]
-  for (let id = own.joinedToId; id !== null && !way.some((matter) => matter.id === id); ) {
+export async function joinChainOf(db: Reader, own: MatterTable): Promise<MatterTable[]> {
+  const chain = [own]
+  for (let id = own.joinedToId; id !== null && !chain.some((matter) => matter.id === id); ) {
     const matter = await matterById(db, id)
-    way.push(matter)
+    chain.push(matter)
     id = matter.joinedToId
   }
-  return way
+  return chain
 }
 
 /** It is stored with his own matter, also while that is joined. @throws Refusal conflict: it has ended, or is HR's */
 export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, files: readonly CleanedUpload[] = []) {
   const matter = await matters.locked(tx, id, null)
-  if (!isOpen((await mattersOnWay(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
+  if (!isOpen((await joinChainOf(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
   const uploads = isUnknown(matter) ? await sealUnclean(tx, deps.keys, id, files) : files
   await addNote(tx, deps, matter, {kind: 'added', words: text, uploads, onDay: await receivedNow(tx.db, deps.clock)})
 }
 
 /** Unless all is well, his answer waits for the centre as anything else that he adds. @throws Refusal conflict */
-export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: z.output<typeof answerInput>) {
+export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: Input<typeof answerFields>) {
   const matter = await matters.locked(tx, id, null)
   await writeHelped(tx, matter, helped)
   if (helped === 'yes' && comment === null) return

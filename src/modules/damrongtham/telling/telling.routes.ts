@@ -8,8 +8,8 @@ import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {note, noteHelped, tell, waysTo} from './telling.actions.ts'
-import {askingFields, closingFields, tellingFields, wayOptions, wordsIn} from './telling.fields.ts'
+import {note, noteHelped, replyChannelsOf, tell} from './telling.actions.ts'
+import {askingFields, closingFields, replyChannelOptions, tellingFields, wordsIn} from './telling.fields.ts'
 import {usualText} from './telling.page.ts'
 import {joinedTo, resultOf} from './telling.store.ts'
 import {closedBy, endsOf, longest, tellable, whyOnlyWithdrawn} from './telling.ts'
@@ -28,36 +28,25 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     if (!can(ctx.state.caller.ability, action(matter), matterSubject, matter)) throw forbidden()
     return matter
   }
-  const editable = loadFor(() => 'edit')
   const closable = loadFor(closedBy)
   const settleable = loadFor(() => 'settle')
 
-  // a form that has nothing to do now leads back to the matter
-  for (const [name, load, isPossible] of [
-    ['telling', editable, async (matter: MatterTable) => (await tellableNow(matter)).length > 0],
-    ['closing', closable, (matter: MatterTable) => endsOf(matter).length > 0],
-    ['reopening', settleable, ({state}: MatterTable) => state === 'closed'],
-  ] as const)
-    router.get(below(':id', name), async (ctx, next) => {
-      const matter = await load(ctx)
-      return (await isPossible(matter)) ? next() : ctx.redirect(matterPath(matter.id))
-    })
-
   form('telling', {
     ...at('telling'),
+    elsewhere: async (matter) => ((await tellableNow(matter)).length > 0 ? null : matterPath(matter.id)),
     fields: tellingFields,
     async widgets(matter, t) {
       const whats = await tellableNow(matter)
       if (whats.length === 0) return {...onlyWords, what: null, alone: null, way: null, onDay: null, letter: null}
-      const ways = await waysTo(deps, deps.db, matter)
+      const channels = await replyChannelsOf(deps, deps.db, matter)
       const hasJoined = (await joinedTo(deps.db, matter.id)).length > 0
       const fixed = matter.state === 'answered' && {help: await usualText(deps, matter)}
       return {
         what: {options: optionsOf(whats, 'matter.told', t).map((option) => ({...option, ...fixed}))},
         words: fixed ? null : {optional: false},
         alone: hasJoined && whats.includes('progress') ? {} : null,
-        way: {options: wayOptions(matter, ways, t)},
-        letter: ways.includes('letter') ? {} : null,
+        way: {options: replyChannelOptions(matter, channels, t)},
+        letter: channels.includes('letter') ? {} : null,
       }
     },
     async values(matter) {
@@ -70,6 +59,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
   form('closing', {
     ...at('closing'),
     load: closable,
+    elsewhere: (matter) => (endsOf(matter).length > 0 ? null : matterPath(matter.id)),
     fields: closingFields,
     widgets(matter, t) {
       const options = optionsOf(endsOf(matter), 'matter.outcome', t)
@@ -82,6 +72,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
   form('reopening', {
     ...at('reopening'),
     load: settleable,
+    elsewhere: ({id, state}) => (state === 'closed' ? null : matterPath(id)),
     fields: {words: field.textarea(longest, wordsIn('reopening'))},
     run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),
   })

@@ -1,6 +1,6 @@
 import type {Ability, Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {formModel} from '#web'
+import {formModel, pagerOf} from '#web'
 import {stateBadge} from '../docket.page.ts'
 import {complaintsPath, docketPath} from '../docket.ts'
 import {docketTabs, mayEnter} from '../tabs.ts'
@@ -9,7 +9,7 @@ import {fieldsOf, type ListQuery, listPath, listStates, lists, usualState} from 
 
 const yearsOffered = 12
 
-const kept = (params: ListQuery, ...names: string[]) =>
+const hiddenFields = (params: ListQuery, ...names: string[]) =>
   fieldsOf(params).flatMap(([name, value]) => (names.includes(name) ? {name, value} : []))
 
 function filtersOf(params: ListQuery, today: Day, t: Translate) {
@@ -29,7 +29,7 @@ function filtersOf(params: ListQuery, today: Day, t: Translate) {
   ]
   const form = formModel({fields, submission: null}, {state, year: String(year ?? '')}, [], t)
   return {
-    filters: {action: lists[list], count: chips.length, keep: kept(params, 'q'), fields: form.list},
+    filters: {action: lists[list], count: chips.length, keep: hiddenFields(params, 'q'), fields: form.list},
     chips,
     clear: lists[list],
   }
@@ -44,7 +44,7 @@ function emptyOf(params: ListQuery, t: Translate) {
     : {why: t('dockets.notFound', {q: params.q}), todo: t('dockets.onlyOwn'), action: elsewhere}
 }
 
-export function listPage({rows, more}: Listed, params: ListQuery, ability: Ability, today: Day, t: Translate) {
+export function docketsPage({rows, more}: Listed, params: ListQuery, ability: Ability, today: Day, t: Translate) {
   const {list, q, state, after} = params
   const title = t(`docket.${list}`)
   const last = rows.at(-1)
@@ -60,7 +60,7 @@ export function listPage({rows, more}: Listed, params: ListQuery, ability: Abili
       q,
       label: t('list.search'),
       placeholder: t('dockets.sought'),
-      keep: kept(params, 'year', 'state'),
+      keep: hiddenFields(params, 'year', 'state'),
     },
     ...filtersOf(params, today, t),
     items: rows.map(({id, reference, kind, title, against, category, receivedOn, state, accused}) => ({
@@ -75,7 +75,7 @@ export function listPage({rows, more}: Listed, params: ListQuery, ability: Abili
       badge: stateBadge(state, t),
     })),
     next,
-    pager: {more: after !== null || next !== null, first: after && listPath({...params, after: null}), next},
+    pager: pagerOf(after && listPath({...params, after: null}), next),
     empty: emptyOf(params, t),
   }
 }
