@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, roles, type Translate} from '#core'
-import {type Ctx, formModel, translatorFor} from '#web'
+import {type Ctx, formModel, pagerOf, translatorFor, withQuery} from '#web'
 import {stateOf} from './account.page.ts'
 import {countAccounts, listAccounts} from './account.store.ts'
 import {type AccountSearch, accountStates} from './account.ts'
@@ -8,12 +8,7 @@ import {rolesUndone, undoneCallout} from './undone.ts'
 
 const pageSize = 50
 
-/** The URL of the list with these filters. */
-function address(search: Partial<AccountSearch>): string {
-  const query = new URLSearchParams()
-  for (const name of ['q', 'state', 'role', 'after'] as const) if (search[name]) query.set(name, search[name])
-  return query.size > 0 ? `/accounts?${query}` : '/accounts'
-}
+const listPath = ({q, state, role, after}: Partial<AccountSearch>) => withQuery('/accounts', {q, state, role, after})
 
 /** `GET /accounts`: accounts in the order of their names, with the roles they hold today. */
 export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) {
@@ -38,7 +33,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
     state: stateOf(account, t),
     lastSignInAt: account.lastSignInAt,
   }))
-  const next = found.length > pageSize ? address({...search, after: accounts.at(-1)?.accountName ?? null}) : null
+  const next = found.length > pageSize ? listPath({...search, after: accounts.at(-1)?.accountName ?? null}) : null
   const total = await countAccounts(db, ability, search, day)
   return {
     title: t('identity.account.many'),
@@ -49,11 +44,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
     items,
     next,
     total,
-    pager: {
-      more: next !== null || search.after !== null,
-      first: search.after ? address({...search, after: null}) : null,
-      next,
-    },
+    pager: pagerOf(search.after ? listPath({...search, after: null}) : null, next),
     ...listTools(search, t),
     undone: lost.length > 0 ? await undoneCallout(deps, ability, lost, ctx.state.lang) : null,
     confirmations: canSome(ability, 'confirm', 'RoleGrant') ? '/accounts/confirmations' : null,
@@ -66,11 +57,11 @@ function listTools(search: AccountSearch, t: Translate) {
   const keep = (...names: ('q' | 'state' | 'role')[]) =>
     names.flatMap((name) => (search[name] ? [{name, value: search[name]}] : []))
   const chips = [
-    ...(q ? [{label: `“${q}”`, href: address({...search, q: null, after: null})}] : []),
+    ...(q ? [{label: `“${q}”`, href: listPath({...search, q: null, after: null})}] : []),
     ...(state
-      ? [{label: t(`identity.account.state.${state}`), href: address({...search, state: null, after: null})}]
+      ? [{label: t(`identity.account.state.${state}`), href: listPath({...search, state: null, after: null})}]
       : []),
-    ...(role ? [{label: t(`role.${role}`), href: address({...search, role: null, after: null})}] : []),
+    ...(role ? [{label: t(`role.${role}`), href: listPath({...search, role: null, after: null})}] : []),
   ]
   const all = t('list.all')
   const fields = formModel(

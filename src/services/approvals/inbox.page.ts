@@ -1,6 +1,8 @@
 // The lists of requests: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
+
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
+import {pagerOf} from '#web'
 import {outcomeTones, stateBadge} from './decision.page.ts'
 import {type approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {perPage} from './inbox.store.ts'
@@ -53,7 +55,7 @@ export function inboxPage(
     items: page.map((row) => itemOf(row, name, read, kinds, t)),
     next,
     total: counted ?? (whole ? page.length : null),
-    pager: {more: !whole, first: after === null ? null : path, next},
+    pager: pagerOf(after === null ? null : path, next),
     sign: name === 'waiting' && page.length > 1 ? {action: `${decisionsPath}/signatures`, submission: newId()} : null,
     empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
   }

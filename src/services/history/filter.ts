@@ -1,7 +1,9 @@
 // The filter of the trail, as it appears in the URL.
+
 import {z} from 'zod'
 import {idPattern, type Problem} from '#lib'
 import {addDays, type Day} from '#thai'
+import {withQuery} from '#web'
 import {optionalText, optionalThaiDate, zodProblems} from '#web/fields'
 import type {EventFilter} from './trail-list.store.ts'
 
@@ -44,8 +46,7 @@ export const filterFields = (filter: TrailFilter, ...without: FilterName[]): [Fi
     return value === null || without.includes(name) ? [] : [[name, value]]
   })
 
-export const trailPath = (fields: [string, string][]): string =>
-  fields.length === 0 ? '/trail' : `/trail?${new URLSearchParams(fields)}`
+export const trailPath = (fields: [string, string][]): string => withQuery('/trail', fields)
 
 /** Midnight in Bangkok, where the filter's days begin and end. */
 const midnight = (day: Day) => new Date(`${day}T00:00:00+07:00`).toISOString()

@@ -1,7 +1,9 @@
 // The history of one record for its own page.
+
 import {type Ability, actorText, type Caller, type Deps, type Translate, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
+import {withQuery} from '#web'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
 import {readableOf, recordKinds} from './reach.store.ts'
 import {eventText} from './text.ts'
@@ -58,7 +60,7 @@ export async function timelineFor(
     })),
     all:
       found.length > most || (routine.length > 0 && found.length > 0)
-        ? `/trail?${new URLSearchParams({subject, id: subjectId})}`
+        ? withQuery('/trail', {subject, id: subjectId})
         : null,
   }
 }

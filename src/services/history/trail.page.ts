@@ -1,7 +1,7 @@
 import {actorText, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
 import {cacheFor, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
-import {formModel} from '#web'
+import {formModel, pagerOf} from '#web'
 import type {Change} from './changes.ts'
 import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
 import {eventText, eventTypes, type RecordNames} from './text.ts'
@@ -72,7 +72,7 @@ export function trailPage(list: TrailList) {
     items,
     next,
     total: null,
-    pager: {more: next !== null || before !== null, first: before === null ? null : trailPath(fields), next},
+    pager: pagerOf(before === null ? null : trailPath(fields), next),
     empty: emptyOf(fields.length > 0, t),
   }
 }

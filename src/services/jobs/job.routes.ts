@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {type Ctx, pagerOf, type Routes, show, translatorFor} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
 import {jobForReader, jobsOf} from './job.store.ts'
 
@@ -25,7 +25,7 @@ async function listJobs(ctx: Ctx, deps: Deps): Promise<void> {
     items,
     next,
     total: null,
-    pager: {more: before !== null || next !== null, first: before && '/jobs', next},
+    pager: pagerOf(before && '/jobs', next),
     empty: {why: t('job.none'), todo: t('job.noneWhy'), action: null},
   })
 }

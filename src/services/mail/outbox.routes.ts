@@ -1,7 +1,7 @@
 // The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, hinted, newId} from '#lib'
-import {type Ctx, formGroup, formModel, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, formGroup, formModel, pagerOf, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {addressField, ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
 import {mailCheck} from './check.ts'
@@ -82,11 +82,7 @@ async function outboxPage(ctx: Ctx, deps: Deps, id: string, {form}: ShownForm) {
     retry: formModel({fields: [], submission: newId()}, {}, [], t),
     withoutCount: without.count,
     without: without.rows.slice(0, most).map(({id, ...names}) => ({...names, href: `/accounts/${id}`})),
-    pager: {
-      more: Boolean(last || from),
-      first: from ? path : null,
-      next: last ? `${path}?after=${encodeURIComponent(last.accountName)}` : null,
-    },
+    pager: pagerOf(from ? path : null, last ? `${path}?after=${encodeURIComponent(last.accountName)}` : null),
     facts: config.mail
       ? [
           fact('server', `${config.mail.host}:${config.mail.port}`),

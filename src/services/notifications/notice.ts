@@ -1,5 +1,7 @@
 // Decides what to notify somebody of, and when, by comparing what waits for him with what he was already sent.
+
 import type {Day} from '#thai'
+import {withQuery} from '#web'
 
 const kinds = ['meeting', 'decide', 'returned', 'asked', 'deadline', 'other'] as const
 type Kind = (typeof kinds)[number]
@@ -66,4 +68,4 @@ export const occasions = ['request', 'meeting', 'paper', 'something'] as const
 
 /** The page with two lines that send another person to `href`. */
 export const linePath = (occasion: (typeof occasions)[number], href: string, day: Day | null = null): string =>
-  `${linesPath}?${new URLSearchParams({for: occasion, to: href, ...(day && {on: day})})}`
+  withQuery(linesPath, {for: occasion, to: href, on: day})

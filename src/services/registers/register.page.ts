@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import type {Lang} from '#thai'
-import {confirmButton} from '#web'
+import {confirmButton, pagerOf, withQuery} from '#web'
 import {mayKeep} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
 import {registerPath, registersPath} from './register.ts'
@@ -71,11 +71,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
   const keeps = mayKeep(ability, row.unitId)
   const path = registerPath(row.id)
   const title = registerTitle(row, lang)
-  const at = (query: Record<string, string>) => {
-    const search = new URLSearchParams({...(state === null ? {} : {state}), ...query}).toString()
-    return search === '' ? path : `${path}?${search}`
-  }
-  const next = more ? at({below: String(numbers.at(-1)?.number ?? 0)}) : null
+  const next = more ? withQuery(path, {state, below: numbers.at(-1)?.number ?? 0}) : null
   return {
     title,
     crumbs: [
@@ -124,7 +120,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
     })),
     next,
     total: null,
-    pager: {more: below !== null || more, first: below === null ? null : at({}), next},
+    pager: pagerOf(below === null ? null : withQuery(path, {state}), next),
     empty: {why: t('register.noNumbers'), todo: null, action: null},
     history: history.events,
     allHistory: history.all,

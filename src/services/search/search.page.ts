@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {type FieldDefinition, formModel} from '#web'
+import {type FieldDefinition, formModel, pagerOf, withQuery} from '#web'
 import {excerptOf, longestQuestion, type SearchQuery, searchPath} from './search.ts'
 import type {Hit, Kind} from './source.ts'
 
@@ -8,9 +8,7 @@ export type Found = {asked: SearchQuery; words: string[]; groups: {kind: Kind; h
 
 type Typed = Record<string, string>
 
-function pathOf({q = '', from = '', to = ''}: Typed, more: Typed = {}): string {
-  return `${searchPath}?${new URLSearchParams(Object.entries({q, from, to, ...more}).filter(([, is]) => is !== ''))}`
-}
+const resultsPath = ({q, from, to}: Typed, more: Typed = {}) => withQuery(searchPath, {q, from, to, ...more})
 
 const mostSuggested = 8
 
@@ -20,7 +18,7 @@ export function suggestions({groups}: Found, typed: Typed, t: Translate) {
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )
   const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
-  return {items: all.filter((item) => best.has(item)), all: pathOf(typed)}
+  return {items: all.filter((item) => best.has(item)), all: resultsPath(typed)}
 }
 
 type Shown = {typed: Typed; problems: Problem[]; offered: Kind[]; found: Found | null}
@@ -42,12 +40,12 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
       const {href, title, under, day} = hit
       return {href, title, under, day, excerpt: excerptOf(hit, found?.words ?? [])}
     }),
-    more: more && !only ? pathOf(typed, {kind}) : null,
+    more: more && !only ? resultsPath(typed, {kind}) : null,
   }))
   const [group] = found?.groups ?? []
-  const next = only && group?.more ? pathOf(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
-  const first = only && after ? pathOf(typed, {kind: only}) : null
-  const everywhere = only || from || to ? {label: t('search.everywhere'), href: pathOf({q: typed.q ?? ''})} : null
+  const next = only && group?.more ? resultsPath(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
+  const first = only && after ? resultsPath(typed, {kind: only}) : null
+  const everywhere = only || from || to ? {label: t('search.everywhere'), href: resultsPath({q: typed.q ?? ''})} : null
   return {
     title,
     crumbs: [{label: title, href: null}],
@@ -55,7 +53,7 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     form: formModel({fields, submission: null}, typed, problems, t),
     narrowed: Boolean(typed.kind || typed.from || typed.to),
     groups,
-    pager: {more: Boolean(first ?? next), first, next},
+    pager: pagerOf(first, next),
     empty:
       found && groups.length === 0 ? {why: t('search.none'), todo: t('search.noneTodo'), action: everywhere} : null,
   }

@@ -1,10 +1,12 @@
 // The tables that the reader sent, and his answers to their questions.
+
 import {decodeTime} from 'ulid'
 import {type Deps, transact} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
+import {listRoutes, plainList} from '#services/lists'
 import {formatInstant} from '#thai'
-import {type Ctx, callerOf, type FormState, formGroup, listPage, type Routes, show, translatorFor} from '#web'
+import {type Ctx, callerOf, type FormState, formGroup, type Routes, translatorFor} from '#web'
 import {answerTable, intakeOf} from './sent.actions.ts'
 import {fieldName, readingPanel} from './sent.page.ts'
 import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts'
@@ -12,7 +14,7 @@ import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts
 const mostListed = 50
 
 export function sentRoutes(router: Routes, deps: Deps): void {
-  router.get(sentTablesPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, sentList(deps))
   // The questions differ from table to table, so `readingPanel` shows them and `answeredIn` reads them.
   const form = formGroup(router, deps, {messages: 'table', load: (ctx) => sentAt(ctx, deps)})
   form('answer', {
@@ -32,32 +34,30 @@ export function sentRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const t = translatorFor(ctx)
-  const rows = await sentTables.all(deps.db, ctx.state.caller.ability).orderBy('id', 'desc').limit(mostListed).execute()
-  const items = rows
-    .flatMap((row) => opened(deps.keys, row) ?? [])
-    .map(({id, name, location, reading}) => ({
-      href: location ?? sentPath(id),
-      name,
-      under: [
-        formatInstant(new Date(decodeTime(id)).toISOString(), ctx.state.lang),
-        reading?.problems[0] && t('table.unread'),
-      ]
-        .filter(Boolean)
-        .join(' · '),
-      questions: reading ? openQuestions(reading).length : 0,
-    }))
-  const title = t('table.sent.many')
-  const empty = {why: t('table.sent.none'), todo: null, action: null}
-  const place = {title, crumbs: [{label: title, href: null}], lead: t('table.sent.lead'), empty}
-  const open = {
-    label: 'table.sent.open',
-    of: ({questions}: {questions: number}) => String(questions),
-    as: 'number',
-  } as const
-  show(ctx, deps, 'list', listPage(place, 'table.sent.one', items, [open], t))
-}
+const sentList = (deps: Deps) =>
+  plainList(deps, {
+    path: sentTablesPath,
+    messages: 'table.sent',
+    allows: () => true,
+    async items({ability, lang, t}) {
+      const rows = await sentTables.all(deps.db, ability).orderBy('id', 'desc').limit(mostListed).execute()
+      return rows
+        .flatMap((row) => opened(deps.keys, row) ?? [])
+        .map(({id, name, location, reading}) => ({
+          href: location ?? sentPath(id),
+          name,
+          under: [
+            formatInstant(new Date(decodeTime(id)).toISOString(), lang),
+            reading?.problems[0] && t('table.unread'),
+          ]
+            .filter(Boolean)
+            .join(' · '),
+          questions: reading ? openQuestions(reading).length : 0,
+        }))
+    },
+    columns: [{label: 'table.sent.open', of: ({questions}) => String(questions), as: 'number'}],
+    place: ({t}) => ({lead: t('table.sent.lead')}),
+  })
 
 async function sentAt(ctx: Ctx, deps: Deps): Promise<Sent> {
   const row = await sentTables.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
