@@ -58,11 +58,13 @@ async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHel
     if (ids.length === 0 || !named?.names) continue
     for (const [id, name] of await named.names(deps.db, [...new Set(ids)], lang)) places.set(id, name)
   }
-  const held = grants.map((grant: Grant) => ({
+  const grantRows = grants.map((grant: Grant) => ({
     role: `role.${grant.role}`,
     place: places.get(grant.scopeId ?? '') ?? null,
   }))
-  return held.filter((each, at) => held.findIndex((one) => one.role === each.role && one.place === each.place) === at)
+  return grantRows.filter(
+    (each, at) => grantRows.findIndex((one) => one.role === each.role && one.place === each.place) === at,
+  )
 }
 
 const subjectOf = (scopeKind: string) => scopeKind.charAt(0).toUpperCase() + scopeKind.slice(1)

@@ -16,8 +16,10 @@ export async function runOrExit(program: () => Promise<void>): Promise<void> {
   try {
     await program()
   } catch (error) {
-    const said = error instanceof ConfigError ? error.wrong : [explain(error)]
-    process.stderr.write(`Mukda cannot start:\n${said.map((line) => `  - ${line}\n`).join('')}`, () => process.exit(1))
+    const messages = error instanceof ConfigError ? error.wrong : [explain(error)]
+    process.stderr.write(`Mukda cannot start:\n${messages.map((line) => `  - ${line}\n`).join('')}`, () =>
+      process.exit(1),
+    )
   }
 }
 

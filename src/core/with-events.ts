@@ -99,11 +99,11 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     const was = row as Fields
     const is = {...row, ...changes}
     const columns = changedIn(was, changes as Fields)
-    const told = fieldsOf(
+    const identifying = fieldsOf(
       was,
       (known as readonly string[]).filter((name) => was[name] !== null),
     )
-    return {before: fieldsOf(was, columns), after: {...told, ...fieldsOf(is, columns)}}
+    return {before: fieldsOf(was, columns), after: {...identifying, ...fieldsOf(is, columns)}}
   }
 
   function record(tx: Tx, verb: string, row: Fields, payload: EventExtras, more: EventExtras): void {

@@ -11,8 +11,8 @@ export const keys: Command = {
     if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
     const bytes = file === undefined ? null : await readFile(file).catch(() => null)
     if (file !== undefined && !bytes) throw new WrongUse('noFile', {file})
-    const told = await withDeps((deps, caller) => adoptNewKeys(deps, caller, bytes), {confirmed: false})
-    answer(values.json, told, () => [t('backup.keysRenewed', told)])
+    const summary = await withDeps((deps, caller) => adoptNewKeys(deps, caller, bytes), {confirmed: false})
+    answer(values.json, summary, () => [t('backup.keysRenewed', summary)])
     return 0
   },
 }

@@ -40,7 +40,7 @@ function wrong(why: string, known: Command[]): Exit {
 }
 
 function usageOf(known: Command[]): string[] {
-  const ways = known.flatMap(({usage}) => Object.entries(usage))
+  const usages = known.flatMap(({usage}) => Object.entries(usage))
   const start = `${t('cli.usage')}: ${cliCommand} <${t('cli.command')}> [--json]`
-  return [start, ...ways.flatMap(([line, does]) => [`  ${line}`, `      ${t(`cli.does.${does}`)}`])]
+  return [start, ...usages.flatMap(([line, does]) => [`  ${line}`, `      ${t(`cli.does.${does}`)}`])]
 }

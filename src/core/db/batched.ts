@@ -49,9 +49,9 @@ function gathering(db: Kysely<Database>): QueryExecutor {
       const columns = columnsOf(query.query)
       if (!columns) return inner.executeQuery(query)
       if (waiting.length === 0) setImmediate(() => inLots(waiting.splice(0)).forEach((lot) => void ask(inner, lot)))
-      const told = Promise.withResolvers<QueryResult<unknown>>()
-      waiting.push({query, columns, told})
-      return told.promise as Promise<QueryResult<R>>
+      const deferred = Promise.withResolvers<QueryResult<unknown>>()
+      waiting.push({query, columns, told: deferred})
+      return deferred.promise as Promise<QueryResult<R>>
     },
   }
   return new Proxy(inner, {

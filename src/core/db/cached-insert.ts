@@ -1,7 +1,7 @@
 // Inserts and updates whose SQL is built only once, because building a statement again costs more than running it.
 import type {CompiledQuery, Insertable} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
-import {keepText} from './cached-texts.ts'
+import {markReusable} from './cached-texts.ts'
 import type {Database, Writer} from './database.ts'
 import {isServer, overwriting, updating} from './dialect.ts'
 
@@ -95,7 +95,7 @@ async function writeMany<T extends keyof Database & string>(
     const batch = rows.slice(from, from + batchRows)
     const sql = `${head}${tuple}${`, ${tuple}`.repeat(batch.length - 1)}${end}`
     // parsing so many values takes a server about as long as storing them
-    if (batch.length === batchRows) keepText(sql)
+    if (batch.length === batchRows) markReusable(sql)
     const parameters = batch.flatMap((row) => Object.values(row))
     await db.executeQuery({...one, sql, parameters})
     if (batch.length >= turnRows) await yieldToEventLoop()

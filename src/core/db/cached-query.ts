@@ -1,7 +1,7 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
 import {type Compilable, CompiledQuery, type Kysely} from 'kysely'
 import {isGathered} from './batched.ts'
-import {keepText} from './cached-texts.ts'
+import {markReusable} from './cached-texts.ts'
 import {camelCase} from './camel-case.ts'
 import type {Database, Reader} from './database.ts'
 import {isServer, readAtOnce} from './dialect.ts'
@@ -22,11 +22,11 @@ export function cachedQuery<V extends Values, R>(
 ): (db: Reader, values: V) => Promise<R[]> {
   const cache = new Map<string, Built<R>>()
   return async (db, values) => {
-    const given = Object.keys(values).filter((name) => values[name] !== undefined)
-    const shape = `${isServer(db)} ${given.join()}`
+    const defined = Object.keys(values).filter((name) => values[name] !== undefined)
+    const shape = `${isServer(db)} ${defined.join()}`
     let found = cache.get(shape)
     if (!found) {
-      found = built(build(db, Object.fromEntries(given.map((name) => [name, mark + name])) as V))
+      found = built(build(db, Object.fromEntries(defined.map((name) => [name, mark + name])) as V))
       cache.set(shape, found)
     }
     const parameters = [...found.query.parameters]
@@ -66,7 +66,7 @@ function inCamelCase<R>(columns: readonly string[]): (row: Row) => R {
  * have them.
  */
 export async function rawQuery<R>(db: Reader, text: string, values: readonly unknown[]): Promise<R[]> {
-  keepText(text)
+  markReusable(text)
   const read = readAtOnce(db)
   return read ? read(text, values) : (await plain(db).executeQuery<R>(CompiledQuery.raw(text, [...values]))).rows
 }

@@ -4,7 +4,7 @@ const mostTexts = 1000
 const texts = new Set<string>()
 
 /** Marks a statement as one that will be used again. */
-export function keepText(text: string): void {
+export function markReusable(text: string): void {
   if (texts.size >= mostTexts) texts.clear()
   texts.add(text)
 }

@@ -35,8 +35,8 @@ const open = (file: string, more: string): Handle => {
 }
 
 function statement(handle: Handle, text: string): Statement {
-  const kept = handle.statements.get(text)
-  if (kept) return kept
+  const cached = handle.statements.get(text)
+  if (cached) return cached
   const prepared = handle.db.prepare(text)
   const made = {prepared, rowOf: rowMaker(prepared)}
   if (handle.statements.size >= maxCachedStatements) {

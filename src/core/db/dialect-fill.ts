@@ -6,16 +6,21 @@ import {isServer} from './dialect.ts'
 import type {Row} from './dialect-snapshot.ts'
 
 /** Runs `act` without foreign key checks. They are switched on again afterwards, also after an error. */
-const unchecked = <Result>(db: Kysely<Database>, act: (held: Kysely<Database>) => Promise<Result>): Promise<Result> =>
+const unchecked = <Result>(
+  db: Kysely<Database>,
+  act: (connection: Kysely<Database>) => Promise<Result>,
+): Promise<Result> =>
   db
     .withoutPlugins()
     .connection()
-    .execute(async (held) => {
+    .execute(async (connection) => {
       const check = (whether: 0 | 1) =>
-        sql.raw(isServer(db) ? `set foreign_key_checks = ${whether}` : `pragma foreign_keys = ${whether}`).execute(held)
+        sql
+          .raw(isServer(db) ? `set foreign_key_checks = ${whether}` : `pragma foreign_keys = ${whether}`)
+          .execute(connection)
       await check(0)
       try {
-        return await act(held)
+        return await act(connection)
       } finally {
         await check(1)
       }
@@ -26,12 +31,14 @@ export const fillEmptyDatabase = (
   db: Kysely<Database>,
   fill: (insert: (table: string, rows: readonly Row[]) => Promise<void>) => Promise<void>,
 ): Promise<void> =>
-  unchecked(db, (held) =>
-    held.transaction().execute((work) => fill((table, rows) => insertMany(work, table as 'event', rows as never))),
+  unchecked(db, (connection) =>
+    connection
+      .transaction()
+      .execute((work) => fill((table, rows) => insertMany(work, table as 'event', rows as never))),
   )
 
 /** Meant for an installation that nobody has used yet. */
 export const dropTables = (db: Kysely<Database>, names: readonly string[]): Promise<void> =>
-  unchecked(db, async (held) => {
-    for (const name of names) await sql`drop table if exists ${sql.table(name)}`.execute(held)
+  unchecked(db, async (connection) => {
+    for (const name of names) await sql`drop table if exists ${sql.table(name)}`.execute(connection)
   })

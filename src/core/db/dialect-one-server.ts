@@ -1,7 +1,7 @@
 // Detects another server on the same database file. The operating system releases the lock however a server ends.
 import {DatabaseSync} from 'node:sqlite'
 
-const held: DatabaseSync[] = []
+const openLocks: DatabaseSync[] = []
 
 /** Takes an exclusive lock on a file beside a `sqlite:` database; false if a running server holds it. */
 export function isOnlyServer(url: string): boolean {
@@ -13,6 +13,6 @@ export function isOnlyServer(url: string): boolean {
     lock.close()
     return false
   }
-  held.push(lock)
+  openLocks.push(lock)
   return true
 }

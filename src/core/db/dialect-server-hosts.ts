@@ -51,15 +51,15 @@ const known = new WeakMap<PoolConnection, Known>()
 const noAnswer = () => Object.assign(new Error('the database does not answer'), {code: 'ETIMEDOUT'})
 
 /** Wraps a callback with a timeout, which destroys the connection and calls back with an error. */
-function within(limit: number, connection: PoolConnection, told: Callback): Callback {
+function within(limit: number, connection: PoolConnection, callback: Callback): Callback {
   const timer = setTimeout(() => {
     connection.destroy()
     end(noAnswer())
   }, limit)
   let isOver = false
-  const end: Callback = (...said) => {
+  const end: Callback = (...args) => {
     clearTimeout(timer)
-    if (!isOver) told(...said)
+    if (!isOver) callback(...args)
     isOver = true
   }
   return end
@@ -73,13 +73,13 @@ function furnish(host: Host, connection: PoolConnection): Known {
   const query = connection.query.bind(connection) as Ask
   const execute = connection.execute.bind(connection) as Ask
   const its: Known = {usedAt: 0, plainly: query}
-  const ask: Ask = (text, values, told) => {
+  const ask: Ask = (text, values, callback) => {
     its.usedAt = Date.now()
     const run = typeof text === 'string' && isCached(text) ? execute : query
-    if (typeof told !== 'function') return run(text, values)
+    if (typeof callback !== 'function') return run(text, values)
     const noted: Callback = (error, ...rest) => {
       if (error) passOver(host, error)
-      told(error, ...rest)
+      callback(error, ...rest)
     }
     return run(text, values, patient > 0 ? noted : within(longestMs, connection, noted))
   }
@@ -89,12 +89,12 @@ function furnish(host: Host, connection: PoolConnection): Known {
 }
 
 /** Calls back once the host has answered on this connection, if it has not done so lately. */
-function ready(host: Host, connection: PoolConnection, told: Callback): void {
+function ready(host: Host, connection: PoolConnection, callback: Callback): void {
   const its = known.get(connection) ?? furnish(host, connection)
   const rested = Date.now() - its.usedAt
   its.usedAt = Date.now()
-  if (rested < restedMs) told(null)
-  else its.plainly('select 1', within(answerMs, connection, told))
+  if (rested < restedMs) callback(null)
+  else its.plainly('select 1', within(answerMs, connection, callback))
 }
 
 export function poolOver(pools: readonly Pool[]): MysqlPool {

@@ -140,10 +140,10 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
         }
         if (finished.length > 0) db.exec('release change')
         rows += changed
-        const told = new Promise<void>((resolve, reject) => finished.push({resolve, reject}))
+        const committed = new Promise<void>((resolve, reject) => finished.push({resolve, reject}))
         if (!queue.awaited() || finished.length === mostShared || rows > manyRows) await commitAll()
         free()
-        await told
+        await committed
       } finally {
         free()
       }

@@ -17,20 +17,20 @@ async function onServer<T>(db: Kysely<Database>, act: (rowsOf: (table: string) =
   return db
     .withoutPlugins()
     .connection()
-    .execute(async (held) => {
-      await sql`set session transaction isolation level repeatable read`.execute(held)
-      await sql`start transaction with consistent snapshot, read only`.execute(held)
+    .execute(async (connection) => {
+      await sql`set session transaction isolation level repeatable read`.execute(connection)
+      await sql`start transaction with consistent snapshot, read only`.execute(connection)
       try {
         return await act(
           (table) =>
-            held
+            connection
               .selectFrom(table as 'event')
               .selectAll()
               .stream() as AsyncIterable<Row>,
         )
       } finally {
-        await sql`commit`.execute(held)
-        await sql`set session transaction isolation level read committed`.execute(held)
+        await sql`commit`.execute(connection)
+        await sql`set session transaction isolation level read committed`.execute(connection)
       }
     })
 }

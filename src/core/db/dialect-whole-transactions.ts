@@ -18,46 +18,46 @@ export const wholeTransactions = (dialect: Dialect, isMinor: (error: unknown) =>
 function guarded(driver: Driver, isMinor: (error: unknown) => boolean): Driver {
   const cache = new WeakMap<DatabaseConnection, Held>()
   const hold = (inner: DatabaseConnection): Held => {
-    const held: Held = {
+    const tracked: Held = {
       inner,
       isOpen: false,
       lost: null,
       async executeQuery(...args) {
-        if (held.lost) throw held.lost
+        if (tracked.lost) throw tracked.lost
         try {
           return await inner.executeQuery(...args)
         } catch (error) {
-          if (held.isOpen && !isMinor(error)) held.lost ??= error
+          if (tracked.isOpen && !isMinor(error)) tracked.lost ??= error
           throw error
         }
       },
       streamQuery: (...args) => inner.streamQuery(...args),
     }
-    return held
+    return tracked
   }
   return {
     init: () => driver.init(),
     async acquireConnection() {
       const inner = await driver.acquireConnection()
-      const held = cache.get(inner) ?? hold(inner)
-      cache.set(inner, held)
-      return held
+      const tracked = cache.get(inner) ?? hold(inner)
+      cache.set(inner, tracked)
+      return tracked
     },
     async beginTransaction(connection, settings) {
-      const held = connection as Held
-      await driver.beginTransaction(held.inner, settings)
-      Object.assign(held, {isOpen: true, lost: null})
+      const tracked = connection as Held
+      await driver.beginTransaction(tracked.inner, settings)
+      Object.assign(tracked, {isOpen: true, lost: null})
     },
     async commitTransaction(connection) {
-      const held = connection as Held
-      if (held.lost) throw held.lost
-      await driver.commitTransaction(held.inner)
-      held.isOpen = false
+      const tracked = connection as Held
+      if (tracked.lost) throw tracked.lost
+      await driver.commitTransaction(tracked.inner)
+      tracked.isOpen = false
     },
     async rollbackTransaction(connection) {
-      const held = connection as Held
-      Object.assign(held, {isOpen: false, lost: null})
-      await driver.rollbackTransaction(held.inner)
+      const tracked = connection as Held
+      Object.assign(tracked, {isOpen: false, lost: null})
+      await driver.rollbackTransaction(tracked.inner)
     },
     releaseConnection: (connection) => driver.releaseConnection((connection as Held).inner),
     destroy: () => driver.destroy(),

@@ -31,8 +31,8 @@ function eventOf(origin: Origin, happening: NewEvent) {
   const {type, subject, subjectId, unitId = null, actingFor = null, before, after, reason} = happening
   const {at, accountId, actor, address, requestId} = origin
   const id = newId()
-  const said = before !== undefined || after !== undefined || reason !== undefined
-  const body = said ? JSON.stringify({before, after, reason}) : null
+  const hasPayload = before !== undefined || after !== undefined || reason !== undefined
+  const body = hasPayload ? JSON.stringify({before, after, reason}) : null
   const salt = body === null ? '' : someBytes(16).toString('base64url')
   const payloadHash = body === null ? null : hashPayload(salt, body)
   const event: EventTable = {

@@ -41,9 +41,9 @@ const textXml = (reference: string, text: string, style: number) =>
 
 /** Escapes text for XML. Characters that XML cannot hold become `_x0007_`, as spreadsheets write them. */
 export function escapeText(text: string): string {
-  const kept = text.length > longestText ? `${text.slice(0, longestText - 1)}…` : text
-  if (!needsEscape.test(kept)) return kept
-  return kept
+  const truncated = text.length > longestText ? `${text.slice(0, longestText - 1)}…` : text
+  if (!needsEscape.test(truncated)) return truncated
+  return truncated
     .toWellFormed()
     .replace(/_x[0-9a-f]{4}_/gi, (code) => `_x005F${code}`)
     .replace(controls, (character) => `_x${character.charCodeAt(0).toString(16).padStart(4, '0').toUpperCase()}_`)

@@ -37,15 +37,15 @@ export function asking(answers: Answers) {
     times: () => times,
 
     /** The answer, or else what the table itself `settled`; null while the question is open. */
-    ask(asked: OpenQuestion, rows = 1, settled: string | null = null): string | null {
+    ask(open: OpenQuestion, rows = 1, settled: string | null = null): string | null {
       times += 1
-      let question = questions.get(asked.id)
+      let question = questions.get(open.id)
       if (!question) {
-        const input = answers[asked.id]
-        if (asked.value !== undefined && input === undefined && ++words > mostWeighed) return null
-        const choices = asked.choices()
-        question = {...asked, choices, rows: 0, answer: chosen(choices, input)?.value ?? settled}
-        questions.set(asked.id, question)
+        const input = answers[open.id]
+        if (open.value !== undefined && input === undefined && ++words > mostWeighed) return null
+        const choices = open.choices()
+        question = {...open, choices, rows: 0, answer: chosen(choices, input)?.value ?? settled}
+        questions.set(open.id, question)
       }
       question.rows += rows
       return question.answer

@@ -46,8 +46,8 @@ export function orderProven({dayFirst, monthFirst}: Proofs): 'dayFirst' | 'month
 
 type Settling = DayColumn & {proofs: Proofs; form: DayForm}
 
-export function settleDays(given: readonly (DayColumn & {proofs: Proofs})[], place: Place, asking: Asking) {
-  const all = given.map(
+export function settleDays(dayColumns: readonly (DayColumn & {proofs: Proofs})[], place: Place, asking: Asking) {
+  const all = dayColumns.map(
     (each): Settling => ({
       ...each,
       form: {order: 'dayFirst', shortYear: null, serial: null, dateCells: 'asShown', from1904: place.from1904},
@@ -56,9 +56,9 @@ export function settleDays(given: readonly (DayColumn & {proofs: Proofs})[], pla
   function ask(of: Settling, about: string, choices: string[], cells: readonly Cell[], settled: string | null) {
     const column = of.column.heading + place.name
     const values = {column, example: cleanCell(cells[0])}
-    const asked = {id: `${about}:${of.column.field}${place.name}`, asks: message(`ask.${about}`, values)}
+    const question = {id: `${about}:${of.column.field}${place.name}`, asks: message(`ask.${about}`, values)}
     const answer = asking.ask(
-      {...asked, column: of.column.heading, choices: () => ways(...choices)},
+      {...question, column: of.column.heading, choices: () => ways(...choices)},
       cells.length,
       settled,
     )
@@ -149,7 +149,7 @@ function mayBeSwapped({proofs, cells}: Settling): boolean {
 }
 
 /** Of `1/10/55` it makes a day in 1955. */
-const eraDoubted = (rows: number[], suits: (rows: number[], way: Partial<DayForm>) => number) =>
+const eraDoubted = (rows: number[], suits: (rows: number[], form: Partial<DayForm>) => number) =>
   rows.length > 1 &&
   suits(rows, {dateCells: 'asShown'}) <= 1 - most &&
   suits(rows, {dateCells: 'typedBuddhist'}) >= most

@@ -47,18 +47,20 @@ export function dayIn(cell: Cell, form: DayForm): Day | Wrong {
   return written(textOf(cell), {monthFirst: form.order === 'monthFirst', era: form.shortYear as DateWay['era']})
 }
 
-function written(text: string, way: DateWay): Day | Wrong {
-  const read = readThaiDate(text, way)
+function written(text: string, format: DateWay): Day | Wrong {
+  const read = readThaiDate(text, format)
   if (read.ok) return read.day
   const isNoDay = /^date\.no(Such|Leap)/.test(read.problem.key)
   return {problem: read.problem, hint: isNoDay ? {key: 'workbook.day.compareRecord'} : writeDay}
 }
 
 /** Undoes what a spreadsheet made of a typed day. */
-function asTyped(date: Day, way: string | null): Day | Wrong {
-  if (way === null) return waits
+function asTyped(date: Day, answer: string | null): Day | Wrong {
+  if (answer === null) return waits
   const [year = '', month, day] = date.split('-')
-  return written(way === 'swapped' ? `${month}/${day}/${year}` : `${day}/${month}/${year.slice(2)}`, {era: 'buddhist'})
+  return written(answer === 'swapped' ? `${month}/${day}/${year}` : `${day}/${month}/${year.slice(2)}`, {
+    era: 'buddhist',
+  })
 }
 
 function counted(serial: number, form: DayForm): Day | Wrong {

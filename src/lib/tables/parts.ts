@@ -47,8 +47,8 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
 }
 
 function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
-  const asked = {id: `sheet:${name}`, asks: message('ask.sheet', {name}), choices: () => ways('read', unread)}
-  return asking.ask(asked, rows.length, 'read') === 'read'
+  const question = {id: `sheet:${name}`, asks: message('ask.sheet', {name}), choices: () => ways('read', unread)}
+  return asking.ask(question, rows.length, 'read') === 'read'
 }
 
 /** Whether lines between the rows, the title or somebody's answer give what no column does. */
@@ -66,13 +66,13 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
     return true
   }
   const table = shown([part.sheet.name, part.titles.at(-1)].filter(Boolean).join(' · ')) || '1'
-  const asked = {
+  const question = {
     id: `whole:${column.field}:${part.sheet.name}:${part.head[0]?.row ?? 0}`,
     asks: message('ask.whole', {column: column.heading, table}),
     column: column.heading,
     choices: () => labels.all,
   }
-  const value = asking.ask(asked, rows, typeof read === 'string' ? read : null)
+  const value = asking.ask(question, rows, typeof read === 'string' ? read : null)
   if (value === null) return rows < part.records.length
   part.whole.set(column.field, value)
   if (value === read)
@@ -106,7 +106,7 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
   const lacking = part.missing.filter((lacked) => rivalNames(part, lacked) === '')
   const doubts = column ? [] : [...each.doubts, ...lacking.filter((lacked) => mayBe(each, lacked))]
   const rivalFor = column ? undefined : each.rivalFor
-  const asked = {
+  const question = {
     id,
     asks: rivalFor
       ? message('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
@@ -120,7 +120,7 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
       ...ways(unread),
     ],
   }
-  asking.ask(asked, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))
+  asking.ask(question, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))
   const where = {row: placeOf(part.sheetAt, part.head[0]?.row ?? 1), column: name}
   if (column && each.byValues) asking.remark(message('remark.byValues', {name, column: column.heading}), where)
   if (column && part.sheet.hiddenColumns?.includes(each.at))

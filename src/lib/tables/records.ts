@@ -132,11 +132,14 @@ function carry(before: Carried, lines: readonly string[], columns: readonly Colu
   const main = columns.find(({between, needed}) => between && needed)
   if (main && unknown.length > 0) now[main.field] ??= unknown.at(-1) ?? ''
   // what was named first is the outer heading: when it changes, those beneath it end
-  const held = Object.entries(before)
-  const ends = held.findIndex(
+  const previous = Object.entries(before)
+  const ends = previous.findIndex(
     ([field]) => field in now || (columns.find((each) => each.field === field)?.within ?? '') in now,
   )
-  return {...Object.fromEntries(held.filter(([field], at) => ends < 0 || at < ends || field === main?.field)), ...now}
+  return {
+    ...Object.fromEntries(previous.filter(([field], at) => ends < 0 || at < ends || field === main?.field)),
+    ...now,
+  }
 }
 
 /** Gives rows, asked for from top to bottom, the values of the merged cells that reach down into them. */

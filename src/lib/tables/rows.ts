@@ -72,8 +72,8 @@ function cellsByField({matched, whole}: Part, columns: readonly Column[], blank:
   const above: Record<string, Cell> = {}
   function fromAbove({field, heading: column}: Column): Cell {
     if (above[field] === undefined || whole.has(field)) return null
-    const asked = {id: `above:${field}`, asks: message('ask.above', {column}), column}
-    return asking.ask({...asked, choices: () => ways('asAbove', 'notAbove')}) === 'asAbove' ? above[field] : null
+    const question = {id: `above:${field}`, asks: message('ask.above', {column}), column}
+    return asking.ask({...question, choices: () => ways('asAbove', 'notAbove')}) === 'asAbove' ? above[field] : null
   }
   return ({cells, carried}: TableRecord): TableRow['written'] => {
     const written: TableRow['written'] = {...blank}
@@ -104,13 +104,13 @@ export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: 
   const repeated = [...byId.values()].filter((same) => same.length > 1)
   if (repeated.length === 0) return []
   const places = repeated.flat().map(({place}) => place)
-  const asked = {
+  const question = {
     id: `repeated:${column.field}`,
     asks: message('ask.repeated', {count: repeated.length, rows: rowsNamed(places, sheets)}),
     column: column.heading,
     choices: () => ways('firstRow', 'lastRow', 'noRow'),
   }
-  const answer = asking.ask(asked, places.length)
+  const answer = asking.ask(question, places.length)
   if (answer === 'firstRow') return repeated.flatMap((same) => same.slice(1))
   if (answer === 'lastRow') return repeated.flatMap((same) => same.slice(0, -1))
   for (const same of repeated)

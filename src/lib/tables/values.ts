@@ -51,9 +51,9 @@ export function valueReader(column: Column, days: DayForm | undefined, asking: A
     if (known.size >= mostRemembered) return readCell(cell, within)
     const before = known.get(cell)
     if (before?.within === within) return before.value
-    const asked = asking.times()
+    const timesBefore = asking.times()
     const value = readCell(cell, within)
-    if (typeof value === 'string' && asked === asking.times()) known.set(cell, {value, within})
+    if (typeof value === 'string' && timesBefore === asking.times()) known.set(cell, {value, within})
     return value
   }
 }
@@ -103,13 +103,13 @@ function nationalId(text: string, {field, heading: column}: Column, asking: Aski
     return wrong('id.rounded', 'id.saveAsWorkbook')
   }
   if (isNationalId(`0${digits}`)) {
-    const asked = {
+    const question = {
       id: `zero:${field}`,
       asks: message('ask.zero', {column}),
       column,
       choices: () => ways('addZero', 'noZero'),
     }
-    if (asking.ask(asked) === 'addZero') return `0${digits}`
+    if (asking.ask(question) === 'addZero') return `0${digits}`
   }
   return {problem: read.problem, hint: {key: `workbook.id.${/^\d{8,12}$/.test(digits) ? 'digitsLost' : 'compareCard'}`}}
 }
@@ -125,7 +125,7 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
     if (typeof read === 'string' || !read.choices) return read
     const {choices, scope} = read
     const value = shown(text)
-    const asked: OpenQuestion = {
+    const question: OpenQuestion = {
       id: [labels.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
       asks: message(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
       column,
@@ -133,7 +133,7 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
       lasting: true,
       choices: () => [...choices(), ...(needed ? [] : ways(asEmpty)), ...ways(leaveOut)],
     }
-    return {...read, asked}
+    return {...read, asked: question}
   }
   return (text, _, within) => {
     const known = met.get(within) ?? new Map<string, Met>()

@@ -39,7 +39,7 @@ const monthNumbers = new Map([
  * time of day may follow and is dropped. Years from 2401 are Buddhist, from 1900 to 2100 Christian; neither may be
  * after 2100 (พ.ศ. 2643). Anything else is refused with a message that says how to write a date.
  */
-export function readThaiDate(text: string, way: DateWay = {}): ReadDate {
+export function readThaiDate(text: string, format: DateWay = {}): ReadDate {
   if (text >= '19' && text < '21' && isDay(text)) return {ok: true, day: text}
   const clean = arabicDigits(cleanText(text)).replace(/[‐-―−]/g, '-')
   if (clean === '') return refused('missing')
@@ -47,7 +47,9 @@ export function readThaiDate(text: string, way: DateWay = {}): ReadDate {
   if (instant) return readInstant(clean, instant[1]!)
   const bare = clean.replace(/^(?:วัน\D{0,9}ที่|[A-Za-z]+day,|')\s?/, '')
   return (
-    readWritten(bare, way) ?? readWritten(bare.replace(time, ''), way) ?? refused(whyUnreadable(bare.replace(time, '')))
+    readWritten(bare, format) ??
+    readWritten(bare.replace(time, ''), format) ??
+    refused(whyUnreadable(bare.replace(time, '')))
   )
 }
 
@@ -60,27 +62,29 @@ function readInstant(text: string, written: Day): ReadDate {
 }
 
 /** Null when the text does not have the form of a day, month and year. */
-function readWritten(text: string, way: DateWay): ReadDate | null {
+function readWritten(text: string, format: DateWay): ReadDate | null {
   const isoParts = iso.exec(text)
   if (isoParts)
-    return readParts({day: Number(isoParts[3]), month: Number(isoParts[2]), year: isoParts[1]!, era: ''}, way)
+    return readParts({day: Number(isoParts[3]), month: Number(isoParts[2]), year: isoParts[1]!, era: ''}, format)
   const numbers = numeric.exec(text)
-  if (numbers) return readNumeric(numbers, way)
+  if (numbers) return readNumeric(numbers, format)
   const words = named.exec(text.replace(monthBefore, '$2 $1 $3'))
-  return words ? readNamed(words, way) : null
+  return words ? readNamed(words, format) : null
 }
 
-function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, way: DateWay): ReadDate {
-  const [day, month] = way.monthFirst ? [second, first] : [first, second]
+function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, format: DateWay): ReadDate {
+  const [day, month] = format.monthFirst ? [second, first] : [first, second]
   const [, rest, era = ''] = eras.exec(between.replace(separators, '')) ?? []
-  return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, way) : refused('unreadable')
+  return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, format) : refused('unreadable')
 }
 
-function readNamed([, day, between = '', year = '']: RegExpExecArray, way: DateWay): ReadDate | null {
+function readNamed([, day, between = '', year = '']: RegExpExecArray, format: DateWay): ReadDate | null {
   const [, name = '', era = ''] = eras.exec(between.replace(separators, '').replace(/^(?:เดือน|st|nd|rd|th)/, '')) ?? []
   if (name === '') return null
   const month = monthNumbers.get(name.toLowerCase())
-  return month ? readParts({day: Number(day), month, year, era}, way) : refused('unknownMonth', {month: between.trim()})
+  return month
+    ? readParts({day: Number(day), month, year, era}, format)
+    : refused('unknownMonth', {month: between.trim()})
 }
 
 function readParts(parts: Parts, {era}: DateWay): ReadDate {

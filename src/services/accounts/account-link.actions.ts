@@ -53,8 +53,8 @@ export async function secondPerson(
   accountId: string,
 ): Promise<Pick<AccountLinkTable, 'awaitsSecond' | 'confirmRole' | 'waived'>> {
   // roles that have not begun or are not confirmed count too: whoever sets the password today will hold them
-  const held = (await standingGrants(tx.db, accountId)).filter((grant) => grantState(grant, tx.today) !== 'ended')
-  const {needed, confirmRole} = secondFor(held.map((grant) => grant.role))
+  const grants = (await standingGrants(tx.db, accountId)).filter((grant) => grantState(grant, tx.today) !== 'ended')
+  const {needed, confirmRole} = secondFor(grants.map((grant) => grant.role))
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
   const wanted = [...confirmingRoles, ...(confirmRole ? [confirmRole] : [])]
   const could = await otherHolder(tx.db, wanted, [accountId, tx.actor.accountId], tx.today)

@@ -26,8 +26,8 @@ export function linkState(link: Dated, now: string): LinkState {
  * Who may confirm a new password besides the governor and the Chief of the Provincial Office: holders of the account's
  * own powerful role, if it has exactly one. Without a powerful role nobody needs to.
  */
-export function secondFor(held: Role[]): {needed: boolean; confirmRole: Role | null} {
-  const powerful = [...new Set(held.filter(isPowerful))]
+export function secondFor(heldRoles: Role[]): {needed: boolean; confirmRole: Role | null} {
+  const powerful = [...new Set(heldRoles.filter(isPowerful))]
   const [only] = powerful
   const confirms = powerful.length === 1 && only !== undefined && !isOfOneRecord(only)
   return {needed: powerful.length > 0, confirmRole: confirms ? only : null}

@@ -18,7 +18,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
   const day = clock.today()
   const found = await listAccounts(db, ability, search, day, pageSize)
   const accounts = found.slice(0, pageSize)
-  const held = await rolesOf(
+  const rolesByAccount = await rolesOf(
     db,
     accounts.map(({id}) => id),
     day,
@@ -29,7 +29,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
     href: `/accounts/${account.id}`,
     accountName: account.accountName,
     name: account.name,
-    roles: (held.get(account.id) ?? []).map((role) => t(`role.${role}`)).join(', '),
+    roles: (rolesByAccount.get(account.id) ?? []).map((role) => t(`role.${role}`)).join(', '),
     state: stateOf(account, t),
     lastSignInAt: account.lastSignInAt,
   }))

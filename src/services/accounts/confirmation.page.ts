@@ -67,7 +67,7 @@ export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
   const account = await accountById(deps.db, link.accountId)
   if (!account) throw notFound()
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
-  const held = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
+  const currentRoles = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
   const names = await accountNames(deps.db, [link.createdBy])
   const waits = linkState(link, deps.clock.now()) === 'waiting'
   return {
@@ -85,7 +85,7 @@ export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
       {label: t('identity.account.person'), value: person?.name ?? null, href: null, note: person?.unit ?? null},
       {
         label: t('identity.grant.otherRoles'),
-        value: held.map((role) => t(`role.${role}`)).join(', ') || null,
+        value: currentRoles.map((role) => t(`role.${role}`)).join(', ') || null,
         href: null,
         note: null,
       },

@@ -23,7 +23,7 @@ const people = (db: Reader) =>
       'account.accountName',
     ])
 
-const told = ({
+const toPerson = ({
   title,
   firstName,
   surname,
@@ -40,12 +40,12 @@ export async function findPeople(db: Reader, words: string[]): Promise<Person[]>
     query = query.where((where) =>
       where.or([matches(sql.ref('official.firstName'), word), matches(sql.ref('official.surname'), word)]),
     )
-  return (await query.execute()).map(told)
+  return (await query.execute()).map(toPerson)
 }
 
 export async function personById(db: Reader, id: string): Promise<Person | null> {
   const row = await people(db).where('official.id', '=', id).executeTakeFirst()
-  return row ? told(row) : null
+  return row ? toPerson(row) : null
 }
 
 /** Units that are open on a day, in Thai order. */

@@ -11,8 +11,8 @@ const isSecure = (config: Pick<Config, 'publicUrl' | 'tls'>) =>
 /** Whether the cookie needs https is taken from the settings: behind a proxy the socket does not tell. */
 export function giveCookie(ctx: Ctx, config: Config, name: string, value: string | null, maxAge?: number): void {
   ctx.cookies.secure = isSecure(config)
-  const kept = maxAge === undefined ? {} : {maxAge}
-  ctx.cookies.set(name, value, {httpOnly: true, sameSite: 'lax', secure: isSecure(config), path: '/', ...kept})
+  const lifetime = maxAge === undefined ? {} : {maxAge}
+  ctx.cookies.set(name, value, {httpOnly: true, sameSite: 'lax', secure: isSecure(config), path: '/', ...lifetime})
 }
 
 /** What this request says about its browser. */

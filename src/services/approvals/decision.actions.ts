@@ -5,10 +5,10 @@ import {
   decisionsOf,
   insertDecision,
   insertSteps,
-  keepReading,
   knownDecision,
   lockedDecision,
   openDecision,
+  saveReading,
   stepsOf,
   updateDecision,
 } from './decision.store.ts'
@@ -171,6 +171,6 @@ export async function withdrawRequest(tx: Tx, subject: string, subjectId: string
 /** Notes that somebody has opened the request; only then may he sign it in a batch. */
 export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void> {
   if (tx.actor.accountId === null) return
-  await keepReading(tx.db, decision.id, tx.actor.accountId, tx.now)
+  await saveReading(tx.db, decision.id, tx.actor.accountId, tx.now)
   tx.record(eventOf('read', decision))
 }

@@ -189,13 +189,13 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const decision = await paperOf(ctx, deps)
   if (!decision.readable) throw notFound()
   const {unitId, proposedOn} = decision
-  const kept = namesOf(decision)
+  const frozen = namesOf(decision)
   const now = await officeNames(deps, deps.db, unitId)
   const model = printPage({
     decision,
     steps: await stepsOf(deps.db, decision.id),
-    names: kept?.office && kept.unit ? {...kept, office: kept.office, unit: kept.unit} : now,
-    from: kept?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
+    names: frozen?.office && frozen.unit ? {...frozen, office: frozen.office, unit: frozen.unit} : now,
+    from: frozen?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
     origin: deps.config.publicUrl ?? ctx.origin,
   })
   const secrecy = (await approvalKinds(deps.modules)).get(decision.matter)?.secrecy ?? null

@@ -141,7 +141,7 @@ export const dropSteps = (db: Writer, decisionId: string) =>
     .where('state', 'in', ['coming', 'current'])
     .execute()
 
-export const keepReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
+export const saveReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
 
 /** Of these requests, those the account has read since they reached their current step. */

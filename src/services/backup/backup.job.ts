@@ -32,11 +32,11 @@ export const makeNightly: JobRunner = async (deps, {caller}) => {
   await mkdir(backupDir, {recursive: true, mode: 0o700})
   const today = deps.clock.today()
   const {file, bytes} = await recordedBackup(deps, caller, join(backupDir, `mukda-${today}.backup`))
-  const kept = await readSetting(deps.db, 'backup.kept', today)
+  const backupsToKeep = await readSetting(deps.db, 'backup.kept', today)
   const old = (await readdir(backupDir))
     .filter((name) => named.test(name))
     .sort()
-    .slice(0, -kept)
+    .slice(0, -backupsToKeep)
   for (const name of old) await rm(join(backupDir, name))
   return {said: {key: 'backup.made', values: {file}}, file, bytes}
 }

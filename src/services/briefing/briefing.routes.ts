@@ -6,7 +6,7 @@ import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web
 import {choice} from '#web/fields'
 import {wishPanel} from './briefing.mail.ts'
 import {briefingPage} from './briefing.page.ts'
-import {keepWish} from './briefing.store.ts'
+import {saveWish} from './briefing.store.ts'
 
 const back = '/monday'
 const print = '/monday/print'
@@ -28,7 +28,7 @@ export function briefingRoutes(router: Routes, deps: Deps): void {
     },
     fields: {monday: field.hidden(choice(['on', 'off']))},
     async run(tx, subjectId, {monday}) {
-      await keepWish(tx.db, subjectId, monday === 'on')
+      await saveWish(tx.db, subjectId, monday === 'on')
       tx.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
       return monday
     },

@@ -4,12 +4,12 @@ import type {CalendarEntry, Days} from './entry.ts'
 
 /** A reader's entries that touch these days, in order of time. Cancelled ones are among them. */
 export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
-  const asked = deps.modules.flatMap((module) => [
+  const pending = deps.modules.flatMap((module) => [
     module.calendar?.entries?.(deps, caller, days) ?? [],
     deadlinesOf(module, deps, caller),
   ])
   const order = ({day, startsAt = '', key}: CalendarEntry) => `${day} ${startsAt} ${key}`
-  return (await Promise.all(asked))
+  return (await Promise.all(pending))
     .flat()
     .filter(({day, lastDay = day}) => day <= days.to && lastDay >= days.from)
     .sort((one, other) => (order(one) < order(other) ? -1 : 1))
@@ -20,11 +20,11 @@ async function deadlinesOf({tasks, calendar}: Module, deps: Deps, caller: Caller
   if (!tasks || !calendar?.deadline) return []
   const alike = new Map<string, number>()
   return (await tasks(deps, caller)).flatMap((task): CalendarEntry[] => {
-    const told = task.dueOn && calendar.deadline?.(task)
-    if (!task.dueOn || !told) return []
+    const deadline = task.dueOn && calendar.deadline?.(task)
+    if (!task.dueOn || !deadline) return []
     const name = `${caller.actor.accountId} ${task.href} ${task.label.key}`
     alike.set(name, (alike.get(name) ?? 0) + 1)
     const key = `task-${hash('sha256', `${name} ${alike.get(name)}`).slice(0, 32)}`
-    return [{key, kind: 'deadline', href: task.href, day: task.dueOn, ...told}]
+    return [{key, kind: 'deadline', href: task.href, day: task.dueOn, ...deadline}]
   })
 }

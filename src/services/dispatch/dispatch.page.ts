@@ -12,13 +12,13 @@ export const isOfEdition = (link: Delivery, {label, edition}: Outgoing): boolean
   link.label === label && link.edition === edition
 
 /** The last mail to each recipient of a document. */
-export const lastWays = (links: readonly Delivery[], {name}: Outgoing): Delivery[] => [
+export const lastDeliveries = (links: readonly Delivery[], {name}: Outgoing): Delivery[] => [
   ...new Map(
     links.filter(({paper}) => paper === name).map((link) => [link.accountId ?? link.recipient, link]),
   ).values(),
 ]
 
-export function wayLine(link: Delivery, t: Translate) {
+export function deliveryRow(link: Delivery, t: Translate) {
   const {recipient, label, edition, recordedByName: sender, recordedAt: at, why, endedAt} = link
   const state = stateOf(link)
   const trouble = state === 'failed' ? (why === 'refused' ? 'refused' : 'other') : state === 'waiting' && why && 'again'
@@ -37,7 +37,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
   if (papers.length === 0) return []
   const t = translator(lang)
   const rows = papers.map((paper) => {
-    const last = lastWays(links, paper)
+    const last = lastDeliveries(links, paper)
     const behind = last.filter((link) => stateOf(link) !== 'failed' && !isOfEdition(link, paper)).length
     const sent = last.filter((link) => stateOf(link) === 'sent' && isOfEdition(link, paper)).length
     return {
@@ -48,7 +48,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
         behind > 0 && !paper.over
           ? {tone: 'attention', title: null, text: t('dispatch.behind', {behind}), items: []}
           : null,
-      ways: last.map((link) => wayLine(link, t)),
+      ways: last.map((link) => deliveryRow(link, t)),
       summary: t('dispatch.summary', {count: last.length, sent}),
       open: last.length <= 3 || last.some((link) => stateOf(link) === 'failed'),
     }

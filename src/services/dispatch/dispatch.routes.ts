@@ -4,7 +4,7 @@ import {addressesOf} from '#services/mail'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
 import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
-import {isOfEdition, lastWays, wayLine} from './dispatch.page.ts'
+import {deliveryRow, isOfEdition, lastDeliveries} from './dispatch.page.ts'
 import {deliveriesOf, stateOf} from './dispatch.store.ts'
 import {dispatchPath, type Of} from './dispatch.ts'
 
@@ -35,7 +35,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     },
     async values({read}) {
       const {paper, links, options} = await read()
-      const reached = lastWays(links, paper).filter((link) => stateOf(link) !== 'failed')
+      const reached = lastDeliveries(links, paper).filter((link) => stateOf(link) !== 'failed')
       return {
         accounts: options
           .map(({value}) => value)
@@ -60,7 +60,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     view: 'dispatch/form',
     async model({name, read}, shown, ctx) {
       const earlier = (await read()).links.filter((link) => link.paper === name)
-      return {...(await shown.page()), ways: earlier.map((link) => wayLine(link, translatorFor(ctx))).reverse()}
+      return {...(await shown.page()), ways: earlier.map((link) => deliveryRow(link, translatorFor(ctx))).reverse()}
     },
     run: (tx, {record, name}, input) => sendByMail(tx, deps, record, name, input),
     redirect: ({back}) => back,

@@ -9,16 +9,16 @@ type Records = Readonly<Record<string, readonly string[]>>
 
 /**
  * Deletes the approval requests, issued documents, files and payloads of records, given as ids by subject. Their events
- * stay with their hashes, and each record that had any gets a last one. `kept`: the records whose issued documents
- * stay.
+ * stay with their hashes, and each record that had any gets a last one. `keepIssued`: the records whose issued
+ * documents stay.
  */
-export async function wipe(tx: Tx, records: Records, kept: readonly string[] = []): Promise<void> {
+export async function wipe(tx: Tx, records: Records, keepIssued: readonly string[] = []): Promise<void> {
   await tx.flush()
   for (const [subject, ids] of Object.entries(records))
     await inBatches([...ids], async (some) => {
       const decisions = await wipeDecisions(tx, subject, some)
-      if (decisions.length > 0) await wipeSome(tx, 'Decision', decisions, kept)
-      await wipeSome(tx, subject, some, kept)
+      if (decisions.length > 0) await wipeSome(tx, 'Decision', decisions, keepIssued)
+      await wipeSome(tx, subject, some, keepIssued)
     })
 }
 
@@ -37,7 +37,7 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
   return rows.map(({id}) => id)
 }
 
-async function wipeSome(tx: Tx, subject: string, ids: string[], kept: readonly string[]): Promise<void> {
+async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: readonly string[]): Promise<void> {
   const {db} = tx
   const of = <T extends 'file' | 'event'>(table: T) =>
     db
@@ -46,7 +46,7 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], kept: readonly s
       .where('subjectId', 'in', ids)
   const files = idsOf(await of('file').select('id').execute())
   const issued = await db.selectFrom('issuedPaper').select(['id', 'subjectId']).where('subjectId', 'in', ids).execute()
-  const papers = idsOf(issued.filter(({subjectId}) => !kept.includes(subjectId)))
+  const papers = idsOf(issued.filter(({subjectId}) => !keepIssued.includes(subjectId)))
   const events = await of('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['subjectId', 'unitId', 'eventPayload.eventId'])

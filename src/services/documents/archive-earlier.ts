@@ -9,7 +9,7 @@ const atOnce = 20
 /** A document that fails here is still shown from its record. The payload's `only` names the kinds to archive. */
 export const archiveEarlier: JobRunner = async (deps, run) => {
   const {caller, signal} = run
-  let kept = 0
+  let archived = 0
   const forms = await Promise.all(deps.modules.flatMap(({issuedDocuments: sends}) => (sends ? [sends()] : [])))
   const {only} = (run.payload ?? {}) as {only?: string[]}
   for (const form of forms.flat().filter(({name}) => only?.includes(name) ?? true))
@@ -23,7 +23,7 @@ export const archiveEarlier: JobRunner = async (deps, run) => {
           tx.record({type: 'documents.paper.kept', subject: 'Job', subjectId: run.id, unitId: null, after})
         })
         await keep.then(
-          () => kept++,
+          () => archived++,
           (error: unknown) => deps.log.warn({err: error, paper: form.name, id}, 'a paper could not be kept'),
         )
       }
@@ -31,5 +31,5 @@ export const archiveEarlier: JobRunner = async (deps, run) => {
       if (!last) break
       after = last.id
     }
-  return {kept}
+  return {kept: archived}
 }

@@ -84,8 +84,8 @@ export async function showIssued(
 ): Promise<void> {
   const editions = await editionsOf(deps.db, form.name, subjectId)
   const shown = (model: DocumentPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
-  const asked = Number(queryOf(ctx).edition)
-  const edition = editions.find((each) => each.edition === asked) ?? (drafting ? undefined : editions.at(-1))
+  const requested = Number(queryOf(ctx).edition)
+  const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
   if (!edition) {
     const drawn = await form.draw(deps, deps.db, subjectId)
     if (!drawn) throw notFound()

@@ -38,22 +38,22 @@ export async function sendPaper(
   deps: Deps,
   view: string,
   model: DocumentPage,
-  kept: {main?: DocumentElement; notes: Note[]} = {notes: []},
+  archived: {main?: DocumentElement; notes: Note[]} = {notes: []},
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
   const thai = digits === 'thai'
-  const filled = {...model, layout: layoutModel(ctx, deps), sheet: {...toolsOf(ctx, thai), notes: kept.notes}}
+  const filled = {...model, layout: layoutModel(ctx, deps), sheet: {...toolsOf(ctx, thai), notes: archived.notes}}
   const rendered = deps.render(view, filled, ctx.state.lang)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
-  const isSecret = kept.main ? isMarked(kept.main) : rendered.includes('class="secrecy"')
+  const isSecret = archived.main ? isMarked(archived.main) : rendered.includes('class="secrecy"')
   const title = isSecret ? secretTitle : model.title
   const page = isSecret ? rendered.replace(/<title>.* · /, `<title>${title} · `) : rendered
   // A document is always Thai, even when the page around it is not.
   const isThai = ctx.state.lang === 'th'
-  const drawn = () => kept.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))
+  const drawn = () => archived.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))
   if (as !== 'word') {
     ctx.type = 'html'
-    const isRedrawn = thai || kept.main || !isThai || page.includes('<thead>')
+    const isRedrawn = thai || archived.main || !isThai || page.includes('<thead>')
     ctx.body = isRedrawn ? withSheet(page, withLabels(thai ? withThaiDigits(drawn()) : drawn())) : page
     return
   }

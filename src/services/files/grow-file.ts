@@ -63,19 +63,19 @@ export async function growFile(
 
 /** Cuts pieces of any size into chunks of one size. */
 async function* ofSize(pieces: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Uint8Array> {
-  let held: Uint8Array[] = []
+  let buffered: Uint8Array[] = []
   let length = 0
   for await (const piece of pieces) {
-    held.push(piece)
+    buffered.push(piece)
     length += piece.length
     if (length < size) continue
-    const whole = Buffer.concat(held)
+    const whole = Buffer.concat(buffered)
     let from = 0
     for (; whole.length - from >= size; from += size) yield whole.subarray(from, from + size)
-    held = [whole.subarray(from)]
+    buffered = [whole.subarray(from)]
     length = whole.length - from
   }
-  if (length > 0) yield Buffer.concat(held)
+  if (length > 0) yield Buffer.concat(buffered)
 }
 
 /** Marks the file as complete and sets how long it is kept. */

@@ -107,9 +107,9 @@ type CheckName = keyof typeof checks
 /** All checks with their answers in words. A check that cannot be made counts as failed. */
 export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
   const t = translator(lang)
-  const asked = (Object.entries(checks) as [CheckName, Ask][]).filter(([name]) => name !== 'mail' || hasMail(deps))
+  const applicable = (Object.entries(checks) as [CheckName, Ask][]).filter(([name]) => name !== 'mail' || hasMail(deps))
   return Promise.all(
-    asked.map(async ([name, ask]) => {
+    applicable.map(async ([name, ask]) => {
       const {ok, message} = await ask(deps).catch((error: unknown) => {
         const {code, message: why} = error as {code?: string; message?: string}
         return say(false, 'impossible', {why: code ?? why ?? ''})

@@ -24,8 +24,8 @@ export function changesOf(
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): Change[] => {
     const label = may(field) ? fieldLabel(event.subject, field, t, kind) : null
     const [was, is] = [before, after].map((fields) => sayValue(field, fields[field], lang, names, kind))
-    const told = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)
-    return told ? [{field, label, before: was, after: is}] : []
+    const isShown = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)
+    return isShown ? [{field, label, before: was, after: is}] : []
   })
 }
 
@@ -52,13 +52,13 @@ export async function namesIn(
     for (const [subject, id] of [...idsIn(payload?.before ?? {}), ...idsIn(payload?.after ?? {})])
       bySubject.set(subject, (bySubject.get(subject) ?? new Set()).add(id))
   const names = new Map<string, string>()
-  const asked = [...bySubject].flatMap(([subject, ids]) => {
+  const lookups = [...bySubject].flatMap(([subject, ids]) => {
     const kind = kinds.get(subject)
     const readable = kind?.names ? readableOf(db, ability, kind) : null
     return readable ? [{subject, ids: [...ids], readable}] : []
   })
-  const seen = await readableAmong(db, asked)
-  for (const {subject} of asked) {
+  const seen = await readableAmong(db, lookups)
+  for (const {subject} of lookups) {
     const ids = seen.filter((each) => each.subject === subject).map(({subjectId}) => subjectId)
     if (ids.length === 0) continue
     for (const [id, name] of (await kinds.get(subject)?.names?.(db, ids, lang)) ?? [])

@@ -28,9 +28,9 @@ export function eventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'
   const all = [...kinds]
   const personal = new Set(all.map((kind) => kind.personal))
   const types = [...known().types]
-  const told = types.filter((type) => type.split('.').length === 3 && !personal.has(type.split('.')[1]))
+  const described = types.filter((type) => type.split('.').length === 3 && !personal.has(type.split('.')[1]))
   const untold = all.flatMap(({event}) => (event && !types.some((type) => type.startsWith(`${event}.`)) ? [event] : []))
-  return [...told, ...untold.flatMap((event) => everyday.map((verb) => `${event}.${verb}`))]
+  return [...described, ...untold.flatMap((event) => everyday.map((verb) => `${event}.${verb}`))]
 }
 
 const readingVerbs =
@@ -140,10 +140,10 @@ export function sayValue(
 }
 
 function sayList(field: string, values: unknown[], lang: Lang, names: RecordNames, kind: Worded): string | undefined {
-  const said = values
+  const texts = values
     .map((value) => sayValue(field, value, lang, names, kind))
     .filter((each) => typeof each === 'string')
-  return said.length === values.length ? said.join(', ') : undefined
+  return texts.length === values.length ? texts.join(', ') : undefined
 }
 
 function sayNumber(field: string, value: number, lang: Lang): string {

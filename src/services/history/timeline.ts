@@ -72,13 +72,13 @@ const proofs = new Set(['contentHash'])
 
 function noteOf(all: Change[], reason: string | null, t: Translate): string | null {
   const changes = all.filter(({field}) => !proofs.has(field))
-  const said = changes
+  const texts = changes
     .slice(0, longest)
     .map(
       ({label, before, after}) =>
         `${label}${t('layout.colon')}${before === null ? after : `${before} → ${after ?? t('trail.nothing')}`}`,
     )
-  if (changes.length > longest) said.push(t('trail.more', {count: changes.length - longest}))
-  if (reason) said.push(reason)
-  return said.join(' · ') || null
+  if (changes.length > longest) texts.push(t('trail.more', {count: changes.length - longest}))
+  if (reason) texts.push(reason)
+  return texts.join(' · ') || null
 }

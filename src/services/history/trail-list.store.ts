@@ -150,10 +150,10 @@ export function eventsOfRecords(ability: Ability, subject: string, readable: Exp
 /** Which of these ids belong to readable records with a history, in one query for all kinds. */
 export async function readableAmong(
   db: Reader,
-  asked: {subject: string; ids: string[]; readable: Expression<string>}[],
+  subjects: {subject: string; ids: string[]; readable: Expression<string>}[],
 ): Promise<Pick<EventTable, 'subject' | 'subjectId'>[]> {
-  if (asked.length === 0) return []
-  const arms = asked.map(
+  if (subjects.length === 0) return []
+  const arms = subjects.map(
     ({
       subject,
       ids,

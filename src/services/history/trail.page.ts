@@ -144,9 +144,9 @@ function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Tran
     problems,
     t,
   )
-  const kept = filterFields(filter, 'subject', 'id', 'type', 'from', 'to')
+  const otherFields = filterFields(filter, 'subject', 'id', 'type', 'from', 'to')
   const count = filterFields(filter, 'account', 'id').length
-  return {action: '/trail', count, keep: kept.map(([name, value]) => ({name, value})), fields: form.list}
+  return {action: '/trail', count, keep: otherFields.map(([name, value]) => ({name, value})), fields: form.list}
 }
 
 type OneEvent = {

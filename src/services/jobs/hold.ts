@@ -27,15 +27,15 @@ const beat = 1000
 /** Progress is stored at most once a second; the lease is renewed when a third of it has passed. */
 export function holdJob(deps: Deps, lease: Lease, leaseMs: number, closing: AbortSignal): Hold {
   const lost = new AbortController()
-  let told: Progress = {thousandths: 0, said: null}
-  let written = told
+  let latest: Progress = {thousandths: 0, said: null}
+  let written = latest
   let renewed = Date.now()
   let writing: Promise<void> | null = null
-  underWay.set(lease.id, told)
+  underWay.set(lease.id, latest)
 
   const write = async () => {
     const now = Date.now()
-    const progress = told
+    const progress = latest
     try {
       const until = new Date(now + leaseMs).toISOString()
       if (!(await renewLease(deps.db, lease, until, progress))) lost.abort()
@@ -49,14 +49,14 @@ export function holdJob(deps: Deps, lease: Lease, leaseMs: number, closing: Abor
   }
 
   const timer = setInterval(() => {
-    if (writing || (told === written && Date.now() - renewed < leaseMs / 3)) return
+    if (writing || (latest === written && Date.now() - renewed < leaseMs / 3)) return
     writing = write()
   }, beat)
 
   return {
     progress(done, message) {
-      told = {thousandths: Math.round(Math.min(1, Math.max(0, done)) * 1000), said: message ?? told.said}
-      underWay.set(lease.id, told)
+      latest = {thousandths: Math.round(Math.min(1, Math.max(0, done)) * 1000), said: message ?? latest.said}
+      underWay.set(lease.id, latest)
     },
     signal: AbortSignal.any([closing, lost.signal]),
     async release() {

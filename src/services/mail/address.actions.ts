@@ -52,9 +52,9 @@ async function endWish(tx: Tx, accountId: string): Promise<void> {
 export async function askForAddress(tx: Tx, deps: Deps, address: string): Promise<void> {
   const {id, address: present, t} = await own(tx)
   if (address === present) throw invalidField('email', 'mail.problem.same')
-  const asked = await wishesSince(tx.db, id, after(tx.now, -dayMs))
-  if (asked.length >= linksPerDay) {
-    const at = after(asked[0]?.askedAt ?? tx.now, dayMs)
+  const recent = await wishesSince(tx.db, id, after(tx.now, -dayMs))
+  if (recent.length >= linksPerDay) {
+    const at = after(recent[0]?.askedAt ?? tx.now, dayMs)
     throw new Refusal('too-many', {key: 'mail.problem.tooOften', values: {most: linksPerDay, at}})
   }
   const token = newToken()

@@ -6,7 +6,7 @@ import type {Content} from './mail.ts'
 
 const pieceBytes = 512 * 1024
 
-export async function keepContent(db: Writer, keys: Keys, mailId: string, content: Content): Promise<void> {
+export async function saveContent(db: Writer, keys: Keys, mailId: string, content: Content): Promise<void> {
   const sealed = sealBytes(keys.file, `mail ${mailId}`, serialize(content))
   for (let place = 0; place * pieceBytes < sealed.length; place += 1) {
     const bytes = sealed.subarray(place * pieceBytes, (place + 1) * pieceBytes)

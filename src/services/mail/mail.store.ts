@@ -1,7 +1,7 @@
 // The mail API for other code: queue a mail in the caller's transaction, and look up its state.
 import {type Deps, isDuplicate, type Reader, type Tx, type Writer} from '#core'
 import {blindIndex, type Keys, newId, seal, unseal} from '#lib'
-import {keepContent} from './content.store.ts'
+import {saveContent} from './content.store.ts'
 import {after, hasMail, type Mail, triedForMs} from './mail.ts'
 
 export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
@@ -45,7 +45,7 @@ export async function queueMail(
     if (isDuplicate(error)) return null
     throw error
   }
-  await keepContent(db, keys, id, content)
+  await saveContent(db, keys, id, content)
   return id
 }
 

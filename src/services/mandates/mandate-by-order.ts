@@ -70,8 +70,8 @@ export async function endOfOfficials(
   on: Day,
   begunBefore?: Day,
 ): Promise<void> {
-  const held = await lockMandatesFrom(tx.db, officialIds, on)
-  for (const row of held.filter(({fromDay}) => begunBefore === undefined || fromDay < begunBefore))
+  const locked = await lockMandatesFrom(tx.db, officialIds, on)
+  for (const row of locked.filter(({fromDay}) => begunBefore === undefined || fromDay < begunBefore))
     await end(tx, row, on)
 }
 

@@ -65,14 +65,14 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
       const waiting = found.get(id)
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? usual
-      const told =
+      const notice =
         waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
-      const known = told?.known ? JSON.stringify(told.known) : was
+      const known = notice?.known ? JSON.stringify(notice.known) : was
       if (known !== was || morning)
         await saveNotified(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
-      if (!told || told.news.length === 0) continue
-      const letter = letterOf(told, lang, (path) => mailLink(deps, path))
-      await queueMail(tx, deps, {to: {accountId: id}, ...letter, secret: told.secret})
+      if (!notice || notice.news.length === 0) continue
+      const letter = letterOf(notice, lang, (path) => mailLink(deps, path))
+      await queueMail(tx, deps, {to: {accountId: id}, ...letter, secret: notice.secret})
     }
   })
 }

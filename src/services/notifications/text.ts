@@ -41,10 +41,10 @@ export function linesOf(all: readonly Line[], lang: Lang): {words: string; href:
 const mostLines = 12
 
 /** @param link turns a path into an absolute URL */
-export function letterOf(told: {news: Line[]; still: Line[]}, lang: Lang, link: (path: string) => string) {
+export function letterOf(notice: {news: Line[]; still: Line[]}, lang: Lang, link: (path: string) => string) {
   const t = translator(lang)
-  const news = linesOf(told.news, lang)
-  const still = linesOf(told.still, lang).filter(({words: text}) => !news.some((it) => it.words === text))
+  const news = linesOf(notice.news, lang)
+  const still = linesOf(notice.still, lang).filter(({words: text}) => !news.some((it) => it.words === text))
   const list = (heading: string, lines: typeof news) => [
     ...(lines.length > 0 ? [t(`notice.mail.${heading}`)] : []),
     ...lines.slice(0, mostLines).map(({words: text, href}) => `${text}\n${link(href)}`),

@@ -16,11 +16,11 @@ export async function readableHolders(
     numbers.filter(({subject}) => subject !== null),
     ({subject}) => subject ?? '',
   )
-  const asked = [...bySubject].flatMap(([subject, rows]) => {
+  const lookups = [...bySubject].flatMap(([subject, rows]) => {
     const readable = readableOf(db, ability, kinds.get(subject))
     return readable ? [{subject, ids: rows.map(({subjectId}) => subjectId ?? ''), readable}] : []
   })
-  const seen = new Set((await readableAmong(db, asked)).map(({subject, subjectId}) => `${subject} ${subjectId}`))
+  const seen = new Set((await readableAmong(db, lookups)).map(({subject, subjectId}) => `${subject} ${subjectId}`))
   return new Map(
     numbers
       .filter(({subject, subjectId}) => seen.has(`${subject} ${subjectId}`))

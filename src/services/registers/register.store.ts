@@ -69,11 +69,11 @@ export async function lockRegister(
 ): Promise<RegisterTable> {
   const row = {id: newId(), kindId: id, unitId, year, begunAfter: 0, lastNumber: 0, version: 1}
   await upsert(db, 'register', row, ['kindId', 'year'], {year}).execute()
-  const held = await lockRow(
+  const locked = await lockRow(
     db,
     db.selectFrom('register').selectAll().where('kindId', '=', id).where('year', '=', year),
   ).executeTakeFirstOrThrow()
-  return withPapers(db, {...held, code})
+  return withPapers(db, {...locked, code})
 }
 
 export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | undefined> =>

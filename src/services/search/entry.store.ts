@@ -73,14 +73,14 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
     index: indexOf(about, buckets),
     async find(db, ability, question) {
       const {words, limit, lang} = question
-      const asked = {...startOf(question), from: question.from ?? '', limit, ...numbered('word', words)}
+      const params = {...startOf(question), from: question.from ?? '', limit, ...numbered('word', words)}
       const query = cache(ability, '', () => queryFor(ability))
-      const on = (lot: Iterable<number>) => query(db, {...asked, ...numbered('shelf', lot)})
+      const on = (lot: Iterable<number>) => query(db, {...params, ...numbered('shelf', lot)})
       // Loose entries are read first, so that one moved to its bucket meanwhile is seen twice rather than never.
       const fresh = await on([loose])
       const bucketed: Entry[] = []
       const lists = await Promise.all(leadingOf(words).map((word) => buckets.listsOf(db, word)))
-      for (const lot of lotsOf(lists, question.from, asked.day)) {
+      for (const lot of lotsOf(lists, question.from, params.day)) {
         bucketed.push(...(await on(lot)))
         if (bucketed.length >= limit) break
       }

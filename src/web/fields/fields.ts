@@ -100,7 +100,7 @@ export const choices = <const V extends string>(values: readonly V[]) =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()
-    .transform((given, context) => [given ?? []].flat().map((text) => chosen(values, text, context)))
+    .transform((sent, context) => [sent ?? []].flat().map((text) => chosen(values, text, context)))
 
 /** Whatever was ticked, each once, for an action that checks the values itself. */
 export const anyTicked = () =>
@@ -117,7 +117,7 @@ export const ticked = () =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()
-    .transform((given) => [...new Set([given ?? []].flat())])
+    .transform((sent) => [...new Set([sent ?? []].flat())])
     .pipe(z.array(z.string()).min(1, 'form.choiceRequired').max(mostTicked, 'form.tooMany'))
 
 /** A checkbox: ticked or not. */

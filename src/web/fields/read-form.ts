@@ -14,8 +14,8 @@ export function readForm<S extends z.ZodType>(
 ): z.output<S> {
   const parsed = schema.safeParse({...body})
   const problems = parsed.success ? [] : zodProblems(parsed.error)
-  const told = new Set(problems.map(({field}) => field))
-  const all = [...problems, ...more.filter(({field}) => !told.has(field))]
+  const fieldsAtFault = new Set(problems.map(({field}) => field))
+  const all = [...problems, ...more.filter(({field}) => !fieldsAtFault.has(field))]
   if (!parsed.success || all.length > 0) throw invalid(all)
   return parsed.data
 }

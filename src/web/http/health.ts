@@ -10,8 +10,8 @@ import type {State} from './context.ts'
  */
 export const health = (deps: Pick<Deps, 'db'>): Middleware<State> =>
   function answerHealth(ctx, next) {
-    const asked = ctx.path === '/health' && !ctx.get('Cookie').includes('mukda_session')
-    return asked ? answer(ctx, deps) : next()
+    const isProbe = ctx.path === '/health' && !ctx.get('Cookie').includes('mukda_session')
+    return isProbe ? answer(ctx, deps) : next()
   }
 
 async function answer(ctx: Context, {db}: Pick<Deps, 'db'>): Promise<void> {

@@ -14,8 +14,8 @@ const langIn = (value: unknown): Lang | null => langs.find((lang) => lang === va
 
 /** The language from the query string, or else from the cookie of the language switch; null if none was chosen. */
 export function chosenLang(ctx: Pick<ParameterizedContext, 'get' | 'querystring' | 'query'>): Lang | null {
-  const asked = ctx.querystring.includes('lang=') ? langIn(ctx.query.lang) : null
-  return asked ?? langIn(cookieOf(ctx, langCookie))
+  const requested = ctx.querystring.includes('lang=') ? langIn(ctx.query.lang) : null
+  return requested ?? langIn(cookieOf(ctx, langCookie))
 }
 
 /** A language chosen on a page holds until the browser is closed or the account's own language is changed. */

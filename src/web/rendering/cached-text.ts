@@ -12,8 +12,8 @@ export function cachedText(name: string, module: string, sources: readonly strin
   if (!folder) return make()
   const key = hash('sha256', [readFileSync(new URL(module), 'utf8'), ...sources].join('\0'))
   const file = join(folder, name)
-  const kept = textOf(file)
-  if (kept?.startsWith(key)) return kept.slice(key.length)
+  const cached = textOf(file)
+  if (cached?.startsWith(key)) return cached.slice(key.length)
   const made = make()
   write(file, key + made)
   return made

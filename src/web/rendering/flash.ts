@@ -23,11 +23,11 @@ export function takeSaved(ctx: Ctx): boolean {
 
 /** The message to show once, taken from its cookie. */
 export function takeFlash(ctx: Ctx): string | null {
-  const kept = cookieOf(ctx, flashCookie)
-  if (!kept) return null
+  const cookie = cookieOf(ctx, flashCookie)
+  if (!cookie) return null
   ctx.cookies.set(flashCookie, null)
   try {
-    const {key, values} = JSON.parse(Buffer.from(kept, 'base64url').toString()) as Message
+    const {key, values} = JSON.parse(Buffer.from(cookie, 'base64url').toString()) as Message
     return translator(ctx.state.lang)(key, values)
   } catch {
     return null

@@ -82,8 +82,11 @@ export function entriesFor({modules}: Pick<Deps, 'modules'>, {ability, actor}: P
   const room = Math.max(0, mostEntries - last.length)
   const seldom = (entry: NavEntry) => entry.seldom?.(ability) ?? false
   const byNeed = [...first.filter((entry) => !seldom(entry)), ...first.filter(seldom)]
-  const kept = new Set(byNeed.slice(0, room))
-  return {rail: [...first.filter((entry) => kept.has(entry)), ...last], rest: first.filter((entry) => !kept.has(entry))}
+  const inRail = new Set(byNeed.slice(0, room))
+  return {
+    rail: [...first.filter((entry) => inRail.has(entry)), ...last],
+    rest: first.filter((entry) => !inRail.has(entry)),
+  }
 }
 
 /** The entry that matches a path best, by its own address or by one of those under it. */

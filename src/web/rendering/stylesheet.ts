@@ -92,8 +92,8 @@ const classNames = (selector: string) =>
   )
 
 function usable(selectors: string, words: Set<string>): string {
-  const kept = selectors.split(/,(?![^(]*\))/).filter((one) => classNames(one).every((name) => words.has(name)))
-  return kept.join(',')
+  const used = selectors.split(/,(?![^(]*\))/).filter((one) => classNames(one).every((name) => words.has(name)))
+  return used.join(',')
 }
 
 /** Keeps the rules whose classes are all among the words, and rules without a class. */

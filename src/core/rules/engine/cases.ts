@@ -34,21 +34,21 @@ export async function runCases(catalogue: Catalogue): Promise<CasesResult> {
 }
 
 async function failureOf(catalogue: Catalogue, rule: Rule, one: RuleCase): Promise<FailedCase | null> {
-  const told = {rule: rule.id, case: one.name}
+  const identity = {rule: rule.id, case: one.name}
   try {
     const found = await evaluate(catalogue, rule.id, {
       asOf: one.asOf,
       facts: one.facts,
       calendar: shippedCalendar(),
     })
-    if (found.outcome !== one.expect) return {...told, expected: one.expect, actual: found.outcome}
+    if (found.outcome !== one.expect) return {...identity, expected: one.expect, actual: found.outcome}
     const missed = isMissed(rule, found)
     if (one.missed !== undefined && one.missed !== missed)
-      return {...told, expected: outcomeName(one.expect, one.missed), actual: outcomeName(found.outcome, missed)}
+      return {...identity, expected: outcomeName(one.expect, one.missed), actual: outcomeName(found.outcome, missed)}
     const day = (['dueOn', 'nextOn'] as const).find((name) => one[name] !== undefined && one[name] !== found[name])
-    return day ? {...told, expected: `${day} ${one[day]}`, actual: `${day} ${found[day]}`} : null
+    return day ? {...identity, expected: `${day} ${one[day]}`, actual: `${day} ${found[day]}`} : null
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    return {...told, expected: one.expect, actual: null, problems: error.problems}
+    return {...identity, expected: one.expect, actual: null, problems: error.problems}
   }
 }

@@ -125,14 +125,14 @@ function compileReference({fact, params}: Reference, terms: Terms): Ask<Value> {
 }
 
 function compileTerm(term: Term, params: Readonly<Record<string, Argument>>, terms: Terms): Ask<Value> {
-  const given = Object.entries(params).map(([name, argument]) => ({
+  const args = Object.entries(params).map(([name, argument]) => ({
     name,
     ask: compileArgument(term, name, argument, terms),
   }))
   return (around) => {
     const read: Arguments = {}
     let open = false
-    for (const {name, ask} of given) {
+    for (const {name, ask} of args) {
       const value = ask(around)
       if (value === null) return null
       if (value === undefined) open = true

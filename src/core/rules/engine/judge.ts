@@ -68,10 +68,10 @@ export function conclude(rule: Rule, candidate: Candidate, trial: Trial): Evalua
 }
 
 export const reasonsOf = ({period: {version}, around}: Candidate, trial: Trial): Reason[] =>
-  asked(version, trial, around).flatMap((condition) => trial.reasons(condition, around))
+  decisiveConditions(version, trial, around).flatMap((condition) => trial.reasons(condition, around))
 
 /** The conditions that the outcome depends on: those after a condition that settles it are not asked. */
-function asked(version: Version, trial: Trial, around: Around): Condition[] {
+function decisiveConditions(version: Version, trial: Trial, around: Around): Condition[] {
   const first = version.applies ? [version.applies] : []
   if (version.applies && trial.holds(version.applies, around) === false) return first
   const unfulfilled = trial.holds(version.requires, around) === false
@@ -92,7 +92,7 @@ function missingOf(version: Version, trial: Trial, around: Around): Missing {
 }
 
 function openLeaves(version: Version, trial: Trial, around: Around): Leaf[] {
-  return asked(version, trial, around).flatMap((condition) => {
+  return decisiveConditions(version, trial, around).flatMap((condition) => {
     const reasons = trial.reasons(condition, around)
     return leavesOf(condition).filter((_, place) => reasons[place]?.holds === null)
   })

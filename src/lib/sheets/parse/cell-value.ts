@@ -56,11 +56,11 @@ export function numberCell(number: number, format: NumberFormat | undefined, fro
 }
 
 /** The same few words occur in thousands of cells, so one copy serves them all. */
-export function cachedText(text: string, kept: Map<string, string>): string {
-  const known = kept.get(text)
+export function cachedText(text: string, cache: Map<string, string>): string {
+  const known = cache.get(text)
   if (known !== undefined) return known
   const own = ownCopy(text)
-  if (kept.size < maxCached) kept.set(own, own)
+  if (cache.size < maxCached) cache.set(own, own)
   return own
 }
 

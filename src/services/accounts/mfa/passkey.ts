@@ -68,13 +68,13 @@ export async function passkeyIn(answer: string, asking: Asking) {
     const {registrationInfo} = await verifyRegistrationResponse({response: JSON.parse(answer), ...expected(asking)})
     if (!registrationInfo) return null
     const {id, publicKey, counter, transports = []} = registrationInfo.credential
-    const kept: Credential = {
+    const credential: Credential = {
       id,
       publicKey: Buffer.from(publicKey).toString('base64url'),
       counter,
-      transports: transports.filter((way) => typeof way === 'string' && way.length < 20).slice(0, 10),
+      transports: transports.filter((transport) => typeof transport === 'string' && transport.length < 20).slice(0, 10),
     }
-    return {lookupHash: hash('sha256', id), credential: JSON.stringify(kept)}
+    return {lookupHash: hash('sha256', id), credential: JSON.stringify(credential)}
   } catch {
     return null
   }
@@ -87,15 +87,15 @@ export async function signerOf(answer: string, asking: Asking, factors: Factor[]
     const response = JSON.parse(answer)
     const passkey = factors.find((each) => each.kind === 'passkey' && each.lookupHash === hash('sha256', response.id))
     if (!passkey) return null
-    const kept = credentialOf(passkey)
-    const credential = {...kept, publicKey: new Uint8Array(Buffer.from(kept.publicKey, 'base64url'))}
+    const stored = credentialOf(passkey)
+    const credential = {...stored, publicKey: new Uint8Array(Buffer.from(stored.publicKey, 'base64url'))}
     const {verified, authenticationInfo} = await verifyAuthenticationResponse({
       response,
       credential,
       ...expected(asking),
     })
     if (!verified) return null
-    return {id: passkey.id, credential: JSON.stringify({...kept, counter: authenticationInfo.newCounter})}
+    return {id: passkey.id, credential: JSON.stringify({...stored, counter: authenticationInfo.newCounter})}
   } catch {
     return null
   }

@@ -42,8 +42,8 @@ export async function proven(tx: Tx, session: Session): Promise<Proven> {
   return {token}
 }
 
-const passedWith = (tx: Tx, {accountId}: Session, way: string) =>
-  tx.record({type: `identity.sign-in.${way}-proven`, subject: 'SignIn', subjectId: accountId})
+const passedWith = (tx: Tx, {accountId}: Session, method: string) =>
+  tx.record({type: `identity.sign-in.${method}-proven`, subject: 'SignIn', subjectId: accountId})
 
 /** Counts an attempt as failed before its answer is known. @throws Refusal too-many */
 const count = (deps: Deps, caller: Caller, key: Counted) =>

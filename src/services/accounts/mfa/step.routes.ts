@@ -53,21 +53,21 @@ async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
   const notices = atGate ? await resetNotices(deps, owner.id, t, t('factor.reset.advice')) : []
   if (atGate && factors.length === 0) {
     const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
-    const ways = {app: leadingTo(paths.app, to), passkey: asking && leadingTo(paths.passkey, to)}
+    const links = {app: leadingTo(paths.app, to), passkey: asking && leadingTo(paths.passkey, to)}
     const page = {
       ...stepPage(ctx, visit, 'proof', [], formState),
       title: t('factor.first.title'),
       notices,
       demanded,
-      ways,
+      ways: links,
     }
     return show(ctx, deps, 'mfa/first', page, formState.status)
   }
   const has = (kind: string) => factors.some((each) => each.kind === kind)
-  const way = has('app') ? 'code' : 'recovery'
+  const method = has('app') ? 'code' : 'recovery'
   const fields: FieldDefinition[] =
     factors.length > 0
-      ? [{...code, kind: 'text', label: `factor.proof.${way}`, help: `factor.proof.${way}Help`}]
+      ? [{...code, kind: 'text', label: `factor.proof.${method}`, help: `factor.proof.${method}Help`}]
       : owner.hasPassword
         ? [password]
         : []

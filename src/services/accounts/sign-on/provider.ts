@@ -60,17 +60,21 @@ function discover(provider: Provider): Promise<oidc.Configuration> {
   const {issuer, clientId, patience} = provider
   const execute = [oidc.enableNonRepudiationChecks, ...(issuer.startsWith('http:') ? [oidc.allowInsecureRequests] : [])]
   const client = {[oidc.clockTolerance]: tolerance}
-  const asked =
+  const discovery =
     underWay.get(provider) ??
     oidc
       .discovery(new URL(issuer), clientId, client, authenticate(provider), {execute, timeout: patience})
       .finally(() => underWay.delete(provider))
-  underWay.set(provider, asked)
-  return asked
+  underWay.set(provider, discovery)
+  return discovery
 }
 
 /** The provider's page to which the browser goes. @throws ProviderFault */
-export async function wayTo(provider: Provider, back: string, {state, nonce, verifier}: Checks): Promise<string> {
+export async function authorizationUrl(
+  provider: Provider,
+  back: string,
+  {state, nonce, verifier}: Checks,
+): Promise<string> {
   try {
     return oidc.buildAuthorizationUrl(await discover(provider), {
       redirect_uri: back,
@@ -154,9 +158,9 @@ const ofToken: Why[] = ['clock', 'nonce', 'audience', 'issuer', 'signature']
 function faultOf(provider: Provider, step: Step, error: unknown): ProviderFault {
   const causes = causesOf(error)
   const codes = causes.flatMap(({error, code, status}) => [error ?? code, status && `HTTP ${status}`])
-  const said = [...new Set(codes.filter((code) => typeof code === 'string'))]
-  const all = [...causes.map(({message}) => message), ...said].join(' ')
+  const distinctCodes = [...new Set(codes.filter((code) => typeof code === 'string'))]
+  const all = [...causes.map(({message}) => message), ...distinctCodes].join(' ')
   const why = reasons.find(([, labels]) => labels.test(all))?.[0] ?? 'unreadable'
   const at = step === 'token' && ofToken.includes(why) ? 'check' : step
-  return new ProviderFault(at, why, harmless(provider, said.join(', ')))
+  return new ProviderFault(at, why, harmless(provider, distinctCodes.join(', ')))
 }

@@ -12,7 +12,7 @@ import {passwordsAreOff, signOnPath} from './offer.ts'
 import {ProviderFault, whoCame} from './provider.ts'
 import {enter, matchOf, prove} from './sign-on.actions.ts'
 import {endTrial} from './trial.routes.ts'
-import {beginVisit, cameAt, keepVisit, type Visit, visitOf} from './visit.ts'
+import {beginVisit, cameAt, setVisitCookie, type Visit, visitOf} from './visit.ts'
 
 function providerOf({config}: Deps): Provider {
   const provider = signOnProvider(config)
@@ -30,14 +30,14 @@ export async function leave(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 export async function comeBack(ctx: Ctx, deps: Deps): Promise<void> {
-  const kept = visitOf(ctx, deps)
+  const stored = visitOf(ctx, deps)
   // A callback with another `state` must not clear the sign-on that this browser has in progress.
-  const visit = kept && !kept.match && kept.state === ctx.query.state ? kept : null
-  if (visit) keepVisit(ctx, deps, null)
+  const visit = stored && !stored.match && stored.state === ctx.query.state ? stored : null
+  if (visit) setVisitCookie(ctx, deps, null)
   if (visit?.trialOf) return endTrial(ctx, deps, visit)
   if (!signOnProvider(deps.config) || (!visit && ctx.state.account))
     return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
-  await explaining(ctx, deps, kept?.to ?? '/', async () => {
+  await explaining(ctx, deps, stored?.to ?? '/', async () => {
     if (!visit) throw stale()
     await letIn(ctx, deps, visit)
   })
@@ -54,7 +54,7 @@ async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   const match = await matchOf(deps, provider, person)
   if (!match) throw forbidden('signOn.fault.unknown', {name: provider.name})
   if (match.next === 'prove') {
-    keepVisit(ctx, deps, {...visit, match})
+    setVisitCookie(ctx, deps, {...visit, match})
     return done(ctx, '/sign-on/proof')
   }
   giveSession(ctx, deps.config, await enter(deps, caller, provider, match, browserOf(ctx)))
@@ -121,7 +121,7 @@ export async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!match || !to) throw stale()
   const typed = readForm(signInForm, ctx.state.body)
   const signed = await withRetryAfter(ctx, () => prove(deps, ctx.state.caller, provider, match, typed, browserOf(ctx)))
-  keepVisit(ctx, deps, null)
+  setVisitCookie(ctx, deps, null)
   giveSession(ctx, deps.config, signed)
   return {location: to, flash: linked(provider)}
 }

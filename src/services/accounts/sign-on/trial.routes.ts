@@ -60,11 +60,11 @@ type Line = ReturnType<typeof rowOf>
 
 const tones = {passed: 'good', failed: 'attention', skipped: 'neutral'}
 
-const rowOf = (step: Step | 'account', state: keyof typeof tones, said: string[], t: Translate) => ({
+const rowOf = (step: Step | 'account', state: keyof typeof tones, messages: string[], t: Translate) => ({
   step,
   label: t(`signOn.step.${step}`),
   state: {label: t(`signOn.state.${state}`), tone: tones[state]},
-  said,
+  said: messages,
 })
 
 const passed = (step: Step, seen: Seen, t: Translate) =>
@@ -90,13 +90,13 @@ async function matchLine(deps: Deps, provider: Provider, person: Person, t: Tran
   const {nationalId, email} = person
   const match = await matchOf(deps, provider, person)
   const account = match && (await openAccount(deps.db, match.accountId))
-  const said = [
+  const messages = [
     nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
     // Some providers build the email address from the national id.
     email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
     match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : t('signOn.found.nobody'),
   ]
-  return rowOf('account', match ? 'passed' : 'failed', said, t)
+  return rowOf('account', match ? 'passed' : 'failed', messages, t)
 }
 
 async function showProvider(ctx: Ctx, deps: Deps, rows: Line[]): Promise<void> {

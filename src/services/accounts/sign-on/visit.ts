@@ -5,7 +5,7 @@ import type {Deps, Provider} from '#core'
 import {newId, newToken, seal, unseal} from '#lib'
 import {type Ctx, cookieOf} from '#web'
 import {giveCookie} from '../session-cookie.ts'
-import {type Checks, wayTo} from './provider.ts'
+import {authorizationUrl, type Checks} from './provider.ts'
 import type {Match} from './sign-on.actions.ts'
 
 /** `trialOf`: the administrator who only tries. `match`: the provider has vouched, and the password is awaited. */
@@ -16,7 +16,7 @@ const purpose = 'sign-on.visit'
 const lasts = 15 * 60_000
 
 /** `SameSite=Lax` lets it come back with the provider's redirect, which is a GET. */
-export function keepVisit(ctx: Ctx, {config, keys, clock}: Deps, visit: Visit | null): void {
+export function setVisitCookie(ctx: Ctx, {config, keys, clock}: Deps, visit: Visit | null): void {
   const sealed = visit && seal(keys, purpose, JSON.stringify({...visit, until: Date.parse(clock.now()) + lasts}))
   giveCookie(ctx, config, cookie, sealed, visit ? lasts : undefined)
 }
@@ -45,10 +45,10 @@ export async function beginVisit(
   {to, ...more}: Pick<Visit, 'to' | 'trialOf'>,
 ) {
   const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
-  const way = await wayTo(provider, returnPath(ctx, deps), checks)
-  keepVisit(ctx, deps, {...checks, ...more, id: newId(), to: to.length > longestWay ? '/' : to})
+  const url = await authorizationUrl(provider, returnPath(ctx, deps), checks)
+  setVisitCookie(ctx, deps, {...checks, ...more, id: newId(), to: to.length > longestWay ? '/' : to})
   ctx.status = 303
-  ctx.redirect(way)
+  ctx.redirect(url)
 }
 
 /** The address at which the browser came back. */

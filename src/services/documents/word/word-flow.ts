@@ -48,10 +48,10 @@ function withClingingRows(blocks: readonly Block[]): Block[] {
   return joined
 }
 
-/** `kept`: how many paragraphs or rows at the end stay with what follows them. */
-export function flowOf(blocks: readonly Block[], kept = 0): (Paragraph | Table)[] {
+/** `keepWithNext`: how many paragraphs or rows at the end stay with what follows them. */
+export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph | Table)[] {
   const made: (Paragraph | Table)[] = []
-  let left = kept
+  let left = keepWithNext
   for (const block of withClingingRows(blocks).toReversed()) {
     const keep = left > 0 && {keepNext: true}
     if ('paragraph' in block) made.push(new Paragraph({widowControl: true, ...block.paragraph, ...keep}))
@@ -65,7 +65,7 @@ export function flowOf(blocks: readonly Block[], kept = 0): (Paragraph | Table)[
   return made.reverse()
 }
 
-function tableOf({widths, rows, lined}: Grid, kept: number): Table {
+function tableOf({widths, rows, lined}: Grid, keepWithNext: number): Table {
   const width = {size: widths.reduce((sum, each) => sum + each, 0), type: WidthType.DXA}
   const across = {width, columnSpan: widths.length}
   const rowOf = ({cells, head = false, splits = false}: Row, at: number) =>
@@ -77,7 +77,7 @@ function tableOf({widths, rows, lined}: Grid, kept: number): Table {
           new TableCell({
             ...(cells.length === 1 && !lined ? across : {width: {size: widths[column] ?? 0, type: WidthType.DXA}}),
             ...(lined && {borders: lines}),
-            children: flowOf(blocks, head || (at >= rows.length - kept && !splits) ? blocks.length : 0),
+            children: flowOf(blocks, head || (at >= rows.length - keepWithNext && !splits) ? blocks.length : 0),
           }),
       ),
     })

@@ -14,17 +14,17 @@ export function assertWithin(end: number, length: number, count: number): void {
 
 /** A RIFF file (WebP, WAV) with only the chunks of these names. */
 export function riffWith(bytes: Buffer, names: readonly string[]): Buffer {
-  const kept: Buffer[] = []
+  const chunks: Buffer[] = []
   const length = Math.min(bytes.length, bytes.readUInt32LE(4) + 8)
   for (let at = 12, count = 0; at + 8 <= length; count++) {
     const size = bytes.readUInt32LE(at + 4)
     assertWithin(at + 8 + size, length, count)
     const end = at + 8 + size + (size % 2)
-    if (names.includes(bytes.toString('latin1', at, at + 4))) kept.push(bytes.subarray(at, end))
+    if (names.includes(bytes.toString('latin1', at, at + 4))) chunks.push(bytes.subarray(at, end))
     at = end
   }
-  if (kept.length === 0) throw new RangeError('damaged')
-  const whole = Buffer.concat([bytes.subarray(0, 12), ...kept])
+  if (chunks.length === 0) throw new RangeError('damaged')
+  const whole = Buffer.concat([bytes.subarray(0, 12), ...chunks])
   whole.writeUInt32LE(whole.length - 8, 4)
   return whole
 }

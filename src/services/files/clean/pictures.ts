@@ -9,19 +9,19 @@ const ending = 0xd9
 
 /** What follows the picture's end goes too: phones put further pictures and films there. */
 export function cleanJpeg(bytes: Buffer): Cleaned {
-  const kept = [bytes.subarray(0, 2)]
+  const segments = [bytes.subarray(0, 2)]
   for (let at = 2, count = 0; bytes.readUInt8(at + 1) !== ending; count++) {
     const marker = bytes.readUInt8(at + 1)
     if (bytes[at] !== 0xff) throw new RangeError('damaged')
     const head = marker === 0xff ? at + 1 : at + 2 + bytes.readUInt16BE(at + 2)
     const end = marker === scan ? endOfScan(bytes, head) : head
     assertWithin(end, bytes.length, count)
-    if (marker === exif) kept.push(...turnOf(bytes.subarray(at + 4, end)))
-    else if (marker < 0xe0 || (marker === adobe && end - at === 16)) kept.push(bytes.subarray(at, end))
+    if (marker === exif) segments.push(...turnOf(bytes.subarray(at + 4, end)))
+    else if (marker < 0xe0 || (marker === adobe && end - at === 16)) segments.push(bytes.subarray(at, end))
     else if (marker > 0xef && marker < comment) throw new RangeError('unknown')
     at = end
   }
-  return {bytes: Buffer.concat([...kept, Buffer.of(0xff, ending)]), isClean: true}
+  return {bytes: Buffer.concat([...segments, Buffer.of(0xff, ending)]), isClean: true}
 }
 
 function endOfScan(bytes: Buffer, from: number): number {
@@ -50,15 +50,15 @@ function turnOf(segment: Buffer): Buffer[] {
 const drawing = ['IHDR', 'PLTE', 'tRNS', 'gAMA', 'cHRM', 'sRGB', 'IDAT', 'IEND']
 
 export function cleanPng(bytes: Buffer): Cleaned {
-  const kept = [bytes.subarray(0, 8)]
+  const chunks = [bytes.subarray(0, 8)]
   for (let at = 8, count = 0, name = ''; name !== 'IEND'; count++) {
     const end = at + 12 + bytes.readUInt32BE(at)
     assertWithin(end, bytes.length, count)
     name = bytes.toString('latin1', at + 4, at + 8)
-    if (drawing.includes(name)) kept.push(bytes.subarray(at, end))
+    if (drawing.includes(name)) chunks.push(bytes.subarray(at, end))
     at = end
   }
-  return {bytes: Buffer.concat(kept), isClean: true}
+  return {bytes: Buffer.concat(chunks), isClean: true}
 }
 
 /** The flags for transparency and animation; the others announce what was taken out. */

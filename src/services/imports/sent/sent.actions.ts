@@ -174,8 +174,8 @@ async function fileSent(ctx: Ctx) {
     return sheetKind(file.bytes)
   })
   const name = tidyName(file.name)
-  const kept = name.toLowerCase().endsWith(`.${kind}`) ? name : `${name.replace(/\.[^.]{1,5}$/, '')}.${kind}`
-  return {name, kept, bytes: file.bytes, mediaType: mediaTypes[kind]}
+  const fileName = name.toLowerCase().endsWith(`.${kind}`) ? name : `${name.replace(/\.[^.]{1,5}$/, '')}.${kind}`
+  return {name, kept: fileName, bytes: file.bytes, mediaType: mediaTypes[kind]}
 }
 
 /** Shows problems with the whole file at its field. */
