@@ -1,6 +1,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
 import type {Day} from '#thai'
+import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
   decisionsOf,
   insertDecision,
@@ -12,7 +13,7 @@ import {
   stepsOf,
   updateDecision,
 } from './decision.store.ts'
-import {approvalKind, currentStep, hashOf, type Signature, signatureProblems} from './decision.ts'
+import {approvalKind, currentStep, hashOf} from './decision.ts'
 import {entitled, entitlement} from './entitled.ts'
 import {headNames, officeNames} from './office-names.ts'
 import {close, settle} from './settle.ts'

@@ -6,7 +6,8 @@ import type {Note} from '#services/documents'
 import type {TimelineEvent} from '#services/history'
 import {linePath} from '#services/notifications'
 import {type Day, daysBetween} from '#thai'
-import {type FieldDefinition, type FormState, formModel, type Panel} from '#web'
+import {type FormState, formModel, type Panel, widgetsOf} from '#web'
+import {signatureFields} from './decision.fields.ts'
 import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outcomesOf} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import {shownDocument} from './paper.ts'
@@ -110,36 +111,11 @@ function answersAt(step: DecisionStepTable, steps: readonly DecisionStepTable[],
   }))
 }
 
-export function signatureFields(
-  step: DecisionStepTable,
-  steps: readonly DecisionStepTable[],
-  labels: {outcome: string; words: string},
-  t: Translate,
-): FieldDefinition[] {
-  return [
-    {
-      name: 'outcome',
-      kind: 'radios',
-      label: labels.outcome,
-      options: answersAt(step, steps, t),
-    },
-    {
-      name: 'returnTo',
-      kind: 'radios',
-      label: 'decision.form.returnTo',
-      help: 'decision.form.returnToHelp',
-      options: placesBefore(steps, step.place, t),
-    },
-    {
-      name: 'words',
-      kind: 'textarea',
-      label: labels.words,
-      help: 'decision.form.wordsHelp',
-      optional: true,
-      max: 4000,
-    },
-  ]
-}
+/** The choices of a signature at this step. */
+export const signatureWidgets = (step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) => ({
+  outcome: {options: answersAt(step, steps, t)},
+  returnTo: {options: placesBefore(steps, step.place, t)},
+})
 
 type DecisionPageData = {
   decision: Known
@@ -213,8 +189,9 @@ function signForm(
   {decision, steps, formState}: DecisionPageData,
   t: Translate,
 ) {
-  const labels = {outcome: `decision.form.${step.kind}`, words: 'decision.form.words'}
-  const fields = signatureFields(step, steps, labels, t)
+  const {outcome, returnTo} = signatureWidgets(step, steps, t)
+  const changes = {outcome: {...outcome, label: `decision.form.${step.kind}`}, returnTo}
+  const fields = widgetsOf(signatureFields, 'decision', t, changes).visible
   const definition = {fields, submission: newId(), version: decision.version}
   return {
     action: `${decisionPath(decision.id)}/signature`,

@@ -2,8 +2,7 @@
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import type {Module} from '#core'
-import type {Problem} from '#lib'
-import {choice, optionalText, requiredText, thaiDate} from '#web/fields'
+import {optionalText} from '#web/fields'
 import type {ApprovalKind, ApprovalRequest, DocumentBody, RequestedAct} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
@@ -21,42 +20,14 @@ const outcomes = {
 /** The possible answers at a step; the first lets the request go on. */
 export const outcomesOf = (kind: RequestedAct) => outcomes[kind]
 
-/** These answers need a reason. */
-const withReasons: readonly Outcome[] = ['disagree', 'decline', 'reject', 'return']
-
-const version = z.coerce.number().int().catch(0)
-const allOutcomes = [...outcomes.opinion, ...outcomes.signature, ...outcomes.decision, ...outcomes.orders] as const
+export const allOutcomes = [
+  ...outcomes.opinion,
+  ...outcomes.signature,
+  ...outcomes.decision,
+  ...outcomes.orders,
+] as const
 
 export const proposal = z.object({route: optionalText(60), note: optionalText(2000)})
-
-/** `returnTo` is the place the request is returned to: the proposer (0) or an office before this one. */
-const signatureFields = {
-  outcome: choice(allOutcomes),
-  words: optionalText(4000),
-  returnTo: optionalText(3),
-  version,
-}
-export const newSignature = z.object(signatureFields)
-export const newPaperSignature = z.object({...signatureFields, signer: requiredText(26), signedOn: thaiDate()})
-export const recall = z.object({reason: requiredText(2000), version})
-
-export type Signature = z.output<typeof newSignature>
-
-/** Problems of a signature at this step that the schema cannot find. */
-export function signatureProblems(
-  {outcome, words: text, returnTo}: Signature,
-  step: Pick<DecisionStepTable, 'kind' | 'place'>,
-): Problem[] {
-  const problems: Problem[] = []
-  if (!outcomesOf(step.kind).some((each) => each === outcome))
-    problems.push({field: 'outcome', message: {key: 'form.choiceUnknown'}})
-  if (withReasons.includes(outcome) && text === null)
-    problems.push({field: 'words', message: {key: 'decision.problem.reason'}})
-  const place = Number(returnTo)
-  if (outcome === 'return' && (returnTo === null || !Number.isInteger(place) || place < 0 || place >= step.place))
-    problems.push({field: 'returnTo', message: {key: 'form.choiceRequired'}})
-  return problems
-}
 
 /** All kinds of approval request, by their matter. */
 export async function approvalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {

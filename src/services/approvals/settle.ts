@@ -4,17 +4,9 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
+import type {Signature} from './decision.fields.ts'
 import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.store.ts'
-import {
-  approvalKind,
-  contentOf,
-  currentRound,
-  hashOf,
-  isIssuedState,
-  namesOf,
-  readsTheSame,
-  type Signature,
-} from './decision.ts'
+import {approvalKind, contentOf, currentRound, hashOf, isIssuedState, namesOf, readsTheSame} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
