@@ -39,8 +39,8 @@ async function showHome(ctx: Ctx, all: Deps): Promise<void> {
 
 /** When one module fails, the page still shows what the others have, and says that something is missing. */
 async function fromModules<T>(ctx: Ctx, deps: Deps, ask: (module: Module) => Promise<T[]> | undefined) {
-  const asked = deps.modules.map(async (module) => (await ask(module)) ?? [])
-  const answers = await Promise.allSettled(asked)
+  const pending = deps.modules.map(async (module) => (await ask(module)) ?? [])
+  const answers = await Promise.allSettled(pending)
   const failed = answers.filter((answer) => answer.status === 'rejected')
   for (const {reason} of failed) deps.log.error({err: reason, id: ctx.state.requestId}, 'tiles')
   const all = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))

@@ -127,8 +127,8 @@ function likelierEra(suits: (era: string) => number): string | null {
 }
 
 /** The share of these rows in which all days are likely, read in this way. */
-function fitting(rows: readonly number[], all: readonly Settling[], way: Partial<DayForm>, today: Day): number {
-  const forms = all.map(({form}) => ({...form, order: form.order ?? 'dayFirst', serial: 'days', ...way}))
+function fitting(rows: readonly number[], all: readonly Settling[], change: Partial<DayForm>, today: Day): number {
+  const forms = all.map(({form}) => ({...form, order: form.order ?? 'dayFirst', serial: 'days', ...change}))
   const earliest = addYears(today, -30)
   const latest = addYears(today, 10)
   const some = rows.slice(0, weighed)

@@ -1,5 +1,4 @@
 // The lists of requests: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
-
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {pagerOf} from '#web'

@@ -1,5 +1,4 @@
 // The filter of the trail, as it appears in the URL.
-
 import {z} from 'zod'
 import {idPattern, type Problem} from '#lib'
 import {addDays, type Day} from '#thai'

@@ -1,5 +1,4 @@
 // The history of one record for its own page.
-
 import {type Ability, actorText, type Caller, type Deps, type Translate, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'

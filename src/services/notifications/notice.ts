@@ -1,5 +1,4 @@
 // Decides what to notify somebody of, and when, by comparing what waits for him with what he was already sent.
-
 import type {Day} from '#thai'
 import {withQuery} from '#web'
 

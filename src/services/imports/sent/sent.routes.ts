@@ -1,5 +1,4 @@
 // The tables that the reader sent, and his answers to their questions.
-
 import {decodeTime} from 'ulid'
 import {type Deps, transact} from '#core'
 import {conflict, invalid, notFound} from '#lib'
