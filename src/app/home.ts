@@ -39,8 +39,8 @@ async function showHome(ctx: Ctx, all: Deps): Promise<void> {
 
 /** When one module fails, the page still shows what the others have, and says that something is missing. */
 async function fromModules<T>(ctx: Ctx, deps: Deps, ask: (module: Module) => Promise<T[]> | undefined) {
-  const asked = deps.modules.map(async (module) => (await ask(module)) ?? [])
-  const answers = await Promise.allSettled(asked)
+  const pending = deps.modules.map(async (module) => (await ask(module)) ?? [])
+  const answers = await Promise.allSettled(pending)
   const failed = answers.filter((answer) => answer.status === 'rejected')
   for (const {reason} of failed) deps.log.error({err: reason, id: ctx.state.requestId}, 'tiles')
   const all = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
@@ -58,11 +58,13 @@ async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHel
     if (ids.length === 0 || !named?.names) continue
     for (const [id, name] of await named.names(deps.db, [...new Set(ids)], lang)) places.set(id, name)
   }
-  const held = grants.map((grant: Grant) => ({
+  const grantRows = grants.map((grant: Grant) => ({
     role: `role.${grant.role}`,
     place: places.get(grant.scopeId ?? '') ?? null,
   }))
-  return held.filter((each, at) => held.findIndex((one) => one.role === each.role && one.place === each.place) === at)
+  return grantRows.filter(
+    (each, at) => grantRows.findIndex((one) => one.role === each.role && one.place === each.place) === at,
+  )
 }
 
 const subjectOf = (scopeKind: string) => scopeKind.charAt(0).toUpperCase() + scopeKind.slice(1)

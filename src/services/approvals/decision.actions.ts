@@ -1,18 +1,19 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
 import type {Day} from '#thai'
+import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
   decisionsOf,
   insertDecision,
   insertSteps,
-  keepReading,
   knownDecision,
   lockedDecision,
   openDecision,
+  saveReading,
   stepsOf,
   updateDecision,
 } from './decision.store.ts'
-import {approvalKind, currentStep, hashOf, type Signature, signatureProblems} from './decision.ts'
+import {approvalKind, currentStep, hashOf} from './decision.ts'
 import {entitled, entitlement} from './entitled.ts'
 import {headNames, officeNames} from './office-names.ts'
 import {close, settle} from './settle.ts'
@@ -171,6 +172,6 @@ export async function withdrawRequest(tx: Tx, subject: string, subjectId: string
 /** Notes that somebody has opened the request; only then may he sign it in a batch. */
 export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void> {
   if (tx.actor.accountId === null) return
-  await keepReading(tx.db, decision.id, tx.actor.accountId, tx.now)
+  await saveReading(tx.db, decision.id, tx.actor.accountId, tx.now)
   tx.record(eventOf('read', decision))
 }

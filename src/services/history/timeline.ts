@@ -2,6 +2,7 @@
 import {type Ability, actorText, type Caller, type Deps, type Translate, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
+import {withQuery} from '#web'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
 import {readableOf, recordKinds} from './reach.store.ts'
 import {eventText} from './text.ts'
@@ -58,7 +59,7 @@ export async function timelineFor(
     })),
     all:
       found.length > most || (routine.length > 0 && found.length > 0)
-        ? `/trail?${new URLSearchParams({subject, id: subjectId})}`
+        ? withQuery('/trail', {subject, id: subjectId})
         : null,
   }
 }
@@ -70,13 +71,13 @@ const proofs = new Set(['contentHash'])
 
 function noteOf(all: Change[], reason: string | null, t: Translate): string | null {
   const changes = all.filter(({field}) => !proofs.has(field))
-  const said = changes
+  const texts = changes
     .slice(0, longest)
     .map(
       ({label, before, after}) =>
         `${label}${t('layout.colon')}${before === null ? after : `${before} → ${after ?? t('trail.nothing')}`}`,
     )
-  if (changes.length > longest) said.push(t('trail.more', {count: changes.length - longest}))
-  if (reason) said.push(reason)
-  return said.join(' · ') || null
+  if (changes.length > longest) texts.push(t('trail.more', {count: changes.length - longest}))
+  if (reason) texts.push(reason)
+  return texts.join(' · ') || null
 }
