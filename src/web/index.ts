@@ -11,7 +11,7 @@ export {
 } from './forms/form.ts'
 export type {Form, ShownForm, Submission} from './forms/form-declaration.ts'
 export {formGroup, loadById} from './forms/form-group.ts'
-export {confirmButton, type FormPlace, formPage} from './forms/form-page.ts'
+export {confirmButton, type FormPlace} from './forms/form-page.ts'
 export {
   callerOf,
   type Done,

@@ -1,8 +1,6 @@
 // Deciding: opinions in order, then a decision. A request can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
-import {z} from 'zod'
 import type {Module} from '#core'
-import {optionalText} from '#web/fields'
 import type {ApprovalKind, ApprovalRequest, DocumentBody, RequestedAct} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
@@ -26,8 +24,6 @@ export const allOutcomes = [
   ...outcomes.decision,
   ...outcomes.orders,
 ] as const
-
-export const proposal = z.object({route: optionalText(60), note: optionalText(2000)})
 
 /** All kinds of approval request, by their matter. */
 export async function approvalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {

@@ -11,7 +11,7 @@ import {records} from './records.ts'
 export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
-export {approvalKinds, contentOf, decisionPath, hashOf, isIssuedState, proposal} from './decision.ts'
+export {approvalKinds, contentOf, decisionPath, hashOf, isIssuedState} from './decision.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
   type ApprovalKind,

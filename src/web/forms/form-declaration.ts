@@ -50,7 +50,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** Runs first, for GET and POST alike. @throws Refusal not-found, forbidden */
   load?(ctx: Ctx): Awaitable<Loaded>
   /** The path of a page that is shown in place of the form, if there is one for this reader now. */
-  elsewhere?(record: R, ctx: Ctx): Awaitable<string | null>
+  elsewhere?(record: R, ctx: Ctx): Awaitable<string | {location: string; flash: Message} | null>
   /**
    * Refuses to open the form while the record's state does not allow the change. It does not run for a refused POST,
    * so that what was typed comes back. @throws Refusal conflict

@@ -4,7 +4,7 @@ import {type Ability, type Deps, type Reader, type Translate, transact} from '#c
 import {invalid, newId} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
-import {show, translatorFor} from '../rendering/page.ts'
+import {done, show, translatorFor} from '../rendering/page.ts'
 import {type Fields, type Input, jsonSchemaOf, type Present, readInput, typedValues, widgetsOf} from './field-set.ts'
 import {formModel} from './form.ts'
 import type {Form, Group} from './form-declaration.ts'
@@ -46,6 +46,7 @@ export const formGroup =
       const record = await load(ctx)
       const elsewhere = state.values === null && (await form.elsewhere?.(record, ctx))
       if (elsewhere) {
+        if (typeof elsewhere !== 'string') return done(ctx, elsewhere.location, elsewhere.flash)
         ctx.status = 303
         return ctx.redirect(elsewhere)
       }

@@ -160,7 +160,9 @@ once('no address is open to tokens until somebody has decided so', async (t) => 
   const deps = await testDeps(t)
   const open = (await allRoutes(deps)).filter(({method, path}) => areaOf(deps.modules, method, path) !== null)
   const byPath = Map.groupBy(open, ({path}) => path)
-  const found = [...byPath].map(([path, routes]) => [path, ...routes.map(({method}) => method).sort()].join(' '))
+  const found = [...byPath].map(([path, routes]) =>
+    [path, ...new Set(routes.map(({method}) => method).sort())].join(' '),
+  )
   const file = 'test/services/api/open-to-tokens.txt'
   const advice = `If people sign there or see what is sealed, add it to programs.closed of its slice; else to ${file}`
   t.deepEqual(found.sort(), readFileSync(file, 'utf8').trimEnd().split('\n'), advice)

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {forbidden} from '#lib'
-import {type Ctx, done, formGroup, type Routes} from '#web'
+import {type Ctx, formGroup, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {hasWrongField, titled} from '../desk/matter-form.ts'
 import {matterPath} from '../matter/matter.ts'
@@ -24,15 +24,13 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       if (!mayEnter(ctx.state.caller.ability, act, link)) throw forbidden()
       return {...link, onPaper: isOnPaper(ctx.state.caller.ability, act, link)}
     }
-    router.get(path, async (ctx, next) => {
-      const link = await load(ctx)
-      return act.when(link, await originOf(db, link))
-        ? next()
-        : done(ctx, linkPath(link.id), {key: 'link.problem.notNow'})
-    })
     form(name, {
       path,
       load,
+      elsewhere: async (link) =>
+        act.when(link, await originOf(db, link))
+          ? null
+          : {location: linkPath(link.id), flash: {key: 'link.problem.notNow'}},
       fields: entryFields,
       async widgets({unitId, agencyId, onPaper}) {
         const dayLabel = name === 'receipt' ? 'link.field.receivedOn' : onPaper && 'link.form.paperOn'

@@ -1,7 +1,7 @@
 // One form for a new letter, for its correction, and for sending on what came back.
 
 import {can, type Deps, type Translate} from '#core'
-import {type Ctx, done, formGroup, type Routes} from '#web'
+import {type Ctx, formGroup, type Routes} from '#web'
 import {hasWrongField} from '../desk/matter-form.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
@@ -35,17 +35,13 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   }
   const paths = {new: newLinkPath(':id'), correct: `${linkPath(':id')}/correct`, on: `${linkPath(':id')}/on`}
 
-  // a form that has nothing to do now leads back
-  for (const name of ['new', 'correct', 'on'] as const)
-    router.get(paths[name], async (ctx, next) => {
-      const occasion: Occasion = await (name === 'new' ? ofMatter : ofLink)(ctx)
-      const {origin, link} = occasion
-      const isPossible = !link ? isSendable(origin) : name === 'on' ? link.state === 'not-ours' : isDraft(link)
-      return isPossible ? next() : done(ctx, back(occasion), {key: 'link.problem.notNow'})
-    })
-
   const shared = (name: keyof typeof paths) => ({
     path: paths[name],
+    elsewhere(occasion: Occasion) {
+      const {origin, link} = occasion
+      const isPossible = !link ? isSendable(origin) : name === 'on' ? link.state === 'not-ours' : isDraft(link)
+      return isPossible ? null : {location: back(occasion), flash: {key: 'link.problem.notNow'}}
+    },
     fields: letterFields,
     async widgets({origin}: Occasion, _: Translate, {method, state}: Ctx) {
       const options = agencyOptions(await agenciesOf(db, origin.unitId, clock.today()))

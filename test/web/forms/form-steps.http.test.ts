@@ -1,0 +1,112 @@
+import test, {type ExecutionContext} from 'ava'
+import {modules} from '#app/modules.ts'
+import type {Module} from '#core'
+import {Refusal} from '#lib'
+import {allRoutes} from '#services/api/description.ts'
+import {field, formGroup} from '#web'
+import {requiredText} from '#web/fields'
+import {serve, testDeps} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {person} from '../../support/people.ts'
+
+const once = onceOf(test)
+
+const over = () => new Refusal('conflict', {key: 'form.required'})
+const label = 'control.field.process'
+const marks = (keys: string[]) =>
+  field.rows({keys, fieldsOf: () => ({mark: field.integer(0, 5, {label})}), nameOf: (part, key) => `${part}-${key}`})
+
+/** Forms for the records `open`, `over` (which takes no change) and `moved`, that note what they are given. */
+async function office(t: ExecutionContext) {
+  const runs: object[] = []
+  const run = async (_tx: unknown, {id}: {id: string}, input: object) => {
+    if (id === 'over') throw over()
+    runs.push(input)
+  }
+  const trial: Module = {
+    name: 'trial',
+    pages: {
+      under: ['trial'],
+      read: async () => (router, deps) => {
+        const form = formGroup(router, deps, {
+          messages: 'control',
+          keyOf: () => 'control.step.addRow',
+          load: ({params}) => ({id: String(params.id)}),
+          back: () => '/account',
+        })
+        form('text', {
+          path: '/trial/:id/text',
+          elsewhere: ({id}) => (id === 'moved' ? '/search' : null),
+          requireOpen({id}) {
+            if (id === 'over') throw over()
+          },
+          fields: {process: field.text(10), password: field.custom({kind: 'password', label}, requiredText(40))},
+          run,
+        })
+        form('rows', {
+          path: '/trial/:id/rows',
+          fields: {marks: marks([])},
+          adapt: () => ({marks: marks(['a', 'b'])}),
+          run,
+        })
+        form('button', {postTo: '/trial/:id/button', run})
+      },
+    },
+  }
+  const deps = await testDeps(t, {modules: [...modules, trial]})
+  return {runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
+}
+
+once('a form does not open while its record takes no change, but one that was open keeps what was typed', async (t) => {
+  const {client} = await office(t)
+  t.is((await client.get('/trial/over/text')).status, 409)
+  const late = await client.post('/trial/over/text', {process: 'พิมพ์ไว้', password: 'x'})
+  t.is(late.status, 409)
+  t.true(late.text.includes('พิมพ์ไว้'))
+})
+
+once('a form leads to the page that stands in its place', async (t) => {
+  const {client} = await office(t)
+  t.like(await client.get('/trial/moved/text'), {status: 303, location: '/search'})
+  t.is((await client.get('/trial/open/text')).status, 200)
+})
+
+once('a refused form does not show the password again', async (t) => {
+  const {client} = await office(t)
+  const page = await client.post('/trial/open/text', {process: '', password: 'long-secret-words'})
+  t.is(page.status, 422)
+  t.false(page.text.includes('long-secret-words'))
+})
+
+once('repeated rows are refused each at its own field, and else given as a list', async (t) => {
+  const {client, runs} = await office(t)
+  const {error} = (await client.postJson('/trial/open/rows', {'mark-a': '6', 'mark-b': ''})).json()
+  t.deepEqual(Object.keys(error.fields), ['mark-a', 'mark-b'])
+  await client.post('/trial/open/rows', {'mark-a': '5', 'mark-b': '0', 'mark-c': '1'})
+  const rows = [
+    {key: 'a', mark: 5},
+    {key: 'b', mark: 0},
+  ]
+  t.deepEqual(runs, [{marks: rows}])
+})
+
+once('a button has no page of its own, and leads back', async (t) => {
+  const {client, runs} = await office(t)
+  t.not((await client.get('/trial/open/button')).status, 200)
+  t.like(await client.post('/trial/open/button', {}), {status: 303, location: '/account'})
+  t.is((await client.post('/trial/over/button', {})).status, 409)
+  t.deepEqual(runs, [{}])
+})
+
+once(
+  'every address that changes something is a declared form, but for signing in and following a receipt',
+  async (t) => {
+    const posts = (await allRoutes(await testDeps(t))).filter(({method}) => method === 'POST')
+    const undeclared = posts.filter(({form}) => !form?.takes).map(({path}) => path)
+    t.true(posts.length > 600)
+    t.deepEqual(
+      undeclared.filter((path) => !/^\/(sign-in|sign-on|(report|tell)\/follow)/.test(path)),
+      [],
+    )
+  },
+)
