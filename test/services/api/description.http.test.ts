@@ -164,7 +164,7 @@ once('no address is open to tokens until somebody has decided so', async (t) => 
     [path, ...new Set(routes.map(({method}) => method).sort())].join(' '),
   )
   const file = 'test/services/api/open-to-tokens.txt'
-  const advice = `If people sign there or see what is sealed, add it to programs.closed of its slice; else to ${file}`
+  const advice = `If people sign there or see what is sealed, add it to api.closed of its module; else to ${file}`
   t.deepEqual(found.sort(), readFileSync(file, 'utf8').trimEnd().split('\n'), advice)
 })
 
