@@ -1,7 +1,10 @@
 import test from 'ava'
+import {can, type Role} from '#core'
+import {provinceUnit} from '#modules/compliance'
 import {planRuleSubject} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit-office.ts'
 import {controlOffice, fill, sectionOf} from '../../support/control.ts'
+import {person} from '../../support/people.ts'
 
 const risk = {
   ...{kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'},
@@ -61,4 +64,15 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   t.regex(JSON.stringify(entries), /30 มิ.ย. 2571/)
   await decide(await send(secretary, `${next}/proposal`), 'approve')
   t.is((await fill(secretary, `${entries[0].ways[0].href}/result`, result)).status, 409, 'its year has not begun')
+})
+
+test('an auditor writes neither plan nor report, even where he is also their secretary', async (t) => {
+  const {deps} = await auditOffice(t)
+  const unitId = String(await provinceUnit(deps.db))
+  const mayEdit = async (...roles: Role[]) => {
+    const {ability} = (await person(deps, {roles, unitId})).caller
+    return [can(ability, 'edit', 'RiskPlan', {unitId}), can(ability, 'edit', 'ControlReport', {unitId})]
+  }
+  t.deepEqual(await mayEdit('control-secretary'), [true, true])
+  t.deepEqual(await mayEdit('control-secretary', 'auditor'), [false, false])
 })

@@ -1,5 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {system, transact} from '#core'
+import {provinceUnit} from '#modules/compliance'
+import {namePeople} from '#modules/development/course/participant.actions.ts'
 import {openDuty} from '#modules/duties'
 import {appraisalOffice, culture, moved, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
 import {course, development, read} from '../../support/development.ts'
@@ -110,4 +112,11 @@ test('a closed year takes no course, name or budget, but its results can still b
   t.is((await hr.post(`${path}/participants`, {names: 'มานะ อดทน'})).status, 409)
   await sendNow(t, hr, `${path}/results`, {cost: '0', [String(await fields())]: 'passed'})
   t.is((await file(official.id)).length, 1)
+})
+
+test('the action itself refuses whoever may name nobody, before it looks a name up', async (t) => {
+  const {address, deps} = await planned(t)
+  const {caller} = await person(deps, {roles: ['governor'], unitId: await provinceUnit(deps.db)})
+  const naming = transact(deps, caller, (tx) => namePeople(tx, String(address.split('/').at(-1)), [], 'ไม่มี ตัวตน'))
+  t.like(await t.throwsAsync(naming), {kind: 'forbidden'})
 })

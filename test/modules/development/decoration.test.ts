@@ -113,3 +113,10 @@ test('nobody reaches a class while his proposal of an earlier year awaits its ga
   await hr.post(list('proposed'), {ids, step: 'drop', whyDropped: 'ไม่ได้รับ'})
   t.like((await page(list('reach', 2571))).items, [{id: ids}])
 })
+
+test('whoever only reads the proposals is refused before he is told what is wrong in his form', async (t) => {
+  const {as, treasury} = await hrDesk(t)
+  const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
+  t.is((await clerk.get(list('proposed'))).status, 200)
+  t.is((await clerk.post(list('proposed'), {sentOn: 'เมื่อวาน'})).status, 403)
+})

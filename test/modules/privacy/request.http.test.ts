@@ -1,11 +1,13 @@
 import test from 'ava'
-import {translator} from '#core'
+import {transact, translator} from '#core'
 import {clockOn, newId} from '#lib'
 import {privacyReport} from '#modules/privacy/live.store.ts'
+import {askToSee} from '#modules/privacy/request/request.actions.ts'
 import {storeFile} from '#services/files'
-import {serve} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {refusedAt} from '../../support/dockets.ts'
 import {samples} from '../../support/files.ts'
+import {person} from '../../support/people.ts'
 import {pathOf, privacyOffice, requestsAt, sheetOf} from '../../support/privacy.ts'
 import {partOf} from '../../support/word.ts'
 
@@ -199,4 +201,10 @@ test("a letter's mistyped day is put right until it is answered, and its 30 days
   t.is((await correct(own, '10/1/2570')).status, 403, 'the program itself noted that day')
   await guardian.post(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570', answer: 'ส่งมอบแล้ว'})
   t.is((await correct(path, '11/1/2570')).status, 409)
+})
+
+test('an account without a personnel file cannot ask for its own data', async (t) => {
+  const deps = await testDeps(t)
+  const asking = transact(deps, (await person(deps)).caller, (tx) => askToSee(tx, deps, null))
+  t.like(await t.throwsAsync(asking), {kind: 'forbidden'})
 })
