@@ -272,3 +272,11 @@ test('filters are a page of their own, or a part of the list for a script', asyn
   const part = await auditor.client.get(`${list}/filters?year=2571`, {'HX-Request': 'true'})
   t.regex(part.text, /<details class="list-filters" id="filters" open>/)
 })
+
+test('a program that reads only the plain file name of a workbook gets the real one where that is ASCII', async (t) => {
+  const {chief} = await auditOffice(t)
+  const named = async (lang: string) =>
+    (await chief.client.get(`${list}/export.xlsx?year=2571&lang=${lang}`)).headers.get('content-disposition') ?? ''
+  t.is(await named('en'), 'attachment; filename="Audit universe 2571.xlsx"')
+  t.regex(await named('th'), /filename="workbook.xlsx"; filename\*=UTF-8''%E0/)
+})

@@ -317,3 +317,29 @@ test('the head of an agency loses the letter of a matter that concerns him, and 
     'agencyId',
   ])
 })
+
+test('the Chief loses the request that he signed once its matter is found to concern him', async (t) => {
+  const {enter, take, propose, sign, chief, statuses} = await office(t)
+  const matter = await enter({named: ['nobody']})
+  await take(matter, 'sorting', ours)
+  const link = await propose(matter)
+  t.is(await sign(chief, link), 303)
+  const {id} = await link.paper()
+  const seen = async () => [
+    ...(await statuses(`/decisions/${id}`, chief)),
+    (await chief.get('/decisions/signed')).text.includes(id),
+  ]
+  t.deepEqual(await seen(), [200, true])
+  await take(matter, 'concern', {named: ['head-of-office']})
+  t.deepEqual(await seen(), [404, false])
+})
+
+test("the head of the centre loses the request for a letter's signature with its matter", async (t) => {
+  const {enter, take, propose, head, officer, statuses} = await office(t)
+  const matter = await enter({named: ['nobody']})
+  await take(matter, 'sorting', ours)
+  const request = `/decisions/${(await (await propose(matter)).paper()).id}`
+  t.deepEqual(await statuses(request, head, officer), [200, 200])
+  await take(matter, 'concern', {named: ['centre-head']})
+  t.deepEqual(await statuses(request, head, officer), [404, 200])
+})

@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {can} from '#core'
 import {readCoordinates} from '#modules/damrongtham/field/visit.ts'
 import {docketPath} from '#modules/integrity/docket/docket.ts'
 import type {Client} from '../../support/app.ts'
@@ -8,6 +9,7 @@ import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {send} from '../../support/meetings.ts'
 import {officialIn} from '../../support/officials.ts'
+import {person} from '../../support/people.ts'
 import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 import {documentOf} from '../../support/word.ts'
 
@@ -217,4 +219,16 @@ test('the visits of a matter go to HR with it', async (t) => {
   )
   const {docketId} = await deps.db.selectFrom('handover').select('docketId').executeTakeFirstOrThrow()
   t.regex((await hr.get(docketPath(docketId))).text, /คอสะพานทรุด/)
+})
+
+test('a secretary may not place the offer of a matter that concerns his other office', async (t) => {
+  const {deps, officer, address: path, province} = await offered(t)
+  const offer = await deps.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
+  const mayPlace = async () => {
+    const {caller} = await person(deps, {roles: ['committee-secretary', 'head-of-office'], unitId: province})
+    return can(caller.ability, 'place', 'AgendaOffer', offer)
+  }
+  t.true(await mayPlace())
+  await send(t, officer, `${path}/concern`, {named: 'head-of-office', version: '1'})
+  t.false(await mayPlace())
 })

@@ -1,8 +1,13 @@
 import test from 'ava'
+import {transact} from '#core'
+import {enterAct} from '#modules/damrongtham/link/entry.actions.ts'
+import {entryFields} from '#modules/damrongtham/link/link.fields.ts'
+import {parseFields} from '#web'
 import type {Client} from '../../support/app.ts'
 import {villager} from '../../support/centre.ts'
 import {samples} from '../../support/files.ts'
 import {letter, linkOffice} from '../../support/links.ts'
+import {person} from '../../support/people.ts'
 import {unreadable} from '../../support/readable.ts'
 import {documentOf} from '../../support/word.ts'
 
@@ -180,4 +185,13 @@ test('all that is wrong with a letter or a report is said at once, and a second 
   await link.act(officer, 'answer', labels)
   const second = await link.send(contact, 'answer', {words: 'คำตอบที่สอง'})
   t.true(second.status === 409 && second.text.includes('คำตอบที่สอง'))
+})
+
+test('the action itself refuses an answer from somebody who only reads the letter', async (t) => {
+  const {deps, province, sorted} = await linkOffice(t)
+  const {id} = await (await sorted()).sent()
+  const {caller} = await person(deps, {roles: ['governor'], unitId: province})
+  const input = parseFields(entryFields, labels)
+  const answering = transact(deps, caller, (tx) => enterAct(tx, deps, {id, name: 'answer', version: null}, input))
+  t.like(await t.throwsAsync(answering), {kind: 'forbidden'})
 })
