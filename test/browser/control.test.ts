@@ -35,6 +35,7 @@ test.serial('the report goes from three agencies through the auditors to the sig
 
   await secretary.goto('/duties/control')
   await go(secretary, 'แจ้งให้หน่วยงานประเมิน')
+  await secretary.getByRole('button', {name: 'แจ้งหน่วยงาน'}).waitFor()
   await secretary.evaluate("document.querySelectorAll('[name=agencies]').forEach((box) => { box.checked = false })")
   for (const name of agencyNames) await secretary.getByLabel(name).check()
   await press(secretary, 'แจ้งหน่วยงาน')

@@ -9,6 +9,7 @@ import {samples} from '../../support/files.ts'
 import {letter, linkOffice} from '../../support/links.ts'
 import {person} from '../../support/people.ts'
 import {unreadable} from '../../support/readable.ts'
+import {programOf} from '../../support/tokens.ts'
 import {documentOf} from '../../support/word.ts'
 
 const labels = {words: 'ซ่อมถนนแล้ว'}
@@ -194,4 +195,13 @@ test('the action itself refuses an answer from somebody who only reads the lette
   const input = parseFields(entryFields, labels)
   const answering = transact(deps, caller, (tx) => enterAct(tx, deps, {id, name: 'answer', version: null}, input))
   t.like(await t.throwsAsync(answering), {kind: 'forbidden'})
+})
+
+test('whoever only reads a letter cannot open its correction, and no token looks for a petitioner', async (t) => {
+  const {governor, officer, sorted} = await linkOffice(t)
+  const link = await (await sorted()).sent()
+  t.is((await governor.get(`${link.address}/correct`)).status, 403)
+  const search = ['/damrongtham/matters', {person: 'บัว'}] as const
+  t.is((await officer.postJson(...search)).status, 200)
+  t.is((await (await programOf(officer)).post(...search)).status, 403)
 })

@@ -1,8 +1,12 @@
 import test from 'ava'
+import {transact} from '#core'
+import {advance} from '#modules/development/decoration/decoration.actions.ts'
 import {medalFor, orderFor, type Terms, termsOf, usualName} from '#modules/development/decoration/reach.ts'
 import {type Career, decorationNames, levelsOf, positionTypes} from '#modules/personnel'
+import {parseFields, tickFields} from '#web'
 import {hrDesk} from '../../support/hr-desk.ts'
 import {correct, officialIn} from '../../support/official-form.ts'
+import {person} from '../../support/people.ts'
 import {cleanTable} from '../../support/table-forms.ts'
 
 const terms = termsOf(2570) as Terms
@@ -119,4 +123,12 @@ test('whoever only reads the proposals is refused before he is told what is wron
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
   t.is((await clerk.get(list('proposed'))).status, 200)
   t.is((await clerk.post(list('proposed'), {sentOn: 'เมื่อวาน'})).status, 403)
+})
+
+test('the action itself refuses whoever only reads the proposals', async (t) => {
+  const {deps, treasury} = await hrDesk(t)
+  const {caller} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
+  const all = parseFields(tickFields, {all: 'yes', total: '1'})
+  const advancing = transact(deps, caller, (tx) => advance(tx, {year: 2570, view: 'reach'}, all))
+  t.like(await t.throwsAsync(advancing), {kind: 'forbidden'})
 })

@@ -170,3 +170,9 @@ test('HR comes to an official’s interests from his file', async (t) => {
     (await who.get(`/personnel/officials/${officialId}`)).text.includes(`/integrity/interests/officials/${officialId}`)
   t.deepEqual([await leads(officer), await leads(clerk)], [true, false])
 })
+
+test("the governor reads an official's interests, but cannot open the form that declares them", async (t) => {
+  const {governor, officer} = await docketOffice(t)
+  const path = `/integrity/interests/officials/${officer.officialId}`
+  t.deepEqual([(await governor.get(path)).status, (await governor.get(`${path}/new`)).status], [200, 403])
+})

@@ -145,3 +145,16 @@ test('whom the complainant names later is barred; whom a witness names is pointe
   await write({kind: 'added', details: {}, words: `${head.name} ช่วยปกปิด`})
   t.deepEqual([await statusOf(head, address), await statusOf(chief, address)], [404, 200])
 })
+
+test('a reader by order cannot open the forms that withdraw or number a step', async (t) => {
+  const {docket, head, colleague, deps} = await docketOffice(t)
+  const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
+  const {id, address: path, send} = await docket()
+  await send('note', {words: 'บันทึก'})
+  await head.postJson(`${path}/readers/new`, {account: auditor.accountId, letter: '12/2570', untilOn: '15/1/2570'})
+  const step = await deps.db.selectFrom('docketStep').select('id').where('docketId', '=', id).executeTakeFirstOrThrow()
+  for (const form of ['withdrawal', 'number']) {
+    const page = `${path}/steps/${step.id}/${form}`
+    t.deepEqual([await statusOf(head, page), await statusOf(auditor, page)], [200, 403], form)
+  }
+})

@@ -1,8 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {system} from '#core'
+import {system, transact} from '#core'
+import {provinceUnit} from '#modules/compliance'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {periodOf} from '#modules/damrongtham/report/report.ts'
+import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {offeredKinds, retainedUntil, runOutBy} from '#modules/privacy/retention/retention.ts'
 import {storeFile} from '#services/files'
 import {verifyTrail} from '#services/history'
@@ -16,7 +18,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {linkOffice} from '../../support/links.ts'
-import {signedIn} from '../../support/people.ts'
+import {person, signedIn} from '../../support/people.ts'
 import {petitionsIn} from '../../support/petitions.ts'
 import {tablesWith} from '../../support/remains.ts'
 
@@ -316,3 +318,10 @@ onceOf(test)(
         t.true((await who.get(page)).status < 500, page)
   },
 )
+
+test('the action itself places no hold on a record for somebody who may not read its kind', async (t) => {
+  const {deps} = await office(t, 1)
+  const {caller} = await person(deps, {roles: ['privacy-officer'], unitId: await provinceUnit(deps.db)})
+  const hold = {kind: 'matter', reference: '1/2570', reason: 'คดี'}
+  t.like(await t.throwsAsync(transact(deps, caller, (tx) => placeHold(tx, deps, 'record', hold))), {kind: 'forbidden'})
+})
