@@ -1,5 +1,5 @@
 // The list of results as a file. Exporting it is recorded in the trail.
-import type {SheetOf} from '#services/exports'
+import type {SheetOf} from '#services/lists'
 import {catalogueOf} from './catalogue.ts'
 import {readingOf} from './reading.ts'
 import {countResults, listResults} from './result-list.store.ts'

@@ -5,8 +5,8 @@ import {transact} from '#core'
 import type {Message} from '#lib'
 import {growFile, keepFile} from '#services/files'
 import type {JobRunner} from '#services/jobs'
+import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from './sheet.ts'
 
 export type ExportPayload = SheetQuery & {form: SheetForm}
 

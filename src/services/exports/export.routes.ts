@@ -1,11 +1,10 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {planJob} from '#services/jobs'
+import {mediaTypes, mostDirect, type SheetForm, type SheetOf, takeSheet} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, formGroup, parseFields, queryOf, type Routes} from '#web'
 import type {ExportPayload} from './export-job.ts'
-import {mediaTypes, mostDirect, type SheetForm, type SheetOf} from './sheet.ts'
-import {takeSheet} from './take-sheet.ts'
 
 type ExportOf = {
   /** The path of the list. Its files are at `<list>/export.xlsx`, the form for long ones at `<list>/export`. */

@@ -10,8 +10,6 @@ declare module '#core' {
 
 export {exportRoutes} from './export.routes.ts'
 export {exportJob} from './export-job.ts'
-export {mostDirect, type Sheet, type SheetOf} from './sheet.ts'
-export {sendSheet, takeSheet} from './take-sheet.ts'
 
 /** Each module allows `read` of `Export` to the people for whom its jobs write files. */
 export const exports: Module = {name: 'exports', records: {Export: exportRecord}}

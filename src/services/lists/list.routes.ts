@@ -1,5 +1,4 @@
 import type {Deps} from '#core'
-import {type Sheet, sendSheet} from '#services/exports'
 import {
   type Ctx,
   type Filtered,
@@ -11,6 +10,8 @@ import {
   show,
   translatorFor,
 } from '#web'
+import type {Sheet} from './sheet.ts'
+import {sendSheet} from './take-sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 

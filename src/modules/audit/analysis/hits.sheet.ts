@@ -2,7 +2,7 @@
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet, SheetOf} from '#services/exports'
+import type {Sheet, SheetOf} from '#services/lists'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {type RowColumn, rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable} from '../ledger/tables.ts'

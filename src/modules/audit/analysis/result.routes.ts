@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {sendSheet} from '#services/exports'
 import {planJob} from '#services/jobs'
+import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {ticked} from '#web/fields'
 import {findingPath} from '../finding/finding.ts'

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import type {Agency} from '../agencies.ts'
 import type {UniversePlace} from './auditable.ts'
 import type {ExportedAuditable} from './auditable-list.store.ts'

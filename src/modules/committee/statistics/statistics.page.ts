@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import type {PageReader} from '#web'
 import {committeePath, committeesPath} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'

@@ -1,7 +1,7 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {sendSheet} from '#services/exports'
+import {sendSheet} from '#services/lists'
 import {unrecordedOf} from '#services/settings'
 import {buddhistOffset, dayFrom} from '#thai'
 import {type Ctx, type Routes, readerOf, show, translatorFor} from '#web'

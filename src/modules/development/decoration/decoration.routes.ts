@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor, unitFilter} from '#modules/personnel'
-import {sendSheet} from '#services/exports'
+import {sendSheet} from '#services/lists'
 import {
   type Ctx,
   checkTicks,

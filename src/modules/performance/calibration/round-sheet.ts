@@ -3,7 +3,7 @@
 
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {roundName, roundSubject} from '../round/round.ts'
 

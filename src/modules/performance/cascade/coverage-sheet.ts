@@ -1,5 +1,5 @@
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import type {YearReader} from '../dashboard/reading.ts'
 import {wholeWeight} from '../decimal.ts'
 import {type CoverageRead, chosenIn, flat} from './coverage.page.ts'

@@ -1,7 +1,7 @@
 // The indicators of a year's agreements as a workbook, with targets, results and scores.
 
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import {onePoint, oneUnit, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {standingText, targetText, valueText} from './indicator-row.ts'

@@ -1,7 +1,7 @@
 // The establishment table as a workbook, with the same rows as on the page.
 
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import type {establishmentTable, Locale} from './establishment.page.ts'
 
 type Table = ReturnType<typeof establishmentTable>

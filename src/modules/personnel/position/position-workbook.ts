@@ -2,7 +2,7 @@
 
 import type {Caller, Deps, Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import {type Directory, unitTaken} from '../unit/unit-directory.ts'
 import {shownFields} from './position.page.ts'

@@ -1,7 +1,7 @@
 // The probation calendar as a workbook, limited to what the reader may export.
 
 import type {Caller} from '#core'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import {exportedBy} from '../official/list/list.export.ts'
 import {itemOf, type Probation, type Reading, standingText} from './probation.page.ts'
 

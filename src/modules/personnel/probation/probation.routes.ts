@@ -1,7 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import type {Sheet} from '#services/exports'
-import {listRoutes} from '#services/lists'
+import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'

@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {invalidField, notFound} from '#lib'
-import {type Sheet, takeSheet} from '#services/exports'
+import {type Sheet, takeSheet} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'

@@ -3,7 +3,7 @@
 import {type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import type {SheetOf} from '#services/exports'
+import type {SheetOf} from '#services/lists'
 import {type Agency, agenciesById} from '../../agencies.ts'
 import {severitiesOn} from '../severity.ts'
 import {judgedOutstanding, type Owed, owedFor} from './board.owed.ts'

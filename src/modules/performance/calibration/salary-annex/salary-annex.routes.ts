@@ -4,7 +4,7 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden} from '#lib'
 import {directoryFor, postName} from '#modules/personnel'
-import {sendSheet} from '#services/exports'
+import {sendSheet} from '#services/lists'
 import {fullName} from '#thai'
 import type {Ctx, Routes} from '#web'
 import {roundOf} from '../../round/round.routes.ts'

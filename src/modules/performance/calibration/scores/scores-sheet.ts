@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {forbidden} from '#lib'
 import {directoryFor, postName} from '#modules/personnel'
-import type {SheetOf} from '#services/exports'
+import type {SheetOf} from '#services/lists'
 import {fullName} from '#thai'
 import {officeNamed, unitsOfOffice} from '../calibration.ts'
 import {knowsScores, readRound} from '../round-read.ts'

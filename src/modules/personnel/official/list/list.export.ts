@@ -2,7 +2,7 @@
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {type Sheet, type SheetOf, takeSheet} from '#services/exports'
+import {type Sheet, type SheetOf, takeSheet} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {Moment} from '../../entry/entry.ts'
 import {importDirectory} from '../../import/import-directory.ts'

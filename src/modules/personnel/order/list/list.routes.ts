@@ -1,7 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
-import type {Sheet} from '#services/exports'
-import {listRoutes} from '#services/lists'
+import {listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, queryOf, type Routes, translatorFor} from '#web'
 import {officialsNamed} from '../../position/position.store.ts'

@@ -1,7 +1,7 @@
 // The list of orders as a workbook, with the same rows in the same order as on the page.
 import type {Ability, Deps, Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet} from '#services/exports'
+import type {Sheet} from '#services/lists'
 import type {Place} from '../../position/position-list.ts'
 import {countLines} from '../order.store.ts'
 import {writtenOrder} from '../order.ts'
