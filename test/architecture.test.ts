@@ -142,6 +142,27 @@ test('whole rows of officials are written in one place, where the search learns 
   t.is(list(wrong), 'src/modules/personnel/official/official-write.store.ts')
 })
 
+const ofModulesAndServices = sources.filter(({path}) => /^src\/(modules|services)\/(?!lists\/)/.test(path))
+
+test('a page with a pager, filters or an export of its rows is served by listRoutes, or by its form', (t) => {
+  const isList = (view: string) =>
+    /\{\{> (list\}|partials\/list\/(pager|filters|export))/.test(readFileSync(`views/${view}.hbs`, 'utf8'))
+  const byHand = ofModulesAndServices.filter(({text}) =>
+    [...text.matchAll(/\bshow\(\s*ctx,\s*deps,\s*'([^']+)'/g)].some(([, view = '']) => isList(view)),
+  )
+  t.deepEqual(byHand.map(({path}) => path).sort(), [
+    // It is shown at the address of the docket that was destroyed.
+    'src/modules/integrity/disposal/destroyed.routes.ts',
+    // Its address also answers with suggestions, which are no page.
+    'src/services/search/search.routes.ts',
+  ])
+})
+
+test('no list has a route for its filters or a pager of its own making', (t) => {
+  const wrong = ofModulesAndServices.filter(({text}) => /router\.get\(.*\/filters\b|\bpager: \{/.test(text))
+  t.is(list(wrong.map(({path}) => path)), '')
+})
+
 test('migrations import only kysely and the meanings of columns', (t) => {
   const wrong = migrations.flatMap((source) =>
     source.imports

@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
+import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
@@ -15,7 +16,11 @@ import {resultsSheet} from './result-sheet.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
-  router.get('/compliance/results', (ctx) => listAll(ctx, deps))
+  listRoutes(router, deps, {
+    path: '/compliance/results',
+    view: 'compliance/result/index',
+    page: (ctx) => loadList(ctx, deps),
+  })
   exportRoutes(router, deps, {
     list: paths.results,
     title: 'compliance.title',
@@ -26,7 +31,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   router.get('/compliance/results/:id', (ctx) => showOne(ctx, deps))
 }
 
-async function listAll(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const visible = visibleResults(deps.db, deps, ability)
   const filter = readFilter(ctx.query, catalogueOf(deps))
@@ -41,8 +46,7 @@ async function listAll(ctx: Ctx, deps: Deps): Promise<void> {
   const named = filter.unit ? await unitNames(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const reading = readingOf(deps, ability, ctx.state.lang)
-  const model = resultsPage(reading, {rows, filter, counted, onFirst: from === null, unitName})
-  show(ctx, deps, 'compliance/result/index', model)
+  return resultsPage(reading, {rows, filter, counted, onFirst: from === null, unitName})
 }
 
 const mostPast = 50

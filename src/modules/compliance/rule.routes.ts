@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {runCases} from '#core/rules/engine'
 import {notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
 import {catalogueOf} from './catalogue.ts'
 import {officeParameters} from './office-parameter.store.ts'
@@ -10,14 +11,18 @@ import {rulePage, rulesPage} from './rule.page.ts'
 
 /** The law library, open to everybody who is signed in. Its counts cover what each reader may know of. */
 export function ruleRoutes(router: Routes, deps: Deps): void {
-  router.get('/compliance/rules', (ctx) => listRules(ctx, deps))
+  listRoutes(router, deps, {
+    path: '/compliance/rules',
+    view: 'compliance/rule/index',
+    page: (ctx) => loadRules(ctx, deps),
+  })
   router.get('/compliance/rules/:authority/:rule', (ctx) => showRule(ctx, deps))
 }
 
-async function listRules(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadRules(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const counts = await knownCounts(deps.db, deps, ability)
-  show(ctx, deps, 'compliance/rule/index', rulesPage(readingOf(deps, ability, ctx.state.lang), counts))
+  return rulesPage(readingOf(deps, ability, ctx.state.lang), counts)
 }
 
 async function showRule(ctx: Ctx, deps: Deps): Promise<void> {

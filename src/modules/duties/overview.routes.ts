@@ -1,8 +1,9 @@
 // All duties of a year at a glance, and who is late.
 import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
-import {type Ctx, listPage, type Routes, show, translatorFor} from '#web'
+import {type Ctx, listPage, type Routes, translatorFor} from '#web'
 import {duties, dutyName, provinceFor} from './duty.store.ts'
 import {dutiesPath, dutyKinds, dutyPath, dutySubject, itemPath} from './duty.ts'
 import {lagging, standingOfYear} from './item/standing.store.ts'
@@ -10,11 +11,11 @@ import {isLate, itemRows, tally} from './item/standing.ts'
 import {dutyTabs, latePath, requestedYear, yearsBeside} from './tabs.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
-  router.get(dutiesPath, (ctx) => showOverview(ctx, deps))
-  router.get(latePath, (ctx) => showLate(ctx, deps))
+  listRoutes(router, deps, {path: dutiesPath, view: 'duties/index', page: (ctx) => loadOverview(ctx, deps)})
+  listRoutes(router, deps, {path: latePath, page: (ctx) => loadLate(ctx, deps)})
 }
 
-async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadOverview(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const {db} = deps
@@ -40,7 +41,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     }
   })
   const earlier = all.filter(({fiscalYear, closedOn}) => fiscalYear < year && !closedOn)
-  show(ctx, deps, 'duties/index', {
+  return {
     title: t('duty.ofYear', {year}),
     crumbs: [{label: t('duty.many'), href: null}],
     year,
@@ -48,10 +49,10 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     years: yearsBeside(dutiesPath, year),
     kinds: await Promise.all(kinds),
     earlier: earlier.map((duty) => ({label: dutyName(duty, t), note: null, href: dutyPath(duty.id), tone: 'info'})),
-  })
+  }
 }
 
-async function showLate(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadLate(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const today = deps.clock.today()
@@ -84,5 +85,5 @@ async function showLate(ctx: Ctx, deps: Deps): Promise<void> {
     {label: 'dutyItem.field.dueOn', of: (row: Row) => formatDay(row.dueOn, lang, 'short'), as: 'nowrap' as const},
     {label: 'dutyItem.field.state', of: (row: Row) => row.badge},
   ]
-  show(ctx, deps, 'list', listPage(place, 'dutyItem.field.title', rows, columns, t))
+  return listPage(place, 'dutyItem.field.title', rows, columns, t)
 }

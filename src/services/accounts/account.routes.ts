@@ -1,5 +1,6 @@
 import {type Action, can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
 import {nameField, newAccountFields, reasonField, requiredVersion} from './account.fields.ts'
@@ -15,10 +16,14 @@ import {personById} from './person.store.ts'
 
 /** The administrator's pages of accounts. */
 export function accountRoutes(router: Routes, deps: Deps): void {
-  router.get('/accounts', async (ctx) => {
-    administers(ctx)
-    const search = accountSearch.parse({...ctx.query})
-    show(ctx, deps, 'accounts/account/index', await accountsPage(ctx, deps, search))
+  listRoutes(router, deps, {
+    path: '/accounts',
+    view: 'accounts/account/index',
+    async page(ctx) {
+      administers(ctx)
+      const search = accountSearch.parse({...ctx.query})
+      return accountsPage(ctx, deps, search)
+    },
   })
   const official = async (id: unknown) => (typeof id === 'string' && id !== '' ? personById(deps.db, id) : null)
   formGroup(router, deps, {messages: 'identity.account', load: administers})('new', {

@@ -1,5 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {reasonField, requiredVersion} from './account.fields.ts'
 import {idOf} from './account.routes.ts'
@@ -16,9 +17,13 @@ const waiting = '/accounts/confirmations'
  * theirs here.
  */
 export function confirmationRoutes(router: Routes, deps: Deps): void {
-  router.get(waiting, async (ctx) => {
-    if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
-    show(ctx, deps, 'accounts/confirmation/index', await confirmationsPage(ctx, deps))
+  listRoutes(router, deps, {
+    path: waiting,
+    view: 'accounts/confirmation/index',
+    async page(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
+      return confirmationsPage(ctx, deps)
+    },
   })
   router.get('/accounts/links/:id', async (ctx) => {
     const link = await linkOf(ctx, deps)

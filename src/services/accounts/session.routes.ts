@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {type Message, newId} from '#lib'
-import {type Ctx, confirmButton, done, formGroup, formModel, type Routes, show, translatorFor, wantsJson} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, confirmButton, done, formGroup, formModel, type Routes, translatorFor, wantsJson} from '#web'
 import {deviceOf} from './device.ts'
 import {ownerOf} from './own-account.routes.ts'
 import {endOwnSession, signOutEverywhere} from './session.actions.ts'
@@ -9,8 +10,10 @@ import {takeSession} from './session-cookie.ts'
 
 /** The page of one's sessions: see them, end one, or end all. */
 export function sessionRoutes(router: Routes, deps: Deps): void {
-  router.get('/account/sessions', async (ctx) => {
-    show(ctx, deps, 'accounts/session/index', await sessionsPage(ctx, deps))
+  listRoutes(router, deps, {
+    path: '/account/sessions',
+    view: 'accounts/session/index',
+    page: (ctx) => sessionsPage(ctx, deps),
   })
   const form = formGroup(router, deps, {messages: 'identity.session', load: ownerOf, back: () => '/sign-in'})
   form('endAll', {

@@ -1,7 +1,7 @@
 // The lists of requests: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {pagerOf} from '#web'
+import {pagerOf, withQuery} from '#web'
 import {outcomeTones, stateBadge} from './decision.page.ts'
 import {type approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {perPage} from './inbox.store.ts'
@@ -42,7 +42,7 @@ export function inboxPage(
   const page = rows.slice(0, perPage)
   const last = page.at(-1)
   const path = listPath(name)
-  const next = page.length < rows.length && last ? `${path}?after=${last.stepId ?? last.id}` : null
+  const next = page.length < rows.length && last ? withQuery(path, {after: last.stepId ?? last.id}) : null
   const whole = after === null && next === null
   return {
     title,

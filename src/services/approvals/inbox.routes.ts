@@ -3,7 +3,8 @@
 import {z} from 'zod'
 import {canSome, type Deps, transact} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
-import {type Ctx, callerOf, field, formGroup, parseFields, type Routes, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, callerOf, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
 import {optionalChoice, optionalText} from '#web/fields'
 import {sign} from './decision.actions.ts'
 import {hasRead, knownDecision, stepsOf} from './decision.store.ts'
@@ -14,7 +15,12 @@ import {countWaiting, proposedBy, signedBy, waiting} from './inbox.store.ts'
 const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
 
 export function inboxRoutes(router: Routes, deps: Deps): void {
-  for (const name of lists) router.get(listPath(name), (ctx) => showList(ctx, deps, name))
+  for (const name of lists)
+    listRoutes(router, deps, {
+      path: listPath(name),
+      view: 'approvals/paper/index',
+      page: (ctx) => loadList(ctx, deps, name),
+    })
   formGroup(router, deps, {messages: 'decision', back: () => decisionsPath})('signMany', {
     postTo: `${decisionsPath}/signatures`,
     fields: {ids: field.hidden(z.union([z.string(), z.array(z.string())]).optional())},
@@ -23,7 +29,7 @@ export function inboxRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps, name: ListName) {
   const {caller} = ctx.state
   const accountId = caller.actor.accountId ?? ''
   const {after} = parseFields(listQuery, ctx.query)
@@ -37,8 +43,7 @@ async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
   const action = askedIn[name]
   const counted = action ? Number((await countWaiting(deps.db, caller.ability, action)).count) : null
   const kinds = await approvalKinds(deps.modules)
-  const model = inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
-  show(ctx, deps, 'approvals/paper/index', model)
+  return inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
 }
 
 /** The permission that a list's requests need from its reader. */

@@ -1,5 +1,6 @@
 import {type Deps, type EventTable, hasRole, type RecordKind} from '#core'
 import {notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
 import {changesOf, namesIn, reasonFor} from './changes.ts'
 import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts'
@@ -12,11 +13,11 @@ const pageSize = 50
 
 /** `/trail`: events of the records that the reader may see, newest first; `/trail/<id>`: a single event. */
 export function trailRoutes(router: Routes, deps: Deps): void {
-  router.get('/trail', (ctx) => listEvents(ctx, deps))
+  listRoutes(router, deps, {path: '/trail', view: 'history/event/index', page: (ctx) => loadEvents(ctx, deps)})
   router.get('/trail/:id', (ctx) => showEvent(ctx, deps))
 }
 
-async function listEvents(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadEvents(ctx: Ctx, deps: Deps) {
   const {lang, caller} = ctx.state
   const {filter, problems} = readFilter(ctx.query)
   const before = readBefore(ctx.query.before)
@@ -32,13 +33,10 @@ async function listEvents(ctx: Ctx, deps: Deps): Promise<void> {
       : [...kinds].filter(([, kind]) => kind.readable(deps.db, caller.ability)).map(([subject]) => subject)
   const {accountId} = caller.actor
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
-  show(
-    ctx,
-    deps,
-    'history/event/index',
-    trailPage({events, onFrom, before, filter, problems, kinds, subjects, names, accountId, lang}),
-    problems.length > 0 ? 422 : 200,
-  )
+  return {
+    model: trailPage({events, onFrom, before, filter, problems, kinds, subjects, names, accountId, lang}),
+    status: problems.length > 0 ? 422 : 200,
+  }
 }
 
 /** Limits the trail to one record, if one is asked for and may be read. */

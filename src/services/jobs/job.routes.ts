@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {type Ctx, pagerOf, type Routes, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
 import {jobForReader, jobsOf} from './job.store.ts'
 
@@ -8,18 +9,18 @@ const pageSize = 50
 
 /** `/jobs`, one's own jobs; `/jobs/<id>`, which updates itself until the job has ended. */
 export function jobRoutes(router: Routes, deps: Deps): void {
-  router.get('/jobs', (ctx) => listJobs(ctx, deps))
+  listRoutes(router, deps, {path: '/jobs', view: 'jobs/job/index', page: (ctx) => loadJobs(ctx, deps)})
   router.get('/jobs/:id', (ctx) => showJob(ctx, deps))
 }
 
-async function listJobs(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadJobs(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
   const rows = await jobsOf(deps.db, ctx.state.caller.ability, before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((job) => jobRow(job, t))
-  const next = rows.length > pageSize ? `/jobs?before=${items.at(-1)?.id}` : null
+  const next = rows.length > pageSize ? withQuery('/jobs', {before: items.at(-1)?.id}) : null
   const title = t('job.list')
-  show(ctx, deps, 'jobs/job/index', {
+  return {
     title,
     crumbs: [{label: title, href: null}],
     items,
@@ -27,7 +28,7 @@ async function listJobs(ctx: Ctx, deps: Deps): Promise<void> {
     total: null,
     pager: pagerOf(before && '/jobs', next),
     empty: {why: t('job.none'), todo: t('job.noneWhy'), action: null},
-  })
+  }
 }
 
 async function showJob(ctx: Ctx, deps: Deps): Promise<void> {

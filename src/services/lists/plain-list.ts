@@ -2,7 +2,7 @@
 import type {Ability, Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {formatDay, type Lang} from '#thai'
+import {formatDay} from '#thai'
 import {
   type Column,
   type Crumb,
@@ -20,12 +20,21 @@ import {
 import type {List} from './list.routes.ts'
 
 /** `isDay`: `of` gives a stored day, which the page writes out and the workbook keeps as a date. */
-type PlainColumn<Item> = Column<Item> & {isDay?: true}
+type PlainColumn<Item> = Omit<Column<Item>, 'of'> & {
+  of(item: Item, reader: PageReader): ReturnType<Column<Item>['of']>
+  isDay?: true
+}
 
 type PlainList<Item extends Named> = {
   path: string
   /** The prefix of its messages `many` (the title), `one` (over the names) and `none` (when it is empty). */
   messages: string
+  /** The message of its title, if it is not `many`. */
+  title?: string
+  /** The message under the title. */
+  lead?: string
+  /** The message that says what to do when it is empty. */
+  todo?: string
   /** For all others the list does not exist. */
   allows(ability: Ability): boolean
   /** What the reader may see. A list with `perPage` reads only those of `range`. */
@@ -38,7 +47,7 @@ type PlainList<Item extends Named> = {
   above?(t: Translate): Crumb[]
   /** The button for a new record, with the key of its label. */
   add?: {path: string; label: string; allows(ability: Ability): boolean}
-  /** Adds to what the messages give, or replaces it: a lead, tabs. */
+  /** Adds to what the messages give, or replaces it: tabs, for instance. */
   place?(reader: PageReader, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPlace>
   /** Offers the list as a workbook. Each download is this event in the trail. */
   exportEvent?: {type: string; subject: string}
@@ -46,19 +55,23 @@ type PlainList<Item extends Named> = {
 
 const everything = {offset: 0, limit: Number.MAX_SAFE_INTEGER}
 
-const onPage = <Item>(column: PlainColumn<Item>, lang: Lang): Column<Item> =>
-  column.isDay
-    ? {...column, of: (item) => (column.of(item) ? formatDay(String(column.of(item)), lang, 'short') : null)}
-    : column
+const onPage = <Item>({of, isDay, ...column}: PlainColumn<Item>, reader: PageReader): Column<Item> => ({
+  ...column,
+  of(item) {
+    const value = of(item, reader)
+    return isDay && value ? formatDay(String(value), reader.lang, 'short') : value
+  },
+})
 
-function inSheet<Item>({of, isDay}: PlainColumn<Item>, item: Item): WrittenCell {
-  const value = of(item)
+function inSheet<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageReader): WrittenCell {
+  const value = of(item, reader)
   if (typeof value !== 'string') return value?.label ?? null
   return isDay ? {date: value} : value
 }
 
 export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>): List {
-  const {path, messages, head = `${messages}.one`, columns, perPage, add, exportEvent} = list
+  const {path, messages, head = `${messages}.one`, lead, todo, columns, perPage, add, exportEvent} = list
+  const titleKey = list.title ?? `${messages}.many`
 
   function allowedReader(ctx: Ctx): PageReader {
     if (!list.allows(ctx.state.caller.ability)) throw notFound()
@@ -67,35 +80,36 @@ export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>)
 
   async function page(ctx: Ctx) {
     const reader = allowedReader(ctx)
-    const {ability, lang, t} = reader
+    const {ability, t} = reader
     const offset = rowsBefore(ctx)
     const found = await list.items(reader, perPage ? {offset, limit: perPage + 1} : everything, ctx)
     const items = found.slice(0, perPage)
     const at = (end: string, from: number | null) => withQuery(path + end, {...queryOf(ctx), from})
     const next = found.length > items.length ? at('', offset + items.length) : null
-    const title = t(`${messages}.many`)
+    const title = t(titleKey)
     const place = {
       title,
       crumbs: [...(list.above?.(t) ?? []), {label: title, href: null}],
-      empty: {why: t(`${messages}.none`), todo: null, action: null},
+      empty: {why: t(`${messages}.none`), todo: todo ? t(todo) : null, action: null},
+      ...(lead && {lead: t(lead)}),
       ...(add && {add: add.allows(ability) ? add.path : null, addLabel: t(add.label)}),
       ...(perPage && {next, pager: pagerOf(offset > 0 ? at('', null) : null, next)}),
       ...(exportEvent && items.length > 0 && {export: {href: at('/export.xlsx', null)}}),
       ...list.place?.(reader, items, ctx),
     }
-    const shown = columns.map((column) => onPage(column, lang))
+    const shown = columns.map((column) => onPage(column, reader))
     return listPage(place, head, items, shown, t)
   }
 
   async function sheet(ctx: Ctx, event: NonNullable<typeof exportEvent>) {
     const reader = allowedReader(ctx)
     const items = await list.items(reader, everything, ctx)
-    const name = reader.t(`${messages}.many`)
+    const name = reader.t(titleKey)
     return {
       name,
       sheet: name,
       headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
-      rows: items.map((item) => [item.name, ...columns.map((column) => inSheet(column, item))]),
+      rows: items.map((item) => [item.name, ...columns.map((column) => inSheet(column, item, reader))]),
       count: items.length,
       eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
     }

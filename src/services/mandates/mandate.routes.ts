@@ -3,6 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
 import {checkMandate, mandateFields, scanField, scans} from './mandate.fields.ts'
@@ -11,7 +12,11 @@ import {type MandateRow, officeUnits, openAccounts, visibleMandate, visibleManda
 import {mandatePath, mandatesPath} from './mandate.ts'
 
 export function mandateRoutes(router: Routes, deps: Deps): void {
-  router.get(mandatesPath, (ctx) => showMandates(ctx, deps))
+  listRoutes(router, deps, {
+    path: mandatesPath,
+    view: 'approvals/mandate/index',
+    page: (ctx) => loadMandates(ctx, deps),
+  })
   formGroup(router, deps, {
     messages: 'mandate',
     above: (_, t) => [{label: t('mandate.title'), href: mandatesPath}],
@@ -76,15 +81,10 @@ async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
   return {caller, lang, today, units, kinds: await approvalKinds(deps.modules), t: translatorFor(ctx)}
 }
 
-async function showMandates(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadMandates(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Mandate')) throw notFound()
-  show(
-    ctx,
-    deps,
-    'approvals/mandate/index',
-    mandatesPage(await visibleMandates(deps.db, ability), await readingOf(ctx, deps)),
-  )
+  return mandatesPage(await visibleMandates(deps.db, ability), await readingOf(ctx, deps))
 }
 
 async function mandateOf(ctx: Ctx, deps: Deps): Promise<MandateRow> {

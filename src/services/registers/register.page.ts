@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
-import type {Lang} from '#thai'
-import {confirmButton, pagerOf, withQuery} from '#web'
+import {formatNumber, type Lang} from '#thai'
+import {type Column, confirmButton, listPage, pagerOf, withQuery} from '#web'
 import {mayKeep} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
 import {registerPath, registersPath} from './register.ts'
@@ -24,7 +24,7 @@ type Listed = {
 
 export function registersPage({rows, counts, toBegin}: Listed, ability: Ability, lang: Lang, t: Translate) {
   const title = t('register.title')
-  return {
+  const place = {
     title,
     crumbs: [{label: title, href: null}],
     lead: t('register.lead'),
@@ -40,19 +40,24 @@ export function registersPage({rows, counts, toBegin}: Listed, ability: Ability,
             t,
           ),
     addKind: canSome(ability, 'edit', 'Register') ? `${registersPath}/new` : null,
-    items: rows.map((row) => ({
-      id: row.id,
-      href: registerPath(row.id),
-      name: nameOf(row, lang),
-      year: row.year,
-      last: row.lastNumber,
-      reserved: counts.get(row.id)?.get('reserved') ?? 0,
-      released: counts.get(row.id)?.get('released') ?? 0,
-    })),
-    next: null,
-    total: rows.length,
     empty: {why: t('register.none'), todo: t('register.noneTodo'), action: null},
   }
+  const items = rows.map((row) => ({
+    id: row.id,
+    href: registerPath(row.id),
+    name: nameOf(row, lang),
+    year: row.year,
+    last: row.lastNumber,
+    reserved: counts.get(row.id)?.get('reserved') ?? 0,
+    released: counts.get(row.id)?.get('released') ?? 0,
+  }))
+  const columns: Column<(typeof items)[number]>[] = [
+    {label: 'register.year', of: ({year}) => String(year), as: 'number'},
+    {label: 'register.last', of: ({last}) => String(last), as: 'number'},
+    {label: 'register.reserved', of: ({reserved}) => formatNumber(reserved), as: 'number'},
+    {label: 'register.released', of: ({released}) => formatNumber(released), as: 'number'},
+  ]
+  return listPage(place, 'register.one', items, columns, t)
 }
 
 type Shown = {

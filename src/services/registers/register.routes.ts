@@ -1,7 +1,8 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {readableHolders} from './holders.ts'
 import {
   addKind,
@@ -30,7 +31,7 @@ const highest = 999_999
 const listCrumb = (t: Translate) => ({label: t('register.title'), href: registersPath})
 
 export function registerRoutes(router: Routes, deps: Deps): void {
-  router.get(registersPath, (ctx) => showRegisters(ctx, deps))
+  listRoutes(router, deps, {path: registersPath, view: 'registers/index', page: (ctx) => loadRegisters(ctx, deps)})
   const form = formGroup(router, deps, {
     messages: 'register',
     keyOf: (name) => `register.${name}`,
@@ -57,7 +58,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     flash: 'register.said.kindAdded',
     created: true,
   })
-  router.get(one, (ctx) => showRegister(ctx, deps))
+  listRoutes(router, deps, {path: one, view: 'registers/show', page: (ctx) => loadRegister(ctx, deps)})
   numberRoutes(router, deps)
 }
 
@@ -132,7 +133,7 @@ async function registerOf(ctx: Ctx, deps: Deps): Promise<RegisterRow> {
   return row
 }
 
-async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadRegisters(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Register')) throw forbidden()
   const rows = await visibleRegisters(deps.db, ability)
@@ -143,12 +144,7 @@ async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
   )
   const isBegun = firstKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
   const toBegin = canSome(ability, 'edit', 'Register') && !isBegun ? year : null
-  show(
-    ctx,
-    deps,
-    'registers/index',
-    registersPage({rows, counts, toBegin}, ability, ctx.state.lang, translatorFor(ctx)),
-  )
+  return registersPage({rows, counts, toBegin}, ability, ctx.state.lang, translatorFor(ctx))
 }
 
 async function requireEditableProvince({db, ability}: Tx): Promise<string> {
@@ -157,7 +153,7 @@ async function requireEditableProvince({db, ability}: Tx): Promise<string> {
   return unitId
 }
 
-async function showRegister(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadRegister(ctx: Ctx, deps: Deps) {
   const row = await registerOf(ctx, deps)
   const {caller, lang} = ctx.state
   const state = numberStates.find((each) => each === ctx.query.state) ?? null
@@ -168,5 +164,5 @@ async function showRegister(ctx: Ctx, deps: Deps): Promise<void> {
   const hrefs = await readableHolders(deps, caller.ability, numbers)
   const history = await timelineFor(deps, caller, 'Register', row.id, lang)
   const shown = {row, numbers, state, below, more: found.length > pageSize, hrefs, history}
-  show(ctx, deps, 'registers/show', registerPage(shown, caller.ability, lang, translatorFor(ctx)))
+  return registerPage(shown, caller.ability, lang, translatorFor(ctx))
 }

@@ -1,7 +1,8 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {buddhistOffset, isDay, yearOf} from '#thai'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
 import {holidayChangeFields, newHolidayFields, newYearFields} from './holiday.fields.ts'
 import {addingPage, holidayPage, holidaysPage, yearText} from './holiday.page.ts'
@@ -12,7 +13,7 @@ const list = '/settings/holidays'
 
 /** The office's holidays, which everybody may see; the administrator and the head of HR edit them. */
 export function holidayRoutes(router: Routes, deps: Deps): void {
-  router.get(list, (ctx) => listHolidays(ctx, deps))
+  listRoutes(router, deps, {path: list, view: 'settings/holiday/index', page: (ctx) => loadHolidays(ctx, deps)})
   const form = formGroup<unknown>(router, deps, {messages: 'setting.holiday', load: requireChange})
   form('add', {
     path: `${list}/new`,
@@ -72,17 +73,12 @@ function requestedYear(ctx: Ctx, deps: Deps): number {
   return params.success ? params.data : yearOf(deps.clock.today()) + buddhistOffset
 }
 
-async function listHolidays(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadHolidays(ctx: Ctx, deps: Deps) {
   const year = requestedYear(ctx, deps)
   const lines = await holidaysOf(deps.db, year - buddhistOffset)
   const years = (await holidayYears(deps.db)).map((each) => each + buddhistOffset)
   const {lang} = ctx.state
-  show(
-    ctx,
-    deps,
-    'settings/holiday/index',
-    holidaysPage({year, years, lines, may: mayChange(ctx), t: translatorFor(ctx), lang}),
-  )
+  return holidaysPage({year, years, lines, may: mayChange(ctx), t: translatorFor(ctx), lang})
 }
 
 async function holidayOf(ctx: Ctx, deps: Deps) {

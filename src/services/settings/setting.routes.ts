@@ -1,6 +1,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
 import {settingFields, valueField} from './setting.fields.ts'
 import {settingLabel, settingPage, settingsPage, standing} from './setting.page.ts'
@@ -9,7 +10,7 @@ import {definitionOf, isSettingKey} from './setting.ts'
 
 /** `/settings` and `/settings/<key>`, for the administrator. */
 export function settingRoutes(router: Routes, deps: Deps): void {
-  router.get('/settings', (ctx) => listSettings(ctx, deps))
+  listRoutes(router, deps, {path: '/settings', view: 'settings/setting/index', page: (ctx) => loadSettings(ctx, deps)})
   formGroup(router, deps, {messages: 'setting'})('change', {
     path: '/settings/:key',
     async load(ctx) {
@@ -37,8 +38,7 @@ function mayRead(ctx: Ctx): void {
   if (!can(ctx.state.caller.ability, 'read', 'Setting', {})) throw forbidden()
 }
 
-async function listSettings(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadSettings(ctx: Ctx, deps: Deps) {
   mayRead(ctx)
-  const model = settingsPage(await settingRows(deps.db), deps.clock.today(), translatorFor(ctx))
-  show(ctx, deps, 'settings/setting/index', model)
+  return settingsPage(await settingRows(deps.db), deps.clock.today(), translatorFor(ctx))
 }

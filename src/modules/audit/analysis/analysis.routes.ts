@@ -1,5 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {formatBaht} from '#thai'
 import {type Ctx, callerOf, queryOf, type Routes, show, translatorFor} from '#web'
 import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
@@ -65,7 +66,11 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     flash: null,
     created: true,
   })
-  router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx, deps))
+  listRoutes(router, deps, {
+    path: `${ledgerRoute}/samples`,
+    view: 'audit/analysis/samples',
+    page: (ctx) => loadSamples(ctx, deps),
+  })
   form('sample', {
     path: `${ledgerRoute}/samples/new`,
     postTo: `${ledgerRoute}/samples`,
@@ -127,8 +132,8 @@ async function likeOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   return found ? analysisQueryOf(found) : null
 }
 
-async function showSamples(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadSamples(ctx: Ctx, deps: Deps) {
   const data = await readLedger(ctx, deps)
   const results = await resultsOf(deps.db, data.ledger.id)
-  show(ctx, deps, 'audit/analysis/samples', samplesPage(data, results, translatorFor(ctx)))
+  return samplesPage(data, results, translatorFor(ctx))
 }

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
-import {pagerOf} from '#web'
+import {pagerOf, withQuery} from '#web'
 import {isConsulting} from '../engagement/engagement.ts'
 import {findingPath, takesDrafts} from '../finding/finding.ts'
 import {paperPath} from '../paper/working-paper.ts'
@@ -93,7 +93,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
       all: hit.more > 0 && hit.rows.length <= rowsOfHit ? `${path}?hit=${hit.place}` : null,
       finding: findingOf(hit.place),
     })),
-    pager: pagerOf(first > 1 ? path : null, last < hits.length ? `${path}?after=${last}` : null),
+    pager: pagerOf(first > 1 ? path : null, last < hits.length ? withQuery(path, {after: last}) : null),
     workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isStored, submission: newId()} : null,
     findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null) : null,
     toPaper: writes && isEnded ? `${toPaperPath(ledger)}?result=${result.id}` : null,

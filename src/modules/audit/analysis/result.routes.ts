@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {planJob} from '#services/jobs'
-import {sendSheet} from '#services/lists'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
+import {listRoutes, sendSheet} from '#services/lists'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf} from '#web'
 import {ticked} from '#web/fields'
 import {findingPath} from '../finding/finding.ts'
 import {paperRoute} from '../paper/paper-route.ts'
@@ -67,7 +67,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     redirect: (id, {ledger}) => paperPath({engagementId: ledger.engagementId, id}),
     flash: 'analysis.said.inPaper',
   })
-  router.get(resultRoute, (ctx) => showResult(ctx, deps))
+  listRoutes(router, deps, {path: resultRoute, view: 'audit/analysis/result', page: (ctx) => loadResult(ctx, deps)})
   router.get(`${resultRoute}/hits.xlsx`, (ctx) => sendHits(ctx, deps))
   const button = formGroup(router, deps, {messages: 'analysis'})
   button('export', {
@@ -110,7 +110,7 @@ async function loadOffered(ctx: Ctx, deps: Deps) {
   return {...data, named, offered: named ? [named] : latest}
 }
 
-async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadResult(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const reader = readerOf(ctx, deps)
   const data = await readLedger(ctx, deps)
@@ -125,7 +125,7 @@ async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
     papers: await papersWith(db, ledger.engagementId, result.id),
     findings: await findingsFrom(db, result.id),
   }
-  show(ctx, deps, 'audit/analysis/result', resultPage({...data, ...more}, reader))
+  return resultPage({...data, ...more}, reader)
 }
 
 /** @throws Refusal not-found, also while its job runs */

@@ -1,13 +1,14 @@
-import {can, canSome, type Translate} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {stateBadge as decisionBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
+import {plainList} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {listPage, type Panel} from '#web'
+import type {PageReader, Panel} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
+import {visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
   annualReportsPath,
@@ -27,31 +28,31 @@ const badgeOf = ({state}: AnnualAuditReportTable, t: Translate) => ({
 export const aboveReports = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsPath}]
 
 /** `/audit/annual-reports` */
-export function annualReportsPage(rows: AnnualAuditReportTable[], {ability, lang, t}: PageReader) {
-  const add = canSome(ability, 'draft', 'AnnualAuditReport') ? `${annualReportsPath}/new` : null
-  return listPage(
-    {
-      title: t('annualReport.many'),
-      ...workTabs('annualReports', ability, t),
-      add,
-      addLabel: t('annualReport.new.title'),
-      empty: {why: t('annualReport.none'), todo: t('annualReport.noneTodo'), action: null},
-    },
-    'annualReport.one',
-    rows.map((row) => ({
-      id: row.id,
-      href: annualReportPath(row.id),
-      name: nameOf(row, t),
-      badge: badgeOf(row, t),
-      notedOn: row.notedOn === null ? null : formatDay(row.notedOn, lang, 'short'),
-    })),
-    [
+export const annualReportList = (deps: Deps) =>
+  plainList(deps, {
+    path: annualReportsPath,
+    messages: 'annualReport',
+    todo: 'annualReport.noneTodo',
+    allows: (ability) => canSome(ability, 'read', 'AnnualAuditReport'),
+    items: async ({ability, lang, t}) =>
+      (await visibleAnnualReports(deps.db, ability)).map((row) => ({
+        id: row.id,
+        href: annualReportPath(row.id),
+        name: nameOf(row, t),
+        badge: badgeOf(row, t),
+        notedOn: row.notedOn === null ? null : formatDay(row.notedOn, lang, 'short'),
+      })),
+    columns: [
       {label: 'audit.state.title', of: ({badge}) => badge},
       {label: 'report.decidedOn', of: ({notedOn}) => notedOn, as: 'nowrap'},
     ],
-    t,
-  )
-}
+    add: {
+      path: `${annualReportsPath}/new`,
+      label: 'annualReport.new.title',
+      allows: (ability) => canSome(ability, 'draft', 'AnnualAuditReport'),
+    },
+    place: ({ability, t}) => workTabs('annualReports', ability, t),
+  })
 
 export type AnnualReportRead = {
   row: AnnualAuditReportTable

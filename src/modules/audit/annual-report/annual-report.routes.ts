@@ -1,7 +1,8 @@
-import {canSome, type Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import type {Deps} from '#core'
+import {conflict} from '#lib'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {loadOwnUnit} from '../load-own-unit.ts'
@@ -10,7 +11,7 @@ import type {AnnualAuditReportTable} from '../tables.ts'
 import {fiscalYear} from '../universe/auditable.ts'
 import {beginAnnualReport, proposeAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
 import {textFields} from './annual-report.fields.ts'
-import {aboveReports, annualReportPage, annualReportsPage, nameOf} from './annual-report.page.ts'
+import {aboveReports, annualReportList, annualReportPage, nameOf} from './annual-report.page.ts'
 import {annualReportPaper, annualReportSheet} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
 import {annualReportPath, annualReportsPath, type Figures, typedParts} from './annual-report.ts'
@@ -21,7 +22,7 @@ const one = `${annualReportsPath}/:id`
 const group = {messages: 'annualReport', keyOf: (name: string) => `annualReport.${name}`}
 
 export function annualReportRoutes(router: Routes, deps: Deps): void {
-  router.get(annualReportsPath, (ctx) => showReports(ctx, deps))
+  listRoutes(router, deps, annualReportList(deps))
   formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('new', {
     path: `${annualReportsPath}/new`,
     postTo: annualReportsPath,
@@ -74,13 +75,6 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => proposeAnnualReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
-}
-
-async function showReports(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'AnnualAuditReport')) throw notFound()
-  const rows = await visibleAnnualReports(deps.db, ability)
-  show(ctx, deps, 'list', annualReportsPage(rows, readerOf(ctx, deps)))
 }
 
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,7 +1,6 @@
 import type {Successor} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {pagerOf} from '#web'
+import {type PageReader, pagerOf, withQuery} from '#web'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {requestBadge} from '../request/document-request.page.ts'
 import type {RequestRow} from '../request/document-request.store.ts'
@@ -74,7 +73,7 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
   const {t} = reader
   const shown = notices.slice(0, noticePageSize)
   const last = shown.at(-1)
-  const next = notices.length > noticePageSize && last ? `${noticesPath}?before=${last.id}` : null
+  const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
   const title = t('auditee.title')
   return {
     title,

@@ -1,6 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
+import {listRoutes} from '#services/lists'
 import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
 import {editionsSince} from '../report/report-since.page.ts'
@@ -13,13 +14,13 @@ import {noticePath, noticesPath} from './notice.ts'
 
 /** The agency's side: the audits it was notified of, the documents it is asked for, and the findings. */
 export function auditeeRoutes(router: Routes, deps: Deps): void {
-  router.get(noticesPath, (ctx) => showAll(ctx, deps))
+  listRoutes(router, deps, {path: noticesPath, view: 'audit/auditee/index', page: (ctx) => loadList(ctx, deps)})
   agencyRequestRoutes(router, deps)
   agencyFindingRoutes(router, deps)
   router.get(noticePath(':id'), (ctx) => showOne(ctx, deps))
 }
 
-async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', 'AuditNotice')) throw forbidden()
@@ -31,7 +32,7 @@ async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
     findings: await openFindingsOf(db, reader.ability, mostWaiting + 1),
     onFirst: from === null,
   }
-  show(ctx, deps, 'audit/auditee/index', noticesPage(read, reader))
+  return noticesPage(read, reader)
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {

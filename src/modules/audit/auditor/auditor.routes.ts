@@ -1,6 +1,7 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
@@ -42,7 +43,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => auditorOf(ctx, deps),
     above: (row, t) => [listCrumb(t), {label: fullName(row), href: auditorPath(row.id)}],
   })
-  router.get(auditorsPath, (ctx) => showAuditors(ctx, deps))
+  listRoutes(router, deps, {path: auditorsPath, view: 'audit/auditor/index', page: (ctx) => loadAuditors(ctx, deps)})
   router.get(one, (ctx) => showAuditor(ctx, deps))
   form('dutyForm', {
     path: `${one}/duties/new`,
@@ -102,7 +103,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showAuditors(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadAuditors(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   if (!canSome(caller.ability, 'read', 'AuditUnit')) throw notFound()
   const rows = await visibleAuditors(deps.db, caller.ability)
@@ -116,7 +117,7 @@ async function showAuditors(ctx: Ctx, deps: Deps): Promise<void> {
       panels: await panelsOf(deps, caller, {subject: 'AuditUnit', id: unit.id}, lang),
     })
   const found = standings(ids, await recordsOf(deps.db, ids), deps.clock.today())
-  show(ctx, deps, 'audit/auditor/index', auditorsPage({rows, standings: found, units}, readerOf(ctx, deps)))
+  return auditorsPage({rows, standings: found, units}, readerOf(ctx, deps))
 }
 
 /** The auditor named by the address, if this reader may see it. */

@@ -2,6 +2,7 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
@@ -19,7 +20,7 @@ const group = {messages: 'audit.charter', keyOf: (name: string) => `audit.charte
 const listCrumb = (t: Translate) => ({label: t('audit.charter.one'), href: chartersPath})
 
 export function charterRoutes(router: Routes, deps: Deps): void {
-  router.get(chartersPath, (ctx) => showCharters(ctx, deps))
+  listRoutes(router, deps, {path: chartersPath, page: (ctx) => loadCharters(ctx, deps)})
   formGroup<string>(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('new', {
     path: `${chartersPath}/new`,
     postTo: chartersPath,
@@ -83,11 +84,11 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showCharters(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadCharters(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditCharter')) throw notFound()
   const rows = await visibleCharters(deps.db, ability)
-  show(ctx, deps, 'list', chartersPage(rows, readerOf(ctx, deps)))
+  return chartersPage(rows, readerOf(ctx, deps))
 }
 
 async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {

@@ -4,7 +4,8 @@ import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {type Ctx, formGroup, type Input, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, type Input, type Routes, readerOf, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
@@ -39,7 +40,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     ctx.status = 303
     ctx.redirect(ledgerPath(await ledgerAt(ctx, deps)))
   })
-  router.get(ledgersRoute, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: ledgersRoute, page: (ctx) => loadList(ctx, deps)})
   form('new', {
     path: `${ledgersRoute}/new`,
     requireOpen: requireWritten,
@@ -52,7 +53,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       return {kind, title, engagementId: engagement.id}
     }),
   })
-  router.get(ledgerRoute, (ctx) => showLedger(ctx, deps))
+  listRoutes(router, deps, {path: ledgerRoute, view: 'audit/ledger/show', page: (ctx) => loadLedger(ctx, deps)})
   form('tie', {
     path: `${ledgerRoute}/confirmation`,
     async load(ctx: Ctx) {
@@ -98,13 +99,13 @@ async function ledgerAt(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
   return ledger
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const file = await paperFileHeadOf(ctx, deps)
   const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
-  show(ctx, deps, 'list', ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx)))
+  return ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx))
 }
 
-async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadLedger(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {engagement, writes} = await paperFileHeadOf(ctx, deps)
   const ledger = await ledgerAt(ctx, deps)
@@ -124,5 +125,5 @@ async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
     files: await filesFor(deps, 'Ledger', ledger.id, reader.t),
     history: await timelineFor(deps, ctx.state.caller, 'Ledger', ledger.id, reader.lang),
   }
-  show(ctx, deps, 'audit/ledger/show', ledgerPage(data, reader))
+  return ledgerPage(data, reader)
 }

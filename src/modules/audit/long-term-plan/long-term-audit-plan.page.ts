@@ -1,13 +1,15 @@
-import {type Action, can, canSome, type Translate} from '#core'
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
+import {plainList} from '#services/lists'
 import {formatDay, formatNumber} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton, listPage} from '#web'
+import {confirmButton} from '#web'
 import {discardLink, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
+import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
   isLive,
   itemPath,
@@ -30,42 +32,37 @@ const badgeOf = ({state}: LongTermAuditPlanTable, t: Translate) => ({
   label: t(`audit.state.${state}`),
 })
 
-export function longTermPlansPage(rows: (LongTermAuditPlanTable & {items: number})[], {ability, lang, t}: PageReader) {
-  const title = t('audit.longTerm.one')
-  const add = canSome(ability, 'draft', 'LongTermAuditPlan') ? `${longTermPlansPath}/new` : null
-  const addLabel = t('audit.longTerm.new.title')
-  return listPage(
-    {
-      title,
-      lead: t('audit.longTerm.lead'),
-      ...auditTabs('longTerm', ability, t),
-      add,
-      addLabel,
-      empty: {
-        why: t('audit.longTerm.none'),
-        todo: t('audit.longTerm.noneTodo'),
-        action: add ? {label: addLabel, href: add} : null,
-      },
-    },
-    'audit.longTerm.one',
-    rows.map((row) => ({
-      id: row.id,
-      href: longTermPlanPath(row.id),
-      name: longTermName(row, t),
-      under: editionName(row, t),
-      edition: editionName(row, t),
-      badge: badgeOf(row, t),
-      planned: row.items,
-      approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
-    })),
-    [
+export const longTermPlanList = (deps: Deps) =>
+  plainList(deps, {
+    path: longTermPlansPath,
+    messages: 'audit.longTerm',
+    title: 'audit.longTerm.one',
+    lead: 'audit.longTerm.lead',
+    allows: (ability) => canSome(ability, 'read', 'LongTermAuditPlan'),
+    items: async ({ability, lang, t}) =>
+      (await visibleLongTermPlans(deps.db, ability)).map((row) => ({
+        id: row.id,
+        href: longTermPlanPath(row.id),
+        name: longTermName(row, t),
+        under: editionName(row, t),
+        edition: editionName(row, t),
+        badge: badgeOf(row, t),
+        planned: row.items,
+        approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
+      })),
+    columns: [
       {label: 'audit.state.title', of: ({badge}) => badge},
       {label: 'audit.longTerm.itemCount', of: ({planned}) => formatNumber(planned), as: 'number'},
       {label: 'audit.approvedOn', of: ({approvedOn}) => approvedOn, as: 'nowrap'},
     ],
-    t,
-  )
-}
+    place({ability, t}) {
+      const add = canSome(ability, 'draft', 'LongTermAuditPlan') ? `${longTermPlansPath}/new` : null
+      const addLabel = t('audit.longTerm.new.title')
+      const action = add ? {label: addLabel, href: add} : null
+      const empty = {why: t('audit.longTerm.none'), todo: t('audit.longTerm.noneTodo'), action}
+      return {...auditTabs('longTerm', ability, t), add, addLabel, empty}
+    },
+  })
 
 type LongTermAuditPlanPageData = {
   row: LongTermAuditPlanTable

@@ -2,6 +2,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, formGroup, loadById, type Routes, readerOf, show, translatorFor} from '#web'
 import {loadOwnUnit} from '../load-own-unit.ts'
@@ -15,9 +16,9 @@ import {
   proposeLongTermPlan,
 } from './long-term-audit-plan.actions.ts'
 import {checkSpan, planFields} from './long-term-audit-plan.fields.ts'
-import {longTermName, longTermPlanPage, longTermPlansPage} from './long-term-audit-plan.page.ts'
+import {longTermName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
 import {longTermPaper, longTermSheet} from './long-term-audit-plan.paper.ts'
-import {editionsOf, longTermPlans, visibleLongTermPlans} from './long-term-audit-plan.store.ts'
+import {editionsOf, longTermPlans} from './long-term-audit-plan.store.ts'
 import {longTermPlanPath, longTermPlansPath, whyNotProposed} from './long-term-audit-plan.ts'
 import {itemsOf} from './long-term-item.store.ts'
 import {subjectOf, subjectsFor} from './long-term-subjects.store.ts'
@@ -40,12 +41,12 @@ export function requireDraft({state}: LongTermAuditPlanTable): void {
 }
 
 export function longTermPlanRoutes(router: Routes, deps: Deps): void {
-  router.get(longTermPlansPath, (ctx) => showPlans(ctx, deps))
+  listRoutes(router, deps, longTermPlanList(deps))
   formGroup(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('new', {
     path: `${longTermPlansPath}/new`,
     postTo: longTermPlansPath,
     load(ctx: Ctx) {
-      requireReader(ctx)
+      if (!canSome(ctx.state.caller.ability, 'read', 'LongTermAuditPlan')) throw notFound()
       return loadOwnUnit(deps, 'draft', 'LongTermAuditPlan')(ctx)
     },
     fields: planFields,
@@ -100,16 +101,6 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     flash: 'audit.said.drafted',
     created: true,
   })
-}
-
-const requireReader = (ctx: Ctx) => {
-  if (!canSome(ctx.state.caller.ability, 'read', 'LongTermAuditPlan')) throw notFound()
-}
-
-async function showPlans(ctx: Ctx, deps: Deps): Promise<void> {
-  requireReader(ctx)
-  const rows = await visibleLongTermPlans(deps.db, ctx.state.caller.ability)
-  show(ctx, deps, 'list', longTermPlansPage(rows, readerOf(ctx, deps)))
 }
 
 async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,7 +1,8 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, type Routes, readerOf} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
@@ -35,7 +36,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     load,
     above: (row, t) => [...above(row, t), {label: t('programme.meeting.many'), href: meetingsPath(row.id)}],
   })
-  router.get(base, (ctx) => showMeetings(ctx, deps))
+  listRoutes(router, deps, {path: base, view: 'audit/meeting/index', page: (ctx) => loadMeetings(ctx, deps)})
   form('new', {
     path: `${base}/new`,
     postTo: base,
@@ -76,10 +77,10 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadMeetings(ctx: Ctx, deps: Deps) {
   const data = await fileOf(ctx, deps)
   const rows = await meetingsOf(deps.db, data.engagement.id)
-  show(ctx, deps, 'audit/meeting/index', meetingsPage(data, rows, readerOf(ctx, deps)))
+  return meetingsPage(data, rows, readerOf(ctx, deps))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -2,6 +2,7 @@ import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, readerOf, show} from '#web'
 import {resultsInPrint, resultsOfPage} from '../analysis/in-paper.page.ts'
 import {crossReferenceRoutes} from './cross-reference.routes.ts'
@@ -21,7 +22,7 @@ import {workingPaperFormRoutes} from './working-paper-form.routes.ts'
 /** The working papers of an engagement. Fixed addresses are registered before those with a paper's id. */
 export function workingPaperRoutes(router: Routes, deps: Deps): void {
   router.get('/audit/papers/:paperId', (ctx) => leadToPaper(ctx, deps))
-  router.get(papersRoute, (ctx) => showIndex(ctx, deps))
+  listRoutes(router, deps, {path: papersRoute, view: 'audit/paper/index', page: (ctx) => loadList(ctx, deps)})
   router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx, deps))
   workingPaperFormRoutes(router, deps)
   router.get(paperRoute, (ctx) => showPaper(ctx, deps))
@@ -53,7 +54,7 @@ function filterOf({state, notes, mine, procedure}: Ctx['query']): PaperFilter {
 
 const cursor = /^[A-Z]{1,4}-\d{4}\.\d{3}$/
 
-async function showIndex(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
   const {engagement, writes} = await paperFileHeadOf(ctx, deps)
   const filter = filterOf(ctx.query)
@@ -65,7 +66,7 @@ async function showIndex(ctx: Ctx, deps: Deps): Promise<void> {
   const hasAll = after === undefined && rows.length <= papersPageSize && Object.keys(filter).length === 0
   const counts = hasAll ? countByState(rows) : await papersByState(deps.db, engagement.id)
   const read = {engagement, writes, rows, counts, filter, onFirst: after === undefined}
-  show(ctx, deps, 'audit/paper/index', papersPage(read, readerOf(ctx, deps)))
+  return papersPage(read, readerOf(ctx, deps))
 }
 
 async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,6 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
@@ -18,13 +19,13 @@ import {type LoadedPlan, loadPlan, planForms, requireDraft, yearOfPlan} from './
 import {planItemRoutes} from './plan-item.routes.ts'
 import {thingsOfItems} from './plan-item.store.ts'
 import {objectionsTo} from './plan-objections.page.ts'
-import {plansPage} from './plans.page.ts'
+import {planList} from './plans.page.ts'
 import {planOf, readComparison, readPlan} from './read-plan.ts'
 
 const one = `${plansPath}/:id`
 
 export function planRoutes(router: Routes, deps: Deps): void {
-  router.get(plansPath, (ctx) => showPlans(ctx, deps))
+  listRoutes(router, deps, planList(deps))
   newPlanRoutes(router, deps)
   router.get(one, (ctx) => showPlan(ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
@@ -120,17 +121,6 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => proposePlan(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
-}
-
-async function showPlans(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'AnnualAuditPlan')) throw notFound()
-  const plans = await visiblePlans(deps.db, ability)
-  const editions = await editionsOfPlans(
-    deps.db,
-    plans.map(({id}) => id),
-  )
-  show(ctx, deps, 'list', plansPage(plans, editions, readerOf(ctx, deps)))
 }
 
 async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,6 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, formGroup, loadById, type Routes, readerOf, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, loadById, type Routes, readerOf} from '#web'
 import {ownAuditUnit} from '../own-unit.ts'
 import {readUniversePlace} from '../universe/auditable.ts'
 import {libraryPage} from './library.page.ts'
@@ -13,7 +14,7 @@ const one = `${libraryPath}/:id`
 
 /** The library of procedures, ordered by subject. */
 export function libraryRoutes(router: Routes, deps: Deps): void {
-  router.get(libraryPath, (ctx) => showLibrary(ctx, deps))
+  listRoutes(router, deps, {path: libraryPath, view: 'audit/procedure/index', page: (ctx) => loadLibrary(ctx, deps)})
   const form = formGroup(router, deps, {
     messages: 'programme',
     above: (_, t) => [{label: t('programme.library.title'), href: libraryPath}],
@@ -56,12 +57,12 @@ export function libraryRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadLibrary(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw notFound()
   const filter = readLibraryFilter(ctx.query)
   const after = readUniversePlace(ctx.query)
-  const page = libraryPage(
+  return libraryPage(
     {
       filter,
       onFirst: after === null,
@@ -71,5 +72,4 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
     },
     readerOf(ctx, deps),
   )
-  show(ctx, deps, 'audit/procedure/index', page)
 }

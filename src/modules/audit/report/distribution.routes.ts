@@ -2,8 +2,9 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
+import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
@@ -24,7 +25,7 @@ import {crumbsTo} from './report.page.ts'
 const one = `${engagementsPath}/:id/distribution`
 
 export function distributionRoutes(router: Routes, deps: Deps): void {
-  router.get(one, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: one, view: 'audit/distribution/index', page: (ctx) => loadList(ctx, deps)})
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'distribution',
@@ -66,13 +67,13 @@ async function paperToSend(ctx: Ctx, deps: Deps) {
   return {engagement, paper, usual: namedRecipients(usual, engagement)}
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const engagement = await inspectedEngagement(ctx, deps)
   const today = deps.clock.today()
   const usual = new Map<IssuedPaper, string[]>()
   for (const paper of issuedPapers) usual.set(paper, await readSetting(deps.db, usualRecipients(paper), today))
   const rows = await distributionsOf(deps.db, engagement.id)
-  show(ctx, deps, 'audit/distribution/index', distributionPage({engagement, rows, usual}, readerOf(ctx, deps)))
+  return distributionPage({engagement, rows, usual}, readerOf(ctx, deps))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,7 +1,8 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
@@ -52,7 +53,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     flash: (count) => ({key: 'auditee.said.asked', values: {count}}),
     created: true,
   })
-  router.get(all, (ctx) => showAll(ctx, deps))
+  listRoutes(router, deps, {path: all, view: 'audit/request/index', page: (ctx) => loadList(ctx, deps)})
 
   const ofRequest = {
     async load(ctx: Ctx): Promise<WithRequest> {
@@ -99,7 +100,7 @@ async function engagementOf(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
 
 const mayAsk = (ctx: Ctx, {unitId}: EngagementRow) => can(ctx.state.caller.ability, 'ask', requestSubject, {unitId})
 
-async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const engagement = await engagementOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   // a peer from outside reviews the papers and sees nothing else
@@ -114,5 +115,5 @@ async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
   const ask = mayAsk(ctx, engagement) && !isOver(engagement)
   const notNotified = engagement.notifiedOn === null
   const may = {ask: ask && !notNotified, notNotified}
-  show(ctx, deps, 'audit/request/index', requestsPage({engagement, rows, files, may}, reader))
+  return requestsPage({engagement, rows, files, may}, reader)
 }

@@ -1,7 +1,6 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, pagerOf, withQuery} from '#web'
+import {confirmButton, type PageReader, pagerOf, withQuery} from '#web'
 import type {Agency} from '../agencies.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
@@ -61,7 +60,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     items: shown.map((row, at) => ranked(row, before + at + 1, read, t)),
     next,
     total: assessed,
-    pager: pagerOf(before > 0 ? `${riskPath}?year=${year}` : null, next),
+    pager: pagerOf(before > 0 ? withQuery(riskPath, {year}) : null, next),
     toScore: gridPathOf(year, {show: 'none'}),
     grid: things > 0 ? gridPathOf(year) : null,
     scores: !frozen && !concluded && can(ability, 'draft', 'Auditable', {unitId}),

@@ -1,7 +1,8 @@
 import type {Deps} from '#core'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {type Ctx, field, parseFields, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {auditYearOf, auditYears} from '../audit-year.store.ts'
 import {basesOf} from '../plan/planning-basis.store.ts'
@@ -19,7 +20,7 @@ import {gridPathOf} from './risk-grid.ts'
 import {opinionRoutes} from './risk-opinion.routes.ts'
 
 export function riskRoutes(router: Routes, deps: Deps): void {
-  router.get(riskPath, (ctx) => showRisk(ctx, deps))
+  listRoutes(router, deps, {path: riskPath, view: 'audit/risk/index', page: (ctx) => loadRisk(ctx, deps)})
   router.get(`${riskPath}/print`, (ctx) => showPrint(ctx, deps))
   conclusionRoutes(router, deps)
   basisRoutes(router, deps)
@@ -96,7 +97,7 @@ function readRank(after: unknown) {
   return risk && id ? {risk: Number(risk), id, before: Number(before)} : null
 }
 
-async function showRisk(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadRisk(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {unit, year, basis} = await requestedYear(ctx, deps)
   const from = readRank(ctx.query.after)
@@ -117,7 +118,7 @@ async function showRisk(ctx: Ctx, deps: Deps): Promise<void> {
     },
     readerOf(ctx, deps),
   )
-  show(ctx, deps, 'audit/risk/index', {...model, panels: await riskPanels(ctx, deps, 'RiskAssessment', unit.id)})
+  return {...model, panels: await riskPanels(ctx, deps, 'RiskAssessment', unit.id)}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,6 +1,7 @@
 import {type Action, can, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
 import {auditorsPath} from '../auditor/auditor.ts'
@@ -19,7 +20,7 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => auditorOf(ctx, deps, 'edit'),
     above: (row, t) => [...auditorCrumbs(row, t), {label: t('team.kinPage.title'), href: kinPath(row.id)}],
   })
-  router.get(kin, (ctx) => showKin(ctx, deps))
+  listRoutes(router, deps, {path: kin, view: 'audit/auditor/kin', page: (ctx) => loadKin(ctx, deps)})
   form('kin', {
     path: `${kin}/new`,
     postTo: kin,
@@ -60,9 +61,9 @@ async function auditorOf(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Pr
   return row
 }
 
-async function showKin(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadKin(ctx: Ctx, deps: Deps) {
   const row = await auditorOf(ctx, deps, 'read')
   const {caller} = ctx.state
   if (caller.actor.officialId !== row.id) await recordSeen(deps, caller, (tx) => noteKinViewed(tx, row.id))
-  show(ctx, deps, 'audit/auditor/kin', kinPage(row, await kinOf(deps.db, row.id), readerOf(ctx, deps)))
+  return kinPage(row, await kinOf(deps.db, row.id), readerOf(ctx, deps))
 }

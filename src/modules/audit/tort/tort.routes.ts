@@ -2,6 +2,7 @@ import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {auditorNames} from '../auditor/auditor.store.ts'
@@ -17,13 +18,13 @@ import {tortsPage} from './tort-standing.page.ts'
 const one = tortPath(':id')
 /** The cases of tort liability. Each stands under the address of its finding. */
 export function tortRoutes(router: Routes, deps: Deps): void {
-  router.get(tortsPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: tortsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(`${tortsPath}/:id`, (ctx) => leadToCase(ctx, deps))
   router.get(one, (ctx) => showCase(ctx, deps))
   tortFormRoutes(router, deps)
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
@@ -31,7 +32,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const torts = await tortsOf(deps.db, ability, closed ? 'closed' : 'open', today)
   const page = tortsPage({torts, closed, agencies: await agenciesById(deps.db, ability)}, reader)
   const [unit] = closed ? await ownAuditUnits(deps.db, ability, 'read', 'TortCase') : []
-  show(ctx, deps, 'list', unit ? await sayingGap(page, deps.db, {unitId: unit.id}, reader.t) : page)
+  return unit ? await sayingGap(page, deps.db, {unitId: unit.id}, reader.t) : page
 }
 
 /** The trail knows a case by its own id. */

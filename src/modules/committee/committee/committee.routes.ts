@@ -2,6 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {type Ctx, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
@@ -17,7 +18,11 @@ import {readCommittees} from './read-committee.ts'
 const one = `${committeesPath}/:id`
 
 export function committeeRoutes(router: Routes, deps: Deps): void {
-  router.get(committeesPath, (ctx) => showCommittees(ctx, deps))
+  listRoutes(router, deps, {
+    path: committeesPath,
+    view: 'committee/committee/index',
+    page: (ctx) => loadCommittees(ctx, deps),
+  })
   formGroup(router, deps, {messages: 'committee'})('new', {
     path: `${committeesPath}/new`,
     postTo: committeesPath,
@@ -65,7 +70,7 @@ const maxShown = 6
 
 export const searchText = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
-async function showCommittees(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadCommittees(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', 'Committee')) throw forbidden()
   const {query} = ctx
@@ -76,7 +81,7 @@ async function showCommittees(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const rows = await visibleCommittees(deps.db, reader.ability, filter)
   const found = await readCommittees(deps.db, rows, reader.today)
-  show(ctx, deps, 'committee/committee/index', committeesPage(found, filter, reader))
+  return committeesPage(found, filter, reader)
 }
 
 /** The committee of the address, if the reader may see it. */

@@ -2,6 +2,7 @@ import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, panelsOf, type Routes, readerOf, show} from '#web'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {copiesOut} from '../agenda/item-copy.store.ts'
@@ -22,7 +23,11 @@ import {seatsOn} from './seat.store.ts'
 const one = meetingPath(':id')
 
 export function meetingRoutes(router: Routes, deps: Deps): void {
-  router.get(meetingsPath, (ctx) => showMeetings(ctx, deps))
+  listRoutes(router, deps, {
+    path: meetingsPath,
+    view: 'committee/meeting/index',
+    page: (ctx) => loadMeetings(ctx, deps),
+  })
   newMeetingRoutes(router, deps)
   router.get(one, (ctx) => showMeeting(ctx, deps))
   router.get(`${one}/now`, (ctx) => showNow(ctx, deps))
@@ -32,7 +37,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   meetingFormRoutes(router, deps)
 }
 
-async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadMeetings(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', meetingSubject)) throw notFound()
@@ -57,7 +62,7 @@ async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
     committees: await committeesFor(deps.db, ability, 'read'),
     years: await meetingYears(deps.db, ability),
   }
-  show(ctx, deps, 'committee/meeting/index', meetingsPage(read, reader))
+  return meetingsPage(read, reader)
 }
 
 async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {

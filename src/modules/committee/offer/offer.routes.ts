@@ -1,6 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, once} from '#lib'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {leadToSavedItem} from '../agenda/item-reading.ts'
 import {nextMeetings} from '../meeting/meeting.store.ts'
@@ -19,7 +20,7 @@ const mostMeetings = 50
 const keyOf = (name: string) => `offer.${name}`
 
 export function offerRoutes(router: Routes, deps: Deps): void {
-  router.get(offersPath, (ctx) => showOffers(ctx, deps))
+  listRoutes(router, deps, {path: offersPath, view: 'committee/offer/index', page: (ctx) => loadOffers(ctx, deps)})
   departmentForms(router, deps)
   secretaryForms(router, deps)
 }
@@ -133,9 +134,8 @@ function offersOfKeeper({state: {caller}}: Ctx, {db, clock}: Deps): Promise<Offe
   return offersFor({db, today: clock.today()}, caller)
 }
 
-async function showOffers(ctx: Ctx, deps: Deps): Promise<void> {
-  const page = offersPage(await offersOfKeeper(ctx, deps), offerKinds(deps.modules), readerOf(ctx, deps))
-  show(ctx, deps, 'committee/offer/index', page)
+async function loadOffers(ctx: Ctx, deps: Deps) {
+  return offersPage(await offersOfKeeper(ctx, deps), offerKinds(deps.modules), readerOf(ctx, deps))
 }
 
 async function readOffering(ctx: Ctx, deps: Deps, kinds: Offering['kinds']): Promise<Offering> {

@@ -4,6 +4,7 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {showDocument} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {committeeOf} from '../committee/committee.routes.ts'
@@ -42,7 +43,7 @@ export const projectForms = (router: Routes, deps: Deps) =>
   })
 
 export function oversightRoutes(router: Routes, deps: Deps): void {
-  router.get(plan, (ctx) => showPlan(ctx, deps))
+  listRoutes(router, deps, {path: plan, view: 'committee/oversight/index', page: (ctx) => loadPlan(ctx, deps)})
   const planForm = formGroup(router, deps, {
     messages: 'oversight',
     keyOf,
@@ -111,7 +112,7 @@ function requestedYear(ctx: Ctx, deps: Deps): number {
   return typeof year === 'string' && /^2[567]\d\d$/.test(year) ? Number(year) : fiscalYearOf(deps.clock.today())
 }
 
-async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadPlan(ctx: Ctx, deps: Deps) {
   const committee = await overseerOf(ctx, deps)
   const reader = readerOf(ctx, deps)
   const year = requestedYear(ctx, deps)
@@ -121,7 +122,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
   const ids = projects.map(({id}) => id)
   const visits = await visitsOf(deps.db, reader.ability, ids)
   const letters = await lettersOf(deps.db, ids)
-  show(ctx, deps, 'committee/oversight/index', planPage({committee, year, years, projects, visits, letters}, reader))
+  return planPage({committee, year, years, projects, visits, letters}, reader)
 }
 
 async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {

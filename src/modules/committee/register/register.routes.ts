@@ -1,6 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, formGroup, queryOf, type Routes, readerOf, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, queryOf, type Routes, readerOf} from '#web'
 import {itemKinds} from '../agenda/agenda-item.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
@@ -13,8 +14,12 @@ import {resolutionsPath, taskPath, tasksPath} from './register.ts'
 const mostTasks = 200
 
 export function registerRoutes(router: Routes, deps: Deps): void {
-  router.get(resolutionsPath, (ctx) => showResolutions(ctx, deps))
-  router.get(tasksPath, (ctx) => showTasks(ctx, deps))
+  listRoutes(router, deps, {
+    path: resolutionsPath,
+    view: 'committee/register/index',
+    page: (ctx) => loadResolutions(ctx, deps),
+  })
+  listRoutes(router, deps, {path: tasksPath, view: 'committee/register/tasks', page: (ctx) => loadTasks(ctx, deps)})
   const form = formGroup(router, deps, {
     messages: 'resolutions',
     keyOf: (name) => `resolutions.${name}`,
@@ -37,7 +42,7 @@ function allowedReader(ctx: Ctx, deps: Deps) {
   return reader
 }
 
-async function showResolutions(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadResolutions(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
   const {q = '', committee = '', kind = '', after = ''} = queryOf(ctx)
   const params = {
@@ -60,12 +65,12 @@ async function showResolutions(ctx: Ctx, deps: Deps): Promise<void> {
     asked: params,
     committees,
   }
-  show(ctx, deps, 'committee/register/index', resolutionsPage(found, reader))
+  return resolutionsPage(found, reader)
 }
 
-async function showTasks(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadTasks(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
-  show(ctx, deps, 'committee/register/tasks', tasksPage(await openTasks(deps.db, reader.ability, mostTasks), reader))
+  return tasksPage(await openTasks(deps.db, reader.ability, mostTasks), reader)
 }
 
 async function editableTaskOf(ctx: Ctx, deps: Deps) {

@@ -1,10 +1,10 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {sendSheet} from '#services/lists'
+import {listRoutes} from '#services/lists'
 import {unrecordedOf} from '#services/settings'
 import {buddhistOffset, dayFrom} from '#thai'
-import {type Ctx, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, type Routes, readerOf, translatorFor} from '#web'
 import {committeeOf} from '../committee/committee.routes.ts'
 import {seatedOn, seatsOf} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
@@ -17,17 +17,16 @@ import {attendanceOf, statisticsPath} from './statistics.ts'
 const base = statisticsPath(':id')
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
-  router.get(base, async (ctx) => {
-    const read = await readStatistics(ctx, deps)
-    show(ctx, deps, 'committee/statistics/show', statisticsPage(read, readerOf(ctx, deps)))
+  listRoutes(router, deps, {
+    path: base,
+    view: 'committee/statistics/show',
+    page: async (ctx) => statisticsPage(await readStatistics(ctx, deps), readerOf(ctx, deps)),
+    sheet: async (ctx) => statisticsSheet(await readStatistics(ctx, deps), readerOf(ctx, deps)),
   })
   router.get(`${base}/print`, async (ctx) => {
     const reader = {...readerOf(ctx, deps), lang: 'th' as const, t: translator('th')}
     const read = await readStatistics(ctx, deps, reader.t)
     await showDocument(ctx, deps, 'committee/statistics/print', statisticsPaper(read, reader))
-  })
-  router.get(`${base}/export.xlsx`, async (ctx) => {
-    await sendSheet(ctx, deps, statisticsSheet(await readStatistics(ctx, deps), readerOf(ctx, deps)))
   })
 }
 

@@ -4,6 +4,7 @@ import {decisionPath, decisionsOf, lastRemarks} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {linePath} from '#services/notifications'
 import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
@@ -17,14 +18,14 @@ import {letterRoutes} from './letter.routes.ts'
 import {actionsOf, dayFacts, entryLine, fact, isInner, letterFacts, noticeOf} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {entrySubject, isWithAgency, linkBadge, linkPath, linkSubject, linksPath, namesInformant} from './link.ts'
-import {showList} from './list.routes.ts'
+import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {awaitedPaper} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, deps: Deps): void {
   const one = linkPath(':id')
-  router.get(linksPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: linksPath, view: 'damrongtham/link/index', page: (ctx) => loadList(ctx, deps)})
   router.get(one, (ctx) => showLink(ctx, deps))
   router.get(`${one}/print`, (ctx) => showLetter(ctx, deps))
   router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx, deps))

@@ -3,7 +3,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, formModel, pagerOf, queryOf, show, translatorFor, withQuery} from '#web'
+import {type Ctx, formModel, pagerOf, queryOf, translatorFor, withQuery} from '#web'
 import {agencyKinds} from './letter.ts'
 import {type Bucket, buckets, linksOn} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
@@ -11,7 +11,7 @@ import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
 const perPage = 50
 const forAgencies: readonly Bucket[] = ['sent', 'overdue', 'all']
 
-export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+export async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const today = deps.clock.today()
@@ -38,7 +38,7 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
   const title = t(isInside ? 'link.many' : 'link.navAgency')
   const clear = `${linksPath}?show=${bucket}`
-  show(ctx, deps, 'damrongtham/link/index', {
+  return {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(bucket === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${bucket}`)}),
@@ -51,5 +51,5 @@ export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     rows: rows.slice(0, perPage).map((row) => ({...row, href: linkPath(row.id), badge: linkBadge(row, today, t)})),
     pager: pagerOf(page > 1 ? pathWith() : null, rows.length > perPage ? pathWith({page: page + 1}) : null),
     empty: {why: t('link.list.none'), todo: isInside ? t('link.list.todo') : null, action: null},
-  })
+  }
 }

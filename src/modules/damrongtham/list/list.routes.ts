@@ -1,6 +1,7 @@
 import {z} from 'zod'
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
@@ -12,20 +13,22 @@ import {mattersPage} from './list.page.ts'
 import {listed} from './list.store.ts'
 import {parseQuery} from './list.ts'
 
+const view = 'damrongtham/list/index'
+
 export function matterListRoutes(router: Routes, deps: Deps): void {
-  router.get(mattersPath, (ctx) => showList(ctx, deps, null))
+  listRoutes(router, deps, {path: mattersPath, view, page: (ctx) => loadList(ctx, deps, null)})
   // by POST, so that no name stands in an address
   formGroup(router, deps, {messages: 'desk'})('search', {
     postTo: mattersPath,
     fields: {person: field.hidden(z.unknown().transform((typed) => cleanText(String(typed ?? '')).slice(0, 240)))},
     handle: async (_, {person}) => person,
-    respond: (person, _, ctx) => showList(ctx, deps, person),
+    respond: async (person, _, ctx) => show(ctx, deps, view, await loadList(ctx, deps, person)),
   })
 }
 
 const mostOfPerson = 200
 
-async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   const {caller} = ctx.state
   const t = translatorFor(ctx)
   const today = deps.clock.today()
@@ -41,5 +44,5 @@ async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<vo
   ])
   const page = mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t)
   const tabs = centreTabs(caller.ability, mattersPath, t)
-  show(ctx, deps, 'damrongtham/list/index', {...page, tabs, add: keeps ? entryPath : null})
+  return {...page, tabs, add: keeps ? entryPath : null}
 }

@@ -3,6 +3,7 @@ import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf, type Lang} from '#thai'
 import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
@@ -13,7 +14,7 @@ import {openOuting, outingFormRoutes} from './outing-form.routes.ts'
 
 export function outingRoutes(router: Routes, deps: Deps): void {
   outingFormRoutes(router, deps)
-  router.get(mobilePath, (ctx) => showYear(ctx, deps))
+  listRoutes(router, deps, {path: mobilePath, view: 'damrongtham/mobile/index', page: (ctx) => loadYear(ctx, deps)})
   router.get(`${mobilePath}/print`, async (ctx) => {
     const page = await readYear(ctx, deps, 'th')
     const sheet = {...page, crumbs: [], back: yearPath(page.year)}
@@ -40,11 +41,11 @@ async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
   return yearPage(year, all, await mattersTaken(db, ability, ids), {today, lang, keeps: false})
 }
 
-async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadYear(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const page = await readYear(ctx, deps, lang)
-  show(ctx, deps, 'damrongtham/mobile/index', {
+  return {
     ...page,
     crumbs: [{label: t('outing.many'), href: null}],
     tabs: centreTabs(caller.ability, mobilePath, t),
@@ -52,7 +53,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     add: canSome(caller.ability, 'edit', outingSubject) ? outingPath('new') : null,
     print: `${mobilePath}/print?year=${page.year}`,
     empty: {why: t('outing.none'), todo: null, action: null},
-  })
+  }
 }
 
 async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {

@@ -3,6 +3,7 @@ import {conflict, idPattern, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -44,7 +45,7 @@ const pageSize = 50
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
-  router.get(requestsPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: requestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(one, (ctx) => showRequest(ctx, deps))
   router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx, deps))
   formGroup<ManualTable>(router, deps, {
@@ -89,7 +90,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const query = queryOf(ctx)
@@ -118,7 +119,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     pager: pagerOf(before && withQuery(requestsPath, filter), next),
     empty: {why: t('permission.none'), todo: null, action: null},
   }
-  const page = listPage(
+  return listPage(
     place,
     'permission.one',
     items,
@@ -129,7 +130,6 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     ],
     t,
   )
-  show(ctx, deps, 'list', page)
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {

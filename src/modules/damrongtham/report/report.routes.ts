@@ -2,6 +2,7 @@ import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument, showIssued} from '#services/documents'
+import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
@@ -23,7 +24,11 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   for (const kind of papers) router.get(`${reportsPath}/${kind}`, (ctx) => showPaper(ctx, deps, kind))
   router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
-  router.get(agenciesPath, (ctx) => showAgencies(ctx, deps))
+  listRoutes(router, deps, {
+    path: agenciesPath,
+    view: 'damrongtham/report/agencies',
+    page: (ctx) => loadAgencies(ctx, deps),
+  })
 }
 
 /**
@@ -79,12 +84,12 @@ async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
   sendWorkbook(ctx, titleOf(read.period, lang, t), bytes)
 }
 
-async function showAgencies(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadAgencies(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const today = deps.clock.today()
   const t = translatorFor(ctx)
   if (!canSome(ability, 'count', matterSubject)) throw notFound()
   const {year} = periodOf(queryOf(ctx), today)
   const agencies = await readAgencies(deps.db, ability, yearPeriod(year, today), t)
-  show(ctx, deps, 'damrongtham/report/agencies', agenciesPage(agencies, year, today, t))
+  return agenciesPage(agencies, year, today, t)
 }

@@ -3,6 +3,7 @@ import {notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
@@ -36,7 +37,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
     load: readable,
     back: ({id}) => it.planPath(id),
   })
-  router.get(it.plansPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: it.plansPath, view: 'development/plan/list', page: (ctx) => loadList(ctx, deps)})
   formGroup(router, deps, {messages: 'individualPlan'})('begin', {
     postTo: it.plansPath,
     run: (tx, _, __, {ctx}) => act.beginPlan(tx, queryOf(ctx).appraisal ?? null),
@@ -128,7 +129,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
 
 const perPage = 100
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const {unitId, fiscalYear} = await requestedYear(ctx, deps)
   const {ability, t, today} = readerOf(ctx, deps)
   if (!it.mayListPlans(ability)) throw notFound()
@@ -169,5 +170,5 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     {label: 'individualPlan.field.superiorName', of: ({superior}: Item) => superior},
     {label: 'individualPlan.field.state', of: ({badge}: Item) => badge},
   ]
-  show(ctx, deps, 'development/plan/list', listPage(place, 'individualPlan.field.official', items, columns, t))
+  return listPage(place, 'individualPlan.field.official', items, columns, t)
 }

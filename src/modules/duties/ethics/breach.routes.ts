@@ -3,11 +3,11 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialPath} from '#modules/personnel'
-import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, type Routes, show, translatorFor} from '#web'
+import {listRoutes, plainList} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes} from '#web'
 import {choice, thaiDate} from '#web/fields'
 import {breaches, officialsNamed} from './ethics.store.ts'
-import {type BreachTable, breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
+import {breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 
 const standardField = (standards: string[]) =>
   field.custom({kind: 'radios', options: standards.map((value) => ({value, label: value}))}, choice(standards))
@@ -43,7 +43,7 @@ async function opened(ctx: Ctx, {db, clock}: Deps) {
 }
 
 export function breachRoutes(router: Routes, deps: Deps): void {
-  router.get(breachesPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, breachList(deps))
   router.get(breachPath(':id'), async (ctx) => {
     const row = await breaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
     if (!row) throw notFound()
@@ -77,36 +77,35 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     })
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const {caller, lang} = ctx.state
-  const t = translatorFor(ctx)
-  if (!canSome(caller.ability, 'read', breachSubject)) throw notFound()
-  const rows = await breaches.all(deps.db, caller.ability).orderBy('orderedOn', 'desc').execute()
-  const named = await officialsNamed(
-    deps.db,
-    rows.map(({officialId}) => officialId),
-  )
-  const keeps = canSome(caller.ability, 'edit', breachSubject)
-  const find = {label: t('misconduct.find'), href: '/personnel/officials'}
-  const place = {
-    title: t('misconduct.many'),
-    crumbs: [{label: t('misconduct.many'), href: null}],
-    ...(keeps && {lead: t('misconduct.how')}),
-    empty: {why: t('misconduct.none'), todo: null, action: keeps ? find : null},
-  }
-  const items = rows.map(({id, officialId, standard, measure, orderedOn, retractedOn}) => ({
-    ...{id, measure, orderedOn, retractedOn},
-    href: `${officialPath(officialId)}#misconduct`,
-    name: named.get(officialId)?.name ?? '',
-    under: standard,
-  }))
-  type Row = Pick<BreachTable, 'measure' | 'orderedOn' | 'retractedOn'>
-  const columns = [
-    {
-      label: 'misconduct.field.measure',
-      of: (row: Row) => t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
+const breachList = (deps: Deps) =>
+  plainList(deps, {
+    path: breachesPath,
+    messages: 'misconduct',
+    allows: (ability) => canSome(ability, 'read', breachSubject),
+    async items({ability}) {
+      const rows = await breaches.all(deps.db, ability).orderBy('orderedOn', 'desc').execute()
+      const named = await officialsNamed(
+        deps.db,
+        rows.map(({officialId}) => officialId),
+      )
+      return rows.map(({id, officialId, standard, measure, orderedOn, retractedOn}) => ({
+        ...{id, measure, orderedOn, retractedOn},
+        href: `${officialPath(officialId)}#misconduct`,
+        name: named.get(officialId)?.name ?? '',
+        under: standard,
+      }))
     },
-    {label: 'misconduct.field.orderedOn', of: (row: Row) => formatDay(row.orderedOn, lang, 'short')},
-  ]
-  show(ctx, deps, 'list', listPage(place, 'misconduct.field.officialId', items, columns, t))
-}
+    head: 'misconduct.field.officialId',
+    columns: [
+      {
+        label: 'misconduct.field.measure',
+        of: (row, {t}) => t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
+      },
+      {label: 'misconduct.field.orderedOn', of: (row) => row.orderedOn, isDay: true},
+    ],
+    place({ability, t}) {
+      if (!canSome(ability, 'edit', breachSubject)) return {}
+      const action = {label: t('misconduct.find'), href: '/personnel/officials'}
+      return {lead: t('misconduct.how'), empty: {why: t('misconduct.none'), todo: null, action}}
+    },
+  })

@@ -2,8 +2,9 @@
 
 import type {Deps} from '#core'
 import {once} from '#lib'
+import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
-import {type Ctx, field, listPage, type Routes, show} from '#web'
+import {type Ctx, field, listPage, type Routes} from '#web'
 import {choices, optionalText} from '#web/fields'
 import {itemsOf} from '../duty.store.ts'
 import {type ItemTable, itemPath} from '../duty.ts'
@@ -24,7 +25,7 @@ const itemsField = (codes: readonly string[]) =>
   )
 
 export function opennessYearRoutes(router: Routes, deps: Deps): void {
-  router.get(disclosuresPath(':id'), (ctx) => showAll(ctx, deps))
+  listRoutes(router, deps, {path: disclosuresPath(':id'), page: (ctx) => loadList(ctx, deps)})
   const form = dutyForms(router, deps, 'duty')
   form('publication', {
     path: publicationPath(':id'),
@@ -94,7 +95,7 @@ async function previewsOf({deps, duty}: OpenedYear) {
   }
 }
 
-async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const {duty, above, lang, t} = await openedYear(ctx, deps, 'read', 'openness')
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const rows = (await standingOf(deps.db, duty.id))
@@ -120,7 +121,7 @@ async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
     tone: state === 'standing' ? 'good' : 'neutral',
     label: t(`openness.state.${state}`),
   })
-  const page = listPage(
+  return listPage(
     place,
     'dutyItem.field.title',
     rows,
@@ -132,5 +133,4 @@ async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
     ],
     t,
   )
-  show(ctx, deps, 'list', page)
 }

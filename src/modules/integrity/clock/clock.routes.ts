@@ -1,16 +1,17 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, pagerOf, type Routes, translatorFor, withQuery} from '#web'
 import {docketTabs, hasLists} from '../docket/tabs.ts'
 import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
 import {clocksPath, owners} from './clock.ts'
 import {watchedBy} from './ticking.ts'
 
 export function clockRoutes(router: Routes, deps: Deps): void {
-  router.get(clocksPath, (ctx) => showClocks(ctx, deps))
+  listRoutes(router, deps, {path: clocksPath, view: 'integrity/clock/index', page: (ctx) => loadClocks(ctx, deps)})
 }
 
-async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadClocks(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   if (!hasLists(caller.ability)) throw notFound()
   const t = translatorFor(ctx)
@@ -20,7 +21,7 @@ async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
   const found = clocksByDay(watched, {whose, skip: (page - 1) * pageSize}, wording)
   const next = found.total > page * pageSize ? withQuery(clocksPath, {whose, page: page + 1}) : null
   const title = t('deadline.title')
-  show(ctx, deps, 'integrity/clock/index', {
+  return {
     title,
     crumbs: [{label: title, href: null}],
     ...docketTabs(caller.ability, clocksPath, t),
@@ -34,5 +35,5 @@ async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
     ...found,
     pager: pagerOf(page > 1 ? withQuery(clocksPath, {whose}) : null, next),
     empty: {why: t('deadline.none'), todo: t('deadline.noneWhy'), action: null},
-  })
+  }
 }

@@ -6,6 +6,7 @@ import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, loadById, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {giftPage, giftSheet, giftsPage} from './gift.page.ts'
@@ -15,14 +16,14 @@ import {giftChangeRoutes, giftReportRoutes} from './gift-form.routes.ts'
 import {giftLaw} from './law.ts'
 
 export function giftRoutes(router: Routes, deps: Deps): void {
-  router.get(giftsPath, (ctx) => showGifts(ctx, deps))
+  listRoutes(router, deps, {path: giftsPath, view: 'integrity/gift/list', page: (ctx) => loadGifts(ctx, deps)})
   giftReportRoutes(router, deps)
   router.get(giftPath(':id'), (ctx) => showGift(ctx, deps))
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx, deps))
   giftChangeRoutes(router, deps)
 }
 
-async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadGifts(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const today = deps.clock.today()
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
@@ -33,7 +34,7 @@ async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
   const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
   const rows = await giftsListed(deps.db, reader.ability, year)
   const deleted = await deletedOfYear(deps.db, giftSubject, (await provinceUnit(deps.db)) ?? '', year)
-  show(ctx, deps, 'integrity/gift/list', giftsPage(rows, {year, years, deleted}, reader))
+  return giftsPage(rows, {year, years, deleted}, reader)
 }
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,10 +1,10 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, loadById, type Routes, readerOf, show} from '#web'
+import {listRoutes, plainList} from '#services/lists'
+import {field, formGroup, loadById, type Routes} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
@@ -21,7 +21,7 @@ const yearField = (years: string[]) =>
 const routeOptions = (t: Translate) => policyPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
 export function policyRoutes(router: Routes, deps: Deps): void {
-  router.get(policiesPath, (ctx) => showPolicies(ctx, deps))
+  listRoutes(router, deps, policyList(deps))
   const years = () => yearsOpen(deps.clock.today())
   const form = formGroup(router, deps, {
     messages: 'giftPolicy',
@@ -60,34 +60,33 @@ export function policyRoutes(router: Routes, deps: Deps): void {
 
 const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
 
-async function showPolicies(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, lang, t} = readerOf(ctx, deps)
-  if (!canSome(ability, 'read', policySubject)) throw notFound()
-  const rows = await policies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
-  const place = {
-    title: t('giftPolicy.one'),
-    crumbs: [{label: t('giftPolicy.one'), href: null}],
-    lead: t('giftPolicy.lead'),
-    add: canSome(ability, 'propose', policySubject) ? `${policiesPath}/new` : null,
-    addLabel: t('giftPolicy.add'),
-    ...giftTabs(policiesPath, {ability, t}),
-    empty: {why: t('giftPolicy.none'), todo: null, action: null},
-  }
-  const items = []
-  for (const {id, fiscalYear: year, state, declaredOn} of rows) {
-    const paper = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
-    const href = paper && can(ability, 'read', 'Decision', paper) ? decisionPath(paper.id) : `${policyPath(id)}/print`
-    items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
-  }
-  const page = listPage(
-    place,
-    'giftPolicy.field.fiscalYear',
-    items,
-    [
-      {label: 'giftPolicy.field.declaredOn', of: ({declaredOn}) => declaredOn && formatDay(declaredOn, lang, 'short')},
-      {label: 'gift.standing', of: ({state}) => ({tone: tones[state], label: t(`giftPolicy.state.${state}`)})},
+const policyList = (deps: Deps) =>
+  plainList(deps, {
+    path: policiesPath,
+    messages: 'giftPolicy',
+    title: 'giftPolicy.one',
+    lead: 'giftPolicy.lead',
+    allows: (ability) => canSome(ability, 'read', policySubject),
+    async items({ability, t}) {
+      const rows = await policies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+      const items = []
+      for (const {id, fiscalYear: year, state, declaredOn} of rows) {
+        const paper = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
+        const href =
+          paper && can(ability, 'read', 'Decision', paper) ? decisionPath(paper.id) : `${policyPath(id)}/print`
+        items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
+      }
+      return items
+    },
+    head: 'giftPolicy.field.fiscalYear',
+    columns: [
+      {label: 'giftPolicy.field.declaredOn', of: ({declaredOn}) => declaredOn, isDay: true},
+      {label: 'gift.standing', of: ({state}, {t}) => ({tone: tones[state], label: t(`giftPolicy.state.${state}`)})},
     ],
-    t,
-  )
-  show(ctx, deps, 'list', page)
-}
+    add: {
+      path: `${policiesPath}/new`,
+      label: 'giftPolicy.add',
+      allows: (ability) => canSome(ability, 'propose', policySubject),
+    },
+    place: (reader) => giftTabs(policiesPath, reader),
+  })

@@ -4,6 +4,7 @@ import {directoryFor} from '#modules/personnel'
 import {deletedById, showDeleted} from '#services/disposal'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {flag} from '#web/fields'
 import {agencyField, agencyOptions, files, reasonFields} from '../gift/gift.fields.ts'
@@ -25,7 +26,7 @@ import {
 import type {PostChangeTable} from './tables.ts'
 
 export function interestRoutes(router: Routes, deps: Deps): void {
-  router.get(interestsPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: interestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(interestsOfPath(':id'), (ctx) => showById(ctx, deps))
   interestFormRoutes(router, deps)
   router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
@@ -120,14 +121,16 @@ function fromOf(ctx: Ctx): string | null {
   return typeof from === 'string' && idPattern.test(from) ? from : null
 }
 
+const interestsView = 'integrity/interest/show'
+
 /** Whoever may see only his own finds these here. */
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const ownId = ctx.state.caller.actor.officialId
   const {db} = deps
   if (!canSome(reader.ability, 'list', interestSubject)) {
     if (!ownId) throw notFound()
-    return showInterests(ctx, deps, ownId)
+    return {view: interestsView, model: await loadInterests(ctx, deps, ownId)}
   }
   const changes = await postChanges.all(db, reader.ability).orderBy('effectiveOn', 'desc').orderBy('id').execute()
   const all = await interests.all(db, reader.ability).execute()
@@ -135,7 +138,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     .map(({officialId}) => officialId)
     .filter((id) => !changes.some(({officialId}) => officialId === id))
   const names = await interests.names(db, ['', ...new Set(others)], reader.lang)
-  show(ctx, deps, 'list', listOfPostChanges({changes, interests: all, names, ownId}, reader))
+  return listOfPostChanges({changes, interests: all, names, ownId}, reader)
 }
 
 /** The address names an official or, as on a disposal list, one of his interests. */
@@ -144,10 +147,11 @@ async function showById(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.id)
   if (await deletedById(deps.db, interestSubject, id))
     return showDeleted(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsPath})
-  await showInterests(ctx, deps, (await interests.one(deps.db, ability, id))?.officialId ?? id)
+  const officialId = (await interests.one(deps.db, ability, id))?.officialId ?? id
+  show(ctx, deps, interestsView, await loadInterests(ctx, deps, officialId))
 }
 
-async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<void> {
+async function loadInterests(ctx: Ctx, deps: Deps, officialId: string) {
   const reader = readerOf(ctx, deps)
   const {db} = deps
   const {ability, lang, t} = reader
@@ -159,7 +163,7 @@ async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<
     .orderBy('effectiveOn', 'desc')
     .execute()
   const title = t('interest.of', {name: holder.name})
-  show(ctx, deps, 'integrity/interest/show', {
+  return {
     title,
     crumbs: [{label: title, href: null}],
     ...giftTabs(interestsPath, reader),
@@ -169,7 +173,7 @@ async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<
       return {label: change.postTaken ?? change.postLeft, href: postChangePath(change.id), tone, note}
     }),
     history: (await timelineFor(deps, ctx.state.caller, interestSubject, officialId, lang)).events,
-  })
+  }
 }
 
 async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,8 +1,9 @@
 import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
+import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
-import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {type Ctx, type Routes, translatorFor} from '#web'
 import {timingOf} from '../clock/clock.ts'
 import {clocksOf} from '../clock/clocks.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
@@ -14,7 +15,7 @@ import {servedOn, withPapers} from './own.store.ts'
 import {ownPath, ownSteps} from './own.ts'
 
 export function ownRoutes(router: Routes, deps: Deps): void {
-  router.get(ownPath, (ctx) => showOwn(ctx, deps))
+  listRoutes(router, deps, {path: ownPath, view: 'integrity/own/index', page: (ctx) => loadOwn(ctx, deps)})
   router.get(`${ownPath}/:step`, (ctx) => showPaper(ctx, deps))
 }
 
@@ -44,13 +45,13 @@ const papersOf = ({db}: Deps, served: readonly Served[]) =>
     served.flatMap(({own}) => own.flatMap(({step, shows}) => (shows === 'paper' ? step.id : []))),
   )
 
-async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadOwn(ctx: Ctx, deps: Deps) {
   const served = await servedOf(ctx, deps)
   if (served.length > 0)
     await recordSeen(deps, ctx.state.caller, async (tx) => {
       for (const {docket} of served) dockets.tell(tx, docket, 'viewed')
     })
-  show(ctx, deps, 'integrity/own/index', ownPage(served, await papersOf(deps, served), translatorFor(ctx)))
+  return ownPage(served, await papersOf(deps, served), translatorFor(ctx))
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {

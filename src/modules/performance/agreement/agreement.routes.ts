@@ -4,6 +4,7 @@ import {directoryFor} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {frameworkName, frameworks, type Level, levels} from '../framework/framework.ts'
@@ -24,7 +25,11 @@ import {changesOf} from './change.store.ts'
 const pageSize = 50
 
 export function agreementRoutes(router: Routes, deps: Deps): void {
-  router.get(agreementsPath, (ctx) => showAgreements(ctx, deps))
+  listRoutes(router, deps, {
+    path: agreementsPath,
+    view: 'performance/agreement/index',
+    page: (ctx) => loadAgreements(ctx, deps),
+  })
   const form = formGroup(router, deps, {
     messages: 'agreement',
     keyOf: () => 'agreement.new',
@@ -65,7 +70,7 @@ const requestedYear = (ctx: Ctx, deps: Deps): number => {
   return Number.isInteger(year) && year > 2500 && year < 2700 ? year : fiscalYearOf(deps.clock.today())
 }
 
-async function showAgreements(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadAgreements(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const {ability} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
@@ -86,7 +91,7 @@ async function showAgreements(ctx: Ctx, deps: Deps): Promise<void> {
   const years = [...new Set([filter.fiscalYear, ...(await agreedYears(deps.db, ability))])].sort((a, b) => b - a)
   const total = await countAgreements(deps.db, ability, filter)
   const data = {rows, scores, years, filter, after: place, more: found.length > pageSize, total}
-  show(ctx, deps, 'performance/agreement/index', agreementsPage(data, reader))
+  return agreementsPage(data, reader)
 }
 
 /** The open units and the kinds of agreement that the reader may draft. Without a role officials draft only their own. */

@@ -2,6 +2,7 @@ import {canSome, type Deps} from '#core'
 import {forbidden, idPattern} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {reviewForm} from './appraisal.actions.ts'
 import {appraisalPage, type FormContent} from './appraisal.page.ts'
@@ -24,8 +25,16 @@ import {formsToReview, nextToAssess, sharesToAssess} from './tasks.store.ts'
 const one = formPath(':id')
 
 export function appraisalRoutes(router: Routes, deps: Deps): void {
-  router.get(assessmentsPath, (ctx) => showAssessments(ctx, deps))
-  router.get(reviewsPath, (ctx) => showReviews(ctx, deps))
+  listRoutes(router, deps, {
+    path: assessmentsPath,
+    view: 'performance/appraisal/tasks',
+    page: (ctx) => loadAssessments(ctx, deps),
+  })
+  listRoutes(router, deps, {
+    path: reviewsPath,
+    view: 'performance/appraisal/tasks',
+    page: (ctx) => loadReviews(ctx, deps),
+  })
   formGroup(router, deps, {messages: 'appraisal', back: () => reviewsPath})('agreement', {
     postTo: agreementPath,
     load(ctx) {
@@ -87,18 +96,18 @@ const afterOf = (ctx: Ctx): string | null => {
   return idPattern.test(after) ? after : null
 }
 
-async function showAssessments(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadAssessments(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'assess', shareSubject)) throw forbidden()
   const params = {done: queryOf(ctx).show === 'done', after: afterOf(ctx)}
   const rows = await sharesToAssess(deps.db, reader.ability, params)
-  show(ctx, deps, 'performance/appraisal/tasks', assessmentsPage(rows, params, reader))
+  return assessmentsPage(rows, params, reader)
 }
 
-async function showReviews(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadReviews(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'review', appraisalSubject)) throw forbidden()
   const after = afterOf(ctx)
   const rows = await formsToReview(deps.db, reader.ability, after)
-  show(ctx, deps, 'performance/appraisal/tasks', reviewsPage(rows, after, reader))
+  return reviewsPage(rows, after, reader)
 }

@@ -1,6 +1,5 @@
 import {fullName} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, pagerOf} from '#web'
+import {confirmButton, type PageReader, pagerOf, withQuery} from '#web'
 import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {agreementPath, assessmentsPath, formPath, reviewsPath, sharePath} from './appraisal.ts'
@@ -18,7 +17,7 @@ type Row = {
   badge: {tone: string; label: string}
 }
 
-function listPage(
+function tasksPage(
   text: string,
   rows: Row[],
   more: {next: string | null; first: string | null; tabs: object[]; state: string; agree: object | null},
@@ -68,15 +67,15 @@ export function assessmentsPage(found: readonly ShareRow[], {done, after}: Appra
       },
     }
   })
-  const base = done ? `${assessmentsPath}?show=done` : assessmentsPath
+  const filter = {show: done ? 'done' : null}
   const last = shown.at(-1)
-  const next = found.length > pageSize && last ? `${base}${done ? '&' : '?'}after=${last.id}` : null
+  const next = found.length > pageSize && last ? withQuery(assessmentsPath, {...filter, after: last.id}) : null
   const tabs = [
     {label: t('appraisal.open'), href: assessmentsPath, current: !done},
     {label: t('appraisal.done'), href: `${assessmentsPath}?show=done`, current: done},
   ]
-  const first = after === null ? null : base
-  return listPage('toAssess', rows, {next, first, tabs, state: 'appraisalRound.stateHead', agree: null}, reader)
+  const first = after === null ? null : withQuery(assessmentsPath, filter)
+  return tasksPage('toAssess', rows, {next, first, tabs, state: 'appraisalRound.stateHead', agree: null}, reader)
 }
 
 /** The link to the next person the reader has to assess. */
@@ -97,9 +96,9 @@ export function reviewsPage(found: readonly AppraisalRow[], after: string | null
     badge: {tone: 'info', label: [formatScore(row.score), row.grade].filter(Boolean).join(' ')},
   }))
   const last = shown.at(-1)
-  const next = found.length > pageSize && last ? `${reviewsPath}?after=${last.id}` : null
+  const next = found.length > pageSize && last ? withQuery(reviewsPath, {after: last.id}) : null
   const first = after === null ? null : reviewsPath
-  return listPage(
+  return tasksPage(
     'toReview',
     rows,
     {next, first, tabs: [], state: 'appraisal.result', agree: agreeButton(shown, reader)},

@@ -1,7 +1,8 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, formPath, sharePath} from '../appraisal/appraisal.ts'
@@ -17,9 +18,13 @@ import {assessorsPath, unitAssessorSubject} from './unit-assessor.ts'
 
 /** The pages on which HR names assessors where the register names none. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
-  router.get(assessorsPath, async (ctx) => {
-    const rows = await assessorsNamed(deps.db, editorAbility(ctx))
-    show(ctx, deps, 'performance/assessor/index', assessorsPage(rows, readerOf(ctx, deps)))
+  listRoutes(router, deps, {
+    path: assessorsPath,
+    view: 'performance/assessor/index',
+    async page(ctx) {
+      const rows = await assessorsNamed(deps.db, editorAbility(ctx))
+      return assessorsPage(rows, readerOf(ctx, deps))
+    },
   })
   const form = formGroup(router, deps, {
     messages: 'unitAssessor',

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {ShownFile} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import type {PageReader, PersonalReader} from '#web'
+import {type Column, listPage, type PageReader, type PersonalReader} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
@@ -94,22 +94,26 @@ type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId
 /** `/indicators`: the indicators the reader answers for. */
 export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: PersonalReader) {
   const title = t('agreement.own.title')
-  return {
+  const place = {
     title,
     crumbs: [{label: title, href: null}],
     lead: t('agreement.own.lead', {count: rows.length}),
     ...agreementTabs('own', {actor, year: fiscalYearOf(today), t}),
-    items: rows.map((row) => ({
-      id: row.id,
-      href: indicatorPath(row.id),
-      name: row.name,
-      under: row.officialId === null ? row.unitName : row.makerName,
-      year: row.fiscalYear,
-      weight: formatWeight(row.weight),
-      targets: targetsText(row, t),
-    })),
-    next: null,
-    total: rows.length,
     empty: {why: t('agreement.own.none'), todo: t('agreement.own.noneTodo'), action: null},
   }
+  const items = rows.map((row) => ({
+    id: row.id,
+    href: indicatorPath(row.id),
+    name: row.name,
+    under: row.officialId === null ? row.unitName : row.makerName,
+    year: row.fiscalYear,
+    weight: formatWeight(row.weight),
+    targets: targetsText(row, t),
+  }))
+  const columns: Column<(typeof items)[number]>[] = [
+    {label: 'agreement.field.fiscalYear', of: ({year}) => String(year)},
+    {label: 'agreement.field.weight', of: ({weight}) => weight, as: 'number'},
+    {label: 'agreement.field.targets', of: ({targets}) => targets},
+  ]
+  return listPage(place, 'agreement.field.name', items, columns, t)
 }

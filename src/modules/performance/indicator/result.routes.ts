@@ -4,6 +4,7 @@ import type {Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
+import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {formatValue} from '../decimal.ts'
@@ -17,12 +18,15 @@ import {resultsOfIndicator} from './result.store.ts'
 import {indicatorPath, indicatorsPath, resultPath, resultSubject} from './result.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
-  router.get(indicatorsPath, async (ctx) => {
-    const reader = readerOf(ctx, deps)
-    const {officialId} = reader.actor
-    if (officialId === null) throw notFound()
-    const rows = await indicatorsOwned(deps.db, officialId)
-    show(ctx, deps, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
+  listRoutes(router, deps, {
+    path: indicatorsPath,
+    async page(ctx) {
+      const reader = readerOf(ctx, deps)
+      const {officialId} = reader.actor
+      if (officialId === null) throw notFound()
+      const rows = await indicatorsOwned(deps.db, officialId)
+      return ownIndicatorsPage(rows, reader)
+    },
   })
   router.get(indicatorPath(':id'), (ctx) => showIndicator(ctx, deps))
   const form = formGroup<{indicator: IndicatorTable}>(router, deps, {

@@ -4,6 +4,7 @@ import {decisionPath, proposalFor, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {tellResults} from '../appraisal/appraisal.actions.ts'
@@ -31,7 +32,11 @@ const requireState =
   }
 
 export function roundRoutes(router: Routes, deps: Deps): void {
-  router.get(appraisalsPath, (ctx) => showRounds(ctx, deps))
+  listRoutes(router, deps, {
+    path: appraisalsPath,
+    view: 'performance/round/index',
+    page: (ctx) => loadRounds(ctx, deps),
+  })
   const messages = {messages: 'appraisalRound', keyOf: (name: string) => `appraisalRound.${name}`}
   const thisYear = () => fiscalYearOf(deps.clock.today())
   formGroup(router, deps, {...messages, above: (_, t) => [appraisalsCrumb(t)]})('make', {
@@ -119,7 +124,7 @@ export async function roundOf(ctx: Ctx, deps: Deps): Promise<RoundRow> {
   return round
 }
 
-async function showRounds(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadRounds(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const {actor} = ctx.state.caller
   if (!canSome(reader.ability, 'read', roundSubject)) throw forbidden()
@@ -129,7 +134,7 @@ async function showRounds(ctx: Ctx, deps: Deps): Promise<void> {
   const years = [...new Set([now, year, ...(await roundYears(deps.db, reader.ability))])].sort((a, b) => b - a)
   const own = actor.officialId === null ? null : await ownAppraisals(deps.db, actor.officialId)
   const rounds = await roundsOfYear(deps.db, reader.ability, year)
-  show(ctx, deps, 'performance/round/index', roundsPage({year, years, rounds, own}, reader))
+  return roundsPage({year, years, rounds, own}, reader)
 }
 
 async function showRound(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,6 +1,7 @@
 import {type Ability, can, type Translate} from '#core'
 import {writtenNumber} from '#services/registers'
 import {fullName} from '#thai'
+import {withQuery} from '#web'
 import type {CertificateRow} from './certificate.store.ts'
 import {type CertificatePayload, certificatePrint, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
@@ -44,7 +45,7 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
       current: each === state,
     })),
     items: rows.map((row) => certificateItem(row, ability, t)),
-    next: later ? `${certificatesPath}?state=${state}&before=${rows.at(-1)?.id}` : null,
+    next: later ? withQuery(certificatesPath, {state, before: rows.at(-1)?.id}) : null,
     total: null,
     empty: {why: t(`certificate.none.${state}`), todo: null, action: null},
   }

@@ -1,8 +1,9 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
+import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {checkVersion} from '../fields.ts'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
@@ -50,7 +51,11 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     flash: (_, {isOwn}) => (isOwn ? 'certificate.said.asked' : null),
     created: true,
   })
-  router.get(certificatesPath, (ctx) => showCertificates(ctx, deps))
+  listRoutes(router, deps, {
+    path: certificatesPath,
+    view: 'personnel/certificate/index',
+    page: (ctx) => loadCertificates(ctx, deps),
+  })
   form('issue', {
     path: `${one}/issue`,
     load: (ctx: Ctx) => toIssue(ctx, deps),
@@ -104,7 +109,7 @@ async function officialOf(ctx: Ctx, deps: Deps) {
 
 const states = ['waiting', 'issued', 'refused'] as const
 
-async function showCertificates(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadCertificates(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'issue', 'Certificate')) throw notFound()
   const {state: wanted, before = ''} = queryOf(ctx)
@@ -112,7 +117,7 @@ async function showCertificates(ctx: Ctx, deps: Deps): Promise<void> {
   const place = idPattern.test(before) ? before : null
   const rows = await certificatesIn(deps.db, ability, {state, before: place, most: pageSize + 1})
   const list = {rows: rows.slice(0, pageSize), later: rows.length > pageSize, state}
-  show(ctx, deps, 'personnel/certificate/index', certificatesPage(list, ability, translatorFor(ctx)))
+  return certificatesPage(list, ability, translatorFor(ctx))
 }
 
 async function certificateOf(ctx: Ctx, deps: Deps): Promise<CertificateRow> {

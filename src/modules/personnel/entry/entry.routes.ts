@@ -1,7 +1,8 @@
 import {type Deps, recordSeen, type Translate, type Tx} from '#core'
 import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
-import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import {type Asks, asFor} from '../asks.ts'
 import {checkVersion} from '../fields.ts'
 import {noteFileViewed} from '../official/file/index.ts'
@@ -57,7 +58,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     return answers
   }
 
-  router.get(base, (ctx) => showKind(ctx, deps))
+  listRoutes(router, deps, {path: base, view: 'personnel/entry/index', page: (ctx) => loadKind(ctx, deps)})
   form('new', {
     path: `${base}/new`,
     postTo: base,
@@ -163,7 +164,7 @@ async function placeOf(ctx: Ctx, deps: Deps): Promise<{row: OfficialRow; kind: E
   return {row, kind}
 }
 
-async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadKind(ctx: Ctx, deps: Deps) {
   const {row, kind} = await placeOf(ctx, deps)
   const {caller} = ctx.state
   if (kind.narrow && row.id !== caller.actor.officialId)
@@ -175,7 +176,7 @@ async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
   const keeps = mayKeep(caller.ability, kind, row)
   const ordered = {ids: await orderedEntryIds(deps.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
   const listed = {row, kind, entries, files, keeps, ordered, today: deps.clock.today()}
-  show(ctx, deps, 'personnel/entry/index', entriesPage(listed, readerOf(ctx, deps)))
+  return entriesPage(listed, readerOf(ctx, deps))
 }
 
 /** The form begins with the present name, because most people change only their surname. */

@@ -3,8 +3,9 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableUpload} from '#services/imports'
 import {jobProgress} from '#services/jobs'
+import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {type Ctx, formGroup, type Routes, type ShownForm, sendWorkbook, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Routes, type ShownForm, sendWorkbook, translatorFor} from '#web'
 import {checkVersion} from '../fields.ts'
 import {cellsOfRows} from '../workbook/cells-of-rows.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
@@ -37,7 +38,11 @@ export function importRoutes(router: Routes, deps: Deps): void {
     ...receiving(deps, 'officials'),
   })
   router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx))
-  router.get(`${importsPath}/:id`, (ctx) => showImport(ctx, deps))
+  listRoutes(router, deps, {
+    path: `${importsPath}/:id`,
+    view: 'personnel/import/show',
+    page: (ctx) => loadImport(ctx, deps),
+  })
   router.get(`${importsPath}/:id/refused.xlsx`, (ctx) => sendRefused(ctx, deps))
   for (const [noun, verb] of [
     ['preview', 'preview'],
@@ -74,7 +79,7 @@ async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {
   return row
 }
 
-async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadImport(ctx: Ctx, deps: Deps) {
   const row = await load(ctx, deps)
   const {caller, lang} = ctx.state
   const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
@@ -87,13 +92,13 @@ async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
   const {events, all} = await timelineFor(deps, caller, 'Import', row.id, lang)
   const sent = isUnderWay(job) ? null : await sentOf(deps, row.fileId)
   const reading = readingPanel(ctx, sent, mayIn('preview', row.state))
-  show(ctx, deps, 'personnel/import/show', {
+  return {
     ...importPage({...seen, touched, tooMany, unanswered: reading?.questions.length ?? 0}),
     reading,
     ...rowsPage(row, await readRows(deps, row, ctx.query), {namesOf, lang}),
     history: events,
     allHistory: all,
-  })
+  }
 }
 
 async function sendExample(ctx: Ctx): Promise<void> {

@@ -110,6 +110,8 @@ const comparisonList = (deps: Deps) =>
   plainList(deps, {
     path: comparisonsPath,
     messages: 'comparison',
+    lead: 'comparison.listLead',
+    todo: 'comparison.addLead',
     allows: mayCompare,
     async items({ability, t}) {
       const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
@@ -126,11 +128,7 @@ const comparisonList = (deps: Deps) =>
       {label: 'comparison.state.open', of: ({open}) => open.toLocaleString('en'), as: 'number'},
     ],
     add: {path: `${comparisonsPath}/new`, label: 'comparison.add', allows: mayCompare},
-    place: ({ability, t}) => ({
-      ...sectionPlace(ability, comparisonsPath, t),
-      lead: t('comparison.listLead'),
-      empty: {why: t('comparison.none'), todo: t('comparison.addLead'), action: null},
-    }),
+    place: ({ability, t}) => sectionPlace(ability, comparisonsPath, t),
   })
 
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const

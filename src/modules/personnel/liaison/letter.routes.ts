@@ -2,8 +2,9 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes, plainList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, formGroup, listPage, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {byWhom} from './difference.page.ts'
 import {answerLetter, checkAnswer, checkLetter, saveCommissionLetter} from './letter.actions.ts'
 import {answerFields, letterFields} from './letter.fields.ts'
@@ -38,7 +39,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       verb: t('commissionLetter.save'),
     }),
   })
-  router.get(lettersPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, letterList(deps))
   for (const name of ['new', 'change'] as const)
     form(name, {
       ...step(name),
@@ -78,37 +79,34 @@ async function letterOf(ctx: Ctx, {db}: Deps): Promise<Letter> {
   return row
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability} = ctx.state.caller
-  const t = translatorFor(ctx)
-  if (!canSome(ability, 'read', 'CommissionLetter')) throw notFound()
-  const rows = await letters.all(deps.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
-  const waits = ({dueOn, answeredOn}: Letter) => (answeredOn === null && dueOn) || '9'
-  const place = {
-    ...sectionPlace(ability, lettersPath, t),
-    lead: t('commissionLetter.listLead'),
-    add: canSome(ability, 'edit', 'CommissionLetter') ? `${lettersPath}/new` : null,
-    addLabel: t('commissionLetter.step.new'),
-    empty: {why: t('commissionLetter.none'), todo: null, action: null},
-  }
-  const day = (on: Day | null) => on && formatDay(on, ctx.state.lang, 'short')
-  const items = rows
-    .sort((one, other) => waits(one).localeCompare(waits(other)))
-    .map((row) => ({...row, href: letterPath(row.id), name: row.title, under: row.number}))
-  const list = listPage(
-    place,
-    'commissionLetter.field.title',
-    items,
-    [
-      {label: 'commissionLetter.field.datedOn', of: ({datedOn}) => day(datedOn), as: 'nowrap'},
-      {label: 'commissionLetter.field.dueOn', of: ({dueOn}) => day(dueOn), as: 'nowrap'},
-      {label: 'commissionLetter.field.answerer', of: ({answerer, answeredOn}) => byWhom(answerer, answeredOn, t)},
-      {label: 'comparison.field.state', of: (row) => stateOf(row, deps.clock.today(), t)},
+const letterList = (deps: Deps) =>
+  plainList(deps, {
+    path: lettersPath,
+    messages: 'commissionLetter',
+    title: 'liaison.title',
+    lead: 'commissionLetter.listLead',
+    allows: (ability) => canSome(ability, 'read', 'CommissionLetter'),
+    async items({ability}) {
+      const rows = await letters.all(deps.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
+      const waits = ({dueOn, answeredOn}: Letter) => (answeredOn === null && dueOn) || '9'
+      return rows
+        .sort((one, other) => waits(one).localeCompare(waits(other)))
+        .map((row) => ({...row, href: letterPath(row.id), name: row.title, under: row.number}))
+    },
+    head: 'commissionLetter.field.title',
+    columns: [
+      {label: 'commissionLetter.field.datedOn', of: ({datedOn}) => datedOn, isDay: true, as: 'nowrap'},
+      {label: 'commissionLetter.field.dueOn', of: ({dueOn}) => dueOn, isDay: true, as: 'nowrap'},
+      {label: 'commissionLetter.field.answerer', of: ({answerer, answeredOn}, {t}) => byWhom(answerer, answeredOn, t)},
+      {label: 'comparison.field.state', of: (row, {today, t}) => stateOf(row, today, t)},
     ],
-    t,
-  )
-  show(ctx, deps, 'list', list)
-}
+    add: {
+      path: `${lettersPath}/new`,
+      label: 'commissionLetter.step.new',
+      allows: (ability) => canSome(ability, 'edit', 'CommissionLetter'),
+    },
+    place: ({ability, t}) => sectionPlace(ability, lettersPath, t),
+  })
 
 const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: lettersPath}]
 

@@ -2,6 +2,7 @@ import {can, canSome, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
+import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
@@ -33,7 +34,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
     flash: 'entry.owner.saidCertified',
   })
   askRoutes(router, deps)
-  router.get(requestsPath, (ctx) => showInbox(ctx, deps))
+  listRoutes(router, deps, {path: requestsPath, view: 'personnel/owner/index', page: (ctx) => loadInbox(ctx, deps)})
   form('answer', {
     path: `${requestsPath}/:id/answer`,
     load: (ctx: Ctx) => requestToAnswer(ctx, deps),
@@ -108,11 +109,11 @@ async function itemsOf(ctx: Ctx, deps: Deps, rows: readonly RequestRow[]) {
   })
 }
 
-async function showInbox(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadInbox(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'answer', 'CorrectionRequest')) throw notFound()
   const rows = await requestsShown(deps.db, ability, null, mostShown)
-  show(ctx, deps, 'personnel/owner/index', requestsPage(await itemsOf(ctx, deps, rows), translatorFor(ctx)))
+  return requestsPage(await itemsOf(ctx, deps, rows), translatorFor(ctx))
 }
 
 async function requestToAnswer(ctx: Ctx, deps: Deps): Promise<RequestRow> {

@@ -3,7 +3,8 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf, versionSeen} from '#services/imports'
 import {jobProgress} from '#services/jobs'
-import {type Ctx, formGroup, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, queryOf, type Routes, sendWorkbook, translatorFor} from '#web'
 import {listFile} from '../workbook/listed.page.ts'
 import {planPositions} from './position-import.actions.ts'
 import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
@@ -27,7 +28,11 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
     const t = translatorFor(ctx)
     sendWorkbook(ctx, t('positionImport.exampleName'), await positionsExample(t))
   })
-  router.get(`${positionImportsPath}/:id`, (ctx) => showImport(ctx, deps))
+  listRoutes(router, deps, {
+    path: `${positionImportsPath}/:id`,
+    view: 'personnel/position/import',
+    page: (ctx) => loadImport(ctx, deps),
+  })
   form('application', {
     postTo: `${positionImportsPath}/:id/application`,
     run: (tx, _, __, {param, ctx}) => planPositions(tx, param('id'), versionSeen(ctx.state.body)),
@@ -40,7 +45,7 @@ function requireKeep(ctx: Ctx): void {
   if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
 }
 
-async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadImport(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const id = String(ctx.params.id)
   const row = idPattern.test(id) ? await positionImports.one(deps.db, caller.ability, id) : undefined
@@ -50,5 +55,5 @@ async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
   const underWay = row.state === 'previewed' && (job?.state === 'waiting' || job?.state === 'running')
   const reading = readingPanel(ctx, await sentOf(deps, id), row.state === 'previewed' && !underWay)
   const model = positionImportPage({row, job, underWay, reading, query: queryOf(ctx), t: translatorFor(ctx)})
-  show(ctx, deps, 'personnel/position/import', {...model, history: events, allHistory: all})
+  return {...model, history: events, allHistory: all}
 }

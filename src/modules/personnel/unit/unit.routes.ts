@@ -1,6 +1,7 @@
 import {type Ability, canSome, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {readThaiDate} from '#thai'
 import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {scopeOf} from '../official/list/list.ts'
@@ -14,12 +15,12 @@ import {unitFormRoutes} from './unit-form.routes.ts'
 import {type UnitsParams, unitsPage} from './unit-tree.page.ts'
 
 export function unitRoutes(router: Routes, deps: Deps): void {
-  router.get(unitsPath, (ctx) => showUnits(ctx, deps))
+  listRoutes(router, deps, {path: unitsPath, view: 'personnel/unit/index', page: (ctx) => loadUnits(ctx, deps)})
   unitFormRoutes(router, deps)
   router.get(`${unitsPath}/:id`, (ctx) => showUnit(ctx, deps))
 }
 
-async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadUnits(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Unit')) throw notFound()
   const today = deps.clock.today()
@@ -37,8 +38,7 @@ async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {
   const people = on === null ? await peopleSeen(deps, ability) : null
   const dayProblem = read && !read.ok ? t(read.problem.key, read.problem.values) : null
   const may = {open: canSome(ability, 'open', 'Unit') && units.length > 0, import: canSome(ability, 'import', 'Unit')}
-  const model = unitsPage({units, people, asked: params, today, dayProblem, typedDay}, may, t)
-  show(ctx, deps, 'personnel/unit/index', model)
+  return unitsPage({units, people, asked: params, today, dayProblem, typedDay}, may, t)
 }
 
 const single = (value: string | string[] | undefined): string => (Array.isArray(value) ? value[0] : value) ?? ''

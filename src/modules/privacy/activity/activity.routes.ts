@@ -2,6 +2,7 @@ import {canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {copiedColumns} from '../copy/copy.text.ts'
 import {ownProvince} from '../law.ts'
@@ -30,7 +31,7 @@ export const activityCard: CardFor = async (deps, _caller, lang) => {
 }
 
 export function activityRoutes(router: Routes, deps: Deps): void {
-  router.get(activitiesPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, {path: activitiesPath, view: 'privacy/activities', page: (ctx) => loadList(ctx, deps)})
   router.get(`${activitiesPath}/print`, (ctx) => showPaper(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'processing',
@@ -81,7 +82,7 @@ async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {
   return found
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const rows = (await allOf(deps, t)).map((it) => ({
     href: activityPath(it.key),
@@ -90,13 +91,13 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     where: t(it.isOwn ? 'processing.inside' : 'processing.outside'),
     badge: badgeOf(it, t),
   }))
-  show(ctx, deps, 'privacy/activities', {
+  return {
     title: t('processing.many'),
     crumbs: [privacyCrumb(t), {label: t('processing.many'), href: null}],
     add: keeps(ctx) ? `${activitiesPath}/new` : null,
     print: `${activitiesPath}/print`,
     rows,
-  })
+  }
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {

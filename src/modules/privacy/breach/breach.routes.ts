@@ -32,6 +32,7 @@ const breachList = (deps: Deps) =>
   plainList(deps, {
     path: breachesPath,
     messages: 'dataBreach',
+    lead: 'dataBreach.lead',
     allows: (ability) => canSome(ability, 'know', breachSubject),
     async items({ability, lang, t}) {
       const rows = await breaches.all(deps.db, ability).orderBy('knownAt', 'desc').execute()
@@ -55,7 +56,6 @@ const breachList = (deps: Deps) =>
       label: 'dataBreach.step.new.title',
       allows: (ability) => canSome(ability, 'edit', breachSubject),
     },
-    place: ({t}) => ({lead: t('dataBreach.lead')}),
   })
 
 async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {

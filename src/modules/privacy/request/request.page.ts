@@ -2,7 +2,7 @@ import {type Action, type Caller, can, canSome, type Deps, translator} from '#co
 import {codeOf} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
-import {pagerOf} from '#web'
+import {pagerOf, withQuery} from '#web'
 import {answerDeadline, ownProvince} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts'
@@ -79,7 +79,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
     .limit(pageSize + 1)
     .execute()
   const items = (rows: RequestTable[]) => rows.map((row) => itemOf(row, today, lang))
-  const next = answered.length > pageSize ? `${requestsPath}?before=${answered[pageSize - 1]?.id}` : null
+  const next = answered.length > pageSize ? withQuery(requestsPath, {before: answered[pageSize - 1]?.id}) : null
   return {
     title: t('dataRequest.many'),
     crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: null}],

@@ -4,6 +4,7 @@ import {showDestroyed} from '#services/disposal'
 import {showDocument, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
 import {readBefore, timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
 import {copyOf, zipOf} from '../copy/copy.ts'
 import {ownProvince} from '../law.ts'
@@ -29,10 +30,14 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     flashOf: () => 'privacy.saved',
     above: (_, t) => above(t),
   })
-  router.get(requestsPath, async (ctx) => {
-    const {caller, lang} = ctx.state
-    if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
-    show(ctx, deps, 'privacy/requests', await requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang))
+  listRoutes(router, deps, {
+    path: requestsPath,
+    view: 'privacy/requests',
+    async page(ctx) {
+      const {caller, lang} = ctx.state
+      if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
+      return requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang)
+    },
   })
   form('own', {
     path: `${requestsPath}/own`,

@@ -3,6 +3,7 @@ import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {timelineFor} from '#services/history'
 import type {HoldTable} from '#services/jobs'
+import {listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
 import {type Ctx, field, formGroup, listPage, loadById, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -31,7 +32,7 @@ async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Prom
 }
 
 export function holdRoutes(router: Routes, deps: Deps): void {
-  router.get(holdsPath, (ctx) => showHolds(ctx, deps))
+  listRoutes(router, deps, {path: holdsPath, view: 'privacy/retention/holds', page: (ctx) => loadHolds(ctx, deps)})
   newHoldRoutes(router, deps)
   router.get(holdPath(':id'), (ctx) => showHold(ctx, deps))
   const form = formGroup<HoldTable>(router, deps, {
@@ -91,7 +92,7 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
 const badgeOf = ({releasedOn}: HoldTable, t: Translate) =>
   releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
 
-async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadHolds(ctx: Ctx, deps: Deps) {
   const ability = mustKnow(ctx)
   const t = translatorFor(ctx)
   const rows = await holds.all(deps.db, ability).orderBy('id', 'desc').execute()
@@ -111,7 +112,7 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
   const [first, ...others] = menu
   const empty = {why: t('hold.none'), todo: null, action: null}
   const place = {...placeOf('hold', t), add: first?.href ?? null, addLabel: first?.label ?? '', menu: others, empty}
-  const page = listPage(
+  return listPage(
     place,
     'hold.what',
     items,
@@ -121,7 +122,6 @@ async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
     ],
     t,
   )
-  show(ctx, deps, 'privacy/retention/holds', page)
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {

@@ -3,6 +3,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, idsOf, notFound} from '#lib'
 import {approvalRefs, ownAuditUnit, ownAuditUnits} from '#modules/audit'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {stepsOfAssessment} from '../cycle/cycle-step.store.ts'
@@ -22,7 +23,11 @@ import {scoresOfAssessments} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 export function assessmentRoutes(router: Routes, deps: Deps): void {
-  router.get(assessmentsPath, (ctx) => showAssessments(ctx, deps))
+  listRoutes(router, deps, {
+    path: assessmentsPath,
+    view: 'quality/assessment/index',
+    page: (ctx) => loadAssessments(ctx, deps),
+  })
   newAssessmentRoutes(router, deps)
   router.get(`${assessmentsPath}/comparison`, (ctx) => showComparison(ctx, deps))
   router.get(`${assessmentsPath}/:id`, (ctx) => showAssessment(ctx, deps))
@@ -36,14 +41,14 @@ export async function assessmentOf(ctx: Ctx, deps: Deps): Promise<QualityAssessm
   return row
 }
 
-async function showAssessments(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadAssessments(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'QualityAssessment')) throw notFound()
   const rows = await visibleAssessments(deps.db, ability)
   const scores = await scoresOfAssessments(deps.db, idsOf(rows.filter(isCompleted)))
   const [unit] = await ownAuditUnits(deps.db, ability, 'read', 'ImprovementAction')
   const cycle = unit ? await unitCycle(deps, unit.id) : null
-  show(ctx, deps, 'quality/assessment/index', assessmentsPage({rows, scores, cycle}, readerOf(ctx, deps)))
+  return assessmentsPage({rows, scores, cycle}, readerOf(ctx, deps))
 }
 
 /** Enough for the previous cycle, whose assessment can still be entered, and for the next one. */

@@ -2,6 +2,7 @@ import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, type Routes, readerOf, show} from '#web'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
@@ -18,7 +19,11 @@ const one = `${assessorsPath}/:id`
 
 /** The pages of the register of external assessors. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
-  router.get(assessorsPath, (ctx) => showAssessors(ctx, deps))
+  listRoutes(router, deps, {
+    path: assessorsPath,
+    view: 'quality/assessor/index',
+    page: (ctx) => loadAssessors(ctx, deps),
+  })
   formGroup(router, deps, {messages: 'assessor', above: (_, t) => aboveAssessors(t)})('new', {
     path: `${assessorsPath}/new`,
     postTo: assessorsPath,
@@ -70,7 +75,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showAssessors(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadAssessors(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', assessorSubject)) throw notFound()
   const rows = await visibleAssessors(deps.db, reader.ability)
@@ -78,7 +83,7 @@ async function showAssessors(ctx: Ctx, deps: Deps): Promise<void> {
   for (const [unitId, own] of Map.groupBy(rows, (row) => row.unitId))
     ties.set(unitId, await tiesOn(deps.db, unitId, own, reader.today))
   const tiesOf = ({id, unitId}: AssessorTable) => ties.get(unitId)?.get(id) ?? []
-  show(ctx, deps, 'quality/assessor/index', assessorsPage({rows, tiesOf}, reader))
+  return assessorsPage({rows, tiesOf}, reader)
 }
 
 async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {

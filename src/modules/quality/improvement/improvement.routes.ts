@@ -2,6 +2,7 @@ import {canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {colleagueOptions, isHisOwn} from '../colleagues.ts'
@@ -15,7 +16,11 @@ import type {ImprovementActionTable} from './tables.ts'
 const one = `${improvementsPath}/:id`
 
 export function improvementRoutes(router: Routes, deps: Deps): void {
-  router.get(improvementsPath, (ctx) => showAll(ctx, deps))
+  listRoutes(router, deps, {
+    path: improvementsPath,
+    view: 'quality/improvement/index',
+    page: (ctx) => loadList(ctx, deps),
+  })
   router.get(one, (ctx) => showOne(ctx, deps))
   const form = formGroup<ImprovementActionTable>(router, deps, {
     messages: 'improvement',
@@ -75,12 +80,12 @@ const statesOf = {standing: ['open', 'done'], closed: ['closed']} as const satis
   ImprovementActionTable['state'][]
 >
 
-async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
   const which: ShownList = queryOf(ctx).show === 'closed' ? 'closed' : 'standing'
   const rows = await visibleActions(deps.db, ability, statesOf[which])
-  show(ctx, deps, 'quality/improvement/index', improvementsPage(rows, which, readerOf(ctx, deps)))
+  return improvementsPage(rows, which, readerOf(ctx, deps))
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,6 +1,7 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, type Routes, readerOf} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
@@ -14,7 +15,7 @@ const notes = `${assessmentsPath}/:id/notes`
 
 /** The pages of an assessor's own notes. For the audit unit they do not exist. */
 export function noteRoutes(router: Routes, deps: Deps): void {
-  router.get(notes, (ctx) => showNotes(ctx, deps))
+  listRoutes(router, deps, {path: notes, view: 'quality/note/index', page: (ctx) => loadNotes(ctx, deps)})
   const form = formGroup(router, deps, {
     messages: 'assessor.note',
     flashOf: () => 'assessor.note.said.written',
@@ -57,8 +58,8 @@ async function assessmentNoted(ctx: Ctx, deps: Deps) {
   return assessment
 }
 
-async function showNotes(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadNotes(ctx: Ctx, deps: Deps) {
   const assessment = await assessmentNoted(ctx, deps)
   const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
-  show(ctx, deps, 'quality/note/index', notesPage(assessment, rows, readerOf(ctx, deps)))
+  return notesPage(assessment, rows, readerOf(ctx, deps))
 }

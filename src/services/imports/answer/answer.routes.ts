@@ -2,8 +2,9 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import {type Choice, ways} from '#lib/tables'
+import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
-import {type Ctx, field, formGroup, listPage, type Routes, show, translatorFor} from '#web'
+import {field, formGroup, type Routes} from '#web'
 import {requiredText} from '#web/fields'
 import {type AnswerTable, answerPath, answersPath, meaningOf, optionsOf, tableAnswers} from './answer.ts'
 
@@ -11,7 +12,7 @@ const forget = 'forget'
 const choicesOf = ({choices}: AnswerTable): Choice[] => [...ways(forget), ...JSON.parse(choices)]
 
 export function answerRoutes(router: Routes, deps: Deps): void {
-  router.get(answersPath, (ctx) => showList(ctx, deps))
+  listRoutes(router, deps, answerList(deps))
   formGroup(router, deps, {
     messages: 'table',
     above: (_, t) => [{label: t('table.answer.many'), href: answersPath}],
@@ -38,41 +39,36 @@ export function answerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability} = ctx.state.caller
-  if (!canSome(ability, 'read', 'TableAnswer')) throw forbidden()
-  const t = translatorFor(ctx)
-  const rows = await tableAnswers.all(deps.db, ability).execute()
-  const units = deps.modules.map(({records}) => records?.Unit).find(Boolean)
-  const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
-  const offices = unitIds.length > 0 ? await units?.names?.(deps.db, unitIds, ctx.state.lang) : undefined
-  const items = rows
-    .sort((one, other) => inThaiOrder(one.written, other.written))
-    .map((row) => ({
-      href: answerPath(row.id),
-      name: row.written,
-      under: row.heading ?? t('table.answer.isHeading'),
-      means: meaningOf(row, t),
-      office: offices?.get(row.unitId ?? '') ?? null,
-      by: row.recordedByName,
-    }))
-  const title = t('table.answer.many')
-  const place = {
-    title,
-    crumbs: [{label: title, href: null}],
-    lead: t('table.answer.lead'),
-    empty: {why: t('table.answer.none'), todo: t('table.answer.noneTodo'), action: null},
-  }
-  const page = listPage(
-    place,
-    'table.field.written',
-    items,
-    [
+const answerList = (deps: Deps) =>
+  plainList(deps, {
+    path: answersPath,
+    messages: 'table.answer',
+    lead: 'table.answer.lead',
+    todo: 'table.answer.noneTodo',
+    allows(ability) {
+      if (!canSome(ability, 'read', 'TableAnswer')) throw forbidden()
+      return true
+    },
+    async items({ability, lang, t}) {
+      const rows = await tableAnswers.all(deps.db, ability).execute()
+      const units = deps.modules.map(({records}) => records?.Unit).find(Boolean)
+      const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
+      const offices = unitIds.length > 0 ? await units?.names?.(deps.db, unitIds, lang) : undefined
+      return rows
+        .sort((one, other) => inThaiOrder(one.written, other.written))
+        .map((row) => ({
+          href: answerPath(row.id),
+          name: row.written,
+          under: row.heading ?? t('table.answer.isHeading'),
+          means: meaningOf(row, t),
+          office: offices?.get(row.unitId ?? '') ?? null,
+          by: row.recordedByName,
+        }))
+    },
+    head: 'table.field.written',
+    columns: [
       {label: 'table.field.answer', of: ({means}) => means},
       {label: 'table.answer.office', of: ({office}) => office},
       {label: 'table.answer.by', of: ({by}) => by},
     ],
-    t,
-  )
-  show(ctx, deps, 'list', page)
-}
+  })

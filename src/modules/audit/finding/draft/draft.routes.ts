@@ -1,6 +1,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
 import {agencies, agencyOptions} from '../../agencies.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../engagement/engagement.ts'
@@ -35,7 +36,7 @@ function requireDraft({state}: FindingRow): void {
 
 /** The findings of an engagement, and what its team does with the drafts. */
 export function draftRoutes(router: Routes, deps: Deps): void {
-  router.get(ofEngagement, (ctx) => showFindings(ctx, deps))
+  listRoutes(router, deps, {path: ofEngagement, view: 'audit/finding/index', page: (ctx) => loadFindings(ctx, deps)})
   const findingForm = {fields: findingFields, check: checkFinding, view: 'audit/finding/form', model: withTheirs}
   formGroup(router, deps, {messages: 'finding'})('new', {
     path: `${ofEngagement}/new`,
@@ -100,12 +101,11 @@ export function draftRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showFindings(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadFindings(ctx: Ctx, deps: Deps) {
   const engagement = await inspectedEngagement(ctx, deps)
   const rows = await inspectedFindingsOf(deps.db, ctx.state.caller.ability, engagement.id)
   const severities = await severitiesOn(deps.db, deps.clock.today())
-  const model = engagementFindingsPage({engagement, rows, severities}, readerOf(ctx, deps))
-  show(ctx, deps, 'audit/finding/index', model)
+  return engagementFindingsPage({engagement, rows, severities}, readerOf(ctx, deps))
 }
 
 type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string}

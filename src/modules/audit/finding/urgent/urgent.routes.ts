@@ -1,7 +1,8 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {type Ctx, field, type Routes, readerOf, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, type Routes, readerOf, translatorFor} from '#web'
 import {unitsInspected} from '../board/board.store.ts'
 import {editionsIssuedIn} from '../edition/edition.store.ts'
 import {editionNote} from '../edition/edition.text.ts'
@@ -22,7 +23,7 @@ const report = `${findingsPath}/:id/urgent-report`
  * whose `:id` would match the list too.
  */
 export function urgentRoutes(router: Routes, deps: Deps): void {
-  router.get(urgentPath, (ctx) => showUrgent(ctx, deps))
+  listRoutes(router, deps, {path: urgentPath, view: 'audit/finding/urgent', page: (ctx) => loadUrgent(ctx, deps)})
   router.get(`${report}/print`, (ctx) => showLetter(ctx, deps))
   findingForms(router, deps)('urgent-report', {
     path: report,
@@ -42,7 +43,7 @@ export function urgentRoutes(router: Routes, deps: Deps): void {
 
 const mostUrgent = 200
 
-async function showUrgent(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadUrgent(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if ((await unitsInspected(deps.db, ability)).length === 0) throw notFound()
   const today = deps.clock.today()
@@ -51,7 +52,7 @@ async function showUrgent(ctx: Ctx, deps: Deps): Promise<void> {
     severities: await severitiesOn(deps.db, today),
     clock: await urgentClock(deps, deps.db, today),
   }
-  show(ctx, deps, 'audit/finding/urgent', urgentPage(data, readerOf(ctx, deps)))
+  return urgentPage(data, readerOf(ctx, deps))
 }
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {

@@ -2,7 +2,8 @@ import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showIssued} from '#services/documents'
-import {type Ctx, formGroup, type Routes, show, withQuery} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, type Routes, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import {appraisalsCrumb, bandsOf, roundName, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
@@ -16,7 +17,11 @@ import {honoursPaper, percentsOf, publicationPath, publishedGrades} from './hono
 
 /** The published names. Register these routes before those of the rounds, which would take their addresses. */
 export function honoursRoutes(router: Routes, deps: Deps): void {
-  router.get(honoursPath, (ctx) => showHonours(ctx, deps))
+  listRoutes(router, deps, {
+    path: honoursPath,
+    view: 'performance/calibration/honours',
+    page: (ctx) => loadHonours(ctx, deps),
+  })
   router.get(honoursPaper(':id'), (ctx) => printHonours(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'calibration',
@@ -52,13 +57,13 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadHonours(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', roundSubject)) throw notFound()
   const reading = await readingOf(ctx, deps, 'results')
   const {round, asked: params} = reading
-  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('honours', reading.reader))
+  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('honours', reading.reader)}
   const honours = (await honoursOf(db, round.id)) ?? null
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
   const keeps = can(ability, 'edit', roundSubject, round)
@@ -71,7 +76,7 @@ async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
     rows: honours ? await honouredNames(db, {roundId: round.id, grade, after: after ?? null, limit: pageSize + 1}) : [],
     directory: await directoryFor(db, ability),
   }
-  show(ctx, deps, 'performance/calibration/honours', honoursPage(data, reading))
+  return honoursPage(data, reading)
 }
 
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {

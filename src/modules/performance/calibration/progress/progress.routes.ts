@@ -1,7 +1,8 @@
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, formGroup, type Routes, show, withQuery} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, formGroup, type Routes, withQuery} from '#web'
 import {roundPath} from '../../round/round.ts'
 import {progressPath} from '../calibration.ts'
 import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
@@ -13,7 +14,11 @@ import {lastReminders} from './reminder.store.ts'
 
 /** How far a round is. Register these routes before those of the rounds, which would take their addresses. */
 export function progressRoutes(router: Routes, deps: Deps): void {
-  router.get(progressPath, (ctx) => showProgress(ctx, deps))
+  listRoutes(router, deps, {
+    path: progressPath,
+    view: 'performance/calibration/progress',
+    page: (ctx) => loadProgress(ctx, deps),
+  })
   formGroup(router, deps, {messages: 'calibration'})('remind', {
     postTo: `${roundPath(':id')}/reminders/:step`,
     load({params}) {
@@ -28,18 +33,18 @@ export function progressRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showProgress(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadProgress(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!followsForms(ability)) throw notFound()
   const reading = await readingOf(ctx, deps, 'progress')
   const {round} = reading
-  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('progress', reading.reader))
+  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('progress', reading.reader)}
   const data = {
     round,
     counts: await countForms(db, ability, round.id),
     directory: await directoryFor(db, ability),
     reminded: await lastReminders(db, round.id),
   }
-  show(ctx, deps, 'performance/calibration/progress', progressPage(data, reading))
+  return progressPage(data, reading)
 }

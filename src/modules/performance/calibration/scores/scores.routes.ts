@@ -1,7 +1,8 @@
 import {can, type Deps} from '#core'
 import {directoryFor} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, queryOf, type Routes, show} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes} from '#web'
 import {exportScoresJob, scoresPath, screeningSubject, unitsOfOffice} from '../calibration.ts'
 import {noRoundPage, readingOfScores} from '../round-read.ts'
 import {opinionsOf, visibleScreening} from '../screening/index.ts'
@@ -12,7 +13,11 @@ import {scoresSheet} from './scores-sheet.ts'
 
 /** The scores of a round. Register these routes before those of the rounds, which would take their addresses. */
 export function scoresRoutes(router: Routes, deps: Deps): void {
-  router.get(scoresPath, (ctx) => showScores(ctx, deps))
+  listRoutes(router, deps, {
+    path: scoresPath,
+    view: 'performance/calibration/scores',
+    page: (ctx) => loadScores(ctx, deps),
+  })
   exportRoutes(router, deps, {
     list: scoresPath,
     title: 'calibration.scores.title',
@@ -22,12 +27,12 @@ export function scoresRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showScores(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadScores(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
   const reading = await readingOfScores(ctx, deps)
   const {round, asked: params, screens} = reading
-  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('scores', reading.reader))
+  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('scores', reading.reader)}
   const directory = await directoryFor(db, ability)
   const after = readCursor(queryOf(ctx).after)
   const {unit, grade} = params
@@ -53,5 +58,5 @@ async function showScores(ctx: Ctx, deps: Deps): Promise<void> {
     opinions: await opinionsOf(db, round.id),
     opines: screening !== undefined && can(ability, 'opine', screeningSubject, screening),
   }
-  show(ctx, deps, 'performance/calibration/scores', scoresPage(read, reading))
+  return scoresPage(read, reading)
 }

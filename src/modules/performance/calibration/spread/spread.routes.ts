@@ -1,7 +1,8 @@
 import type {Deps} from '#core'
 import {directoryFor} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, type Routes, show} from '#web'
+import {listRoutes} from '#services/lists'
+import type {Ctx, Routes} from '#web'
 import {namesOf} from '../../appraisal/appraisal.store.ts'
 import {bandsOf} from '../../round/round.ts'
 import {exportSpreadJob, spreadPath} from '../calibration.ts'
@@ -13,7 +14,11 @@ import {spreadSheet} from './spread-sheet.ts'
 
 /** How scores are spread. Register these routes before those of the rounds, which would take their addresses. */
 export function spreadRoutes(router: Routes, deps: Deps): void {
-  router.get(spreadPath, (ctx) => showSpread(ctx, deps))
+  listRoutes(router, deps, {
+    path: spreadPath,
+    view: 'performance/calibration/spread',
+    page: (ctx) => loadSpread(ctx, deps),
+  })
   exportRoutes(router, deps, {
     list: spreadPath,
     title: 'calibration.spread.title',
@@ -23,12 +28,12 @@ export function spreadRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showSpread(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadSpread(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
   const reading = await readingOfScores(ctx, deps)
   const {round, asked: params, screens} = reading
-  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('spread', reading.reader))
+  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('spread', reading.reader)}
   const of = {roundId: round.id, all: screens}
   const counts = await countScores(db, ability, {...of, by: params.by})
   const shown = params.by === 'assessor' ? assessorGroups(counts, bandsOf(round)).slice(0, mostAssessors) : []
@@ -45,5 +50,5 @@ async function showSpread(ctx: Ctx, deps: Deps): Promise<void> {
     ),
     screening: await readScreening(deps, round, directory, reading.reader),
   }
-  show(ctx, deps, 'performance/calibration/spread', spreadPage(read, reading))
+  return spreadPage(read, reading)
 }

@@ -3,7 +3,8 @@ import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {officialsWithAccount} from '#services/accounts'
 import {exportRoutes} from '#services/exports'
-import {type Ctx, type Routes, show} from '#web'
+import {listRoutes} from '#services/lists'
+import type {Ctx, Routes} from '#web'
 import {exportWaitingJob, unitsOfOffice, waitingPath} from '../calibration.ts'
 import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
 import {readableForms} from '../scores/index.ts'
@@ -14,7 +15,11 @@ import {waitingSheet} from './waiting-sheet.ts'
 
 /** Whom a round waits for. Register these routes before those of the rounds, which would take their addresses. */
 export function waitingRoutes(router: Routes, deps: Deps): void {
-  router.get(waitingPath, (ctx) => showWaiting(ctx, deps))
+  listRoutes(router, deps, {
+    path: waitingPath,
+    view: 'performance/calibration/waiting',
+    page: (ctx) => loadWaiting(ctx, deps),
+  })
   exportRoutes(router, deps, {
     list: waitingPath,
     title: 'calibration.waiting.title',
@@ -24,13 +29,13 @@ export function waitingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function showWaiting(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadWaiting(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!followsForms(ability)) throw notFound()
   const reading = await readingOf(ctx, deps, 'progress')
   const {round, asked: params} = reading
-  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
+  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('waiting', reading.reader)}
   const directory = await directoryFor(db, ability)
   const {unit, step, after} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
@@ -42,10 +47,5 @@ async function showWaiting(ctx: Ctx, deps: Deps): Promise<void> {
   )
   const waitedFor = rows.flatMap((row) => waitsForOfficial(step, row) ?? [])
   const withAccount = new Set(await officialsWithAccount(db, waitedFor))
-  show(
-    ctx,
-    deps,
-    'performance/calibration/waiting',
-    waitingPage({round, rows, directory, readable, withAccount}, reading),
-  )
+  return waitingPage({round, rows, directory, readable, withAccount}, reading)
 }

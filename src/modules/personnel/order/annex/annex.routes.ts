@@ -5,7 +5,8 @@ import {type Deps, recordSeen} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableIn, versionSeen} from '#services/imports'
-import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {listRoutes} from '#services/lists'
+import {type Ctx, queryOf, type Routes, sendWorkbook, translatorFor} from '#web'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {listFile} from '../../workbook/listed.page.ts'
 import {orders} from '../order.store.ts'
@@ -34,7 +35,11 @@ export function annexRoutes(router: Routes, deps: Deps): void {
     ...receiving(deps, 'annex', ({id}: OrderTable) => ({orderId: id})),
   })
   router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx, deps))
-  router.get(`${annexes}/:annex`, (ctx) => showAnnex(ctx, deps))
+  listRoutes(router, deps, {
+    path: `${annexes}/:annex`,
+    view: 'personnel/order/annex',
+    page: (ctx) => loadAnnex(ctx, deps),
+  })
   router.get(`${annexes}/:annex/refused.xlsx`, (ctx) => sendRefused(ctx, deps))
   form('application', {
     postTo: `${annexes}/:annex/application`,
@@ -61,7 +66,7 @@ async function annexOf(ctx: Ctx, deps: Deps) {
   return {order, file, table: await tableIn(deps, bytes, await formOf(deps.db, order), answers)}
 }
 
-async function showAnnex(ctx: Ctx, deps: Deps): Promise<void> {
+async function loadAnnex(ctx: Ctx, deps: Deps) {
   const {order, file, table} = await annexOf(ctx, deps)
   const {caller} = ctx.state
   const sent = await sentOf(deps, file.id)
@@ -73,7 +78,7 @@ async function showAnnex(ctx: Ctx, deps: Deps): Promise<void> {
     annex: await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table),
     directory: await directoryFor(deps.db, caller.ability),
   }
-  show(ctx, deps, 'personnel/order/annex', annexPage(order, seen, queryOf(ctx), translatorFor(ctx)))
+  return annexPage(order, seen, queryOf(ctx), translatorFor(ctx))
 }
 
 async function sendExample(ctx: Ctx, deps: Deps): Promise<void> {
