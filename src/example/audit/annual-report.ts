@@ -17,17 +17,17 @@ export function annualReport(deps: Deps, year: number): Deed[] {
   const sent = addDays(fiscalYearStart(year + 1), 40)
   const decided = addDays(sent, 6)
   if (decided > deps.clock.today()) return []
-  let paper = ''
+  let approvalRequestId = ''
   const propose = () =>
     actingOn(deps, sent)('chief-auditor', async (tx, then) => {
       const [unit] = await auditUnits(tx.db)
       const id = await beginAnnualReport(tx, unit?.id ?? '', year)
       await writeAnnualReport(tx, id, {...labels, version: 1})
-      paper = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
+      approvalRequestId = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
   const note = () =>
     actingOn(deps, decided)('governor', (tx, then) =>
-      sign(tx, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
+      sign(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   return [
     {on: sent, does: propose},

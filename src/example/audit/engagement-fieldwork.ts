@@ -10,7 +10,7 @@ import {standing, type Telling} from './engagement-deeds.ts'
 import {drafted} from './engagement-drafts.ts'
 import {testedOrders} from './engagement-ledger.ts'
 import {matrixTested} from './engagement-matrix.ts'
-import {type DemoPaper, paper} from './engagement-paper.ts'
+import {addWorkingPaper, type DemoPaper} from './engagement-paper.ts'
 import type {DemoRequest} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 
@@ -33,7 +33,7 @@ export function inTheField(scenario: Telling): void {
   for (const params of story.requests ?? usualRequests) request(scenario, params)
   const done = scenario.reaches('draft-report')
   for (const [at, procedure] of kit.procedures.entries())
-    paper(scenario, {at, procedure, until: done ? 'reviewed' : underWay[at]})
+    addWorkingPaper(scenario, {at, procedure, until: done ? 'reviewed' : underWay[at]})
   if (story.kit === 'medicine' && !done) testedOrders(scenario)
   hours(scenario)
   drafted(scenario)

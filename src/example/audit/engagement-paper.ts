@@ -18,7 +18,7 @@ export type DemoPaper = {at: number; procedure: DemoProcedure; until: 'draft' | 
  * The auditor prepares the first two papers and the chief auditor reviews them. The second auditor prepares the third
  * or, if there is none, the chief.
  */
-export function paper(scenario: Telling, {at, procedure, until}: DemoPaper): void {
+export function addWorkingPaper(scenario: Telling, {at, procedure, until}: DemoPaper): void {
   const {ids, put} = scenario
   const last = scenario.story.slots?.some(({who}) => who === 'second') ? 'auditor-2' : 'chief-auditor'
   const [preparer, reviewer] = at < 2 ? ['auditor', 'chief-auditor'] : [last, 'auditor']

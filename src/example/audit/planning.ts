@@ -50,8 +50,10 @@ async function charter(deps: Deps, year: number): Promise<void> {
   const drafted = addDays(fiscalYearStart(year - 1), 60)
   const act = actingOn(deps, drafted)
   const id = await act('chief-auditor', async (tx) => draftCharter(tx, await unitOf(tx), {text: charterText}))
-  const paper = await act('chief-auditor', (tx, then) => proposeCharter(tx, then, id, {route: 'governor', note: null}))
-  await actingOn(deps, addDays(drafted, 5))('governor', (tx, then) => sign(tx, then, paper, approve))
+  const approvalRequestId = await act('chief-auditor', (tx, then) =>
+    proposeCharter(tx, then, id, {route: 'governor', note: null}),
+  )
+  await actingOn(deps, addDays(drafted, 5))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
   const published = addDays(drafted, 10)
   await actingOn(deps, published)('chief-auditor', (tx) =>
     publishCharter(tx, id, {publishedOn: published, publishedLetter: 'มห 0017.6/ว 2210', version: 3}),
@@ -65,7 +67,7 @@ async function charter(deps: Deps, year: number): Promise<void> {
 async function longTerm(deps: Deps, year: number): Promise<void> {
   const day = addDays(fiscalYearStart(year - 2), -40)
   const act = actingOn(deps, day)
-  const paper = await act('chief-auditor', async (tx, then) => {
+  const approvalRequestId = await act('chief-auditor', async (tx, then) => {
     const fromYear = year - 2
     const toYear = year + 1
     const strategy = 'ตรวจสอบโครงการวงเงินสูงและเงินนอกงบประมาณให้ครบทุกหน่วยรับตรวจภายในสี่ปี'
@@ -79,7 +81,7 @@ async function longTerm(deps: Deps, year: number): Promise<void> {
     }
     return proposeLongTermPlan(tx, then, id, {route: 'governor', note: null})
   })
-  await actingOn(deps, addDays(day, 6))('governor', (tx, then) => sign(tx, then, paper, approve))
+  await actingOn(deps, addDays(day, 6))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
 }
 
 /** The first year's universe is typed. Each later one starts as a copy of the year before. */
@@ -173,17 +175,17 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
   )
   await actingOn(deps, ordered)('governor', (tx) => confirmMandate(tx, mandate, {version: 1}))
   const planId = await draft(actingOn(deps, addDays(day, -6)), year, true)
-  const paper = await actingOn(deps, addDays(day, -4))('chief-auditor', (tx, then) =>
+  const approvalRequestId = await actingOn(deps, addDays(day, -4))('chief-auditor', (tx, then) =>
     proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
   await act('front-office', async (tx, then) => {
     const input = {...approve, signer: deputy, signedOn: day}
-    const {unitId} = await recordOnPaper(tx, then, paper, input)
+    const {unitId} = await recordOnPaper(tx, then, approvalRequestId, input)
     await storeFile(tx, {
       name: 'ใบสั่งการ.pdf',
       bytes: signedSlip,
       subject: 'Decision',
-      subjectId: paper,
+      subjectId: approvalRequestId,
       unitId,
       field: 'scan',
     })
@@ -213,9 +215,9 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
 async function late(deps: Deps, year: number): Promise<void> {
   const due = addDays(fiscalYearStart(year), -1)
   const planId = await draft(actingOn(deps, addDays(due, -5)), year, false)
-  const paper = await actingOn(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
+  const approvalRequestId = await actingOn(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
     proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
-  await actingOn(deps, addDays(due, 2))('governor', (tx, then) => sign(tx, then, paper, approve))
+  await actingOn(deps, addDays(due, 2))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
   await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
 }

@@ -62,8 +62,8 @@ export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promi
     const id = await on(receivedOn, officer, (tx) => proposeLetter(tx, deps, matter.id, letter))
     if (until === 'proposed') continue
     await on(receivedOn, chief, async (tx) => {
-      const paper = await openDecision(tx.db, linkSubject, id)
-      await sign(tx, deps, paper?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
+      const approvalRequest = await openDecision(tx.db, linkSubject, id)
+      await sign(tx, deps, approvalRequest?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
     })
     for (const [name, days] of courses[until] as [ActName, number][]) {
       const day = addDays(receivedOn, days)

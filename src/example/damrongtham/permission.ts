@@ -7,16 +7,16 @@ import {manualFields} from '#modules/damrongtham/permission/permission.fields.ts
 import {addDays} from '#thai'
 import {parseFields} from '#web'
 
-const papers = ['แบบคำขอ', 'บัตรประจำตัวประชาชน', 'แผนที่แสดงที่ตั้ง']
+const documents = ['แบบคำขอ', 'บัตรประจำตัวประชาชน', 'แผนที่แสดงที่ตั้ง']
 const steps = 'ยื่นคำขอและตรวจเอกสารที่ศูนย์ดำรงธรรมจังหวัด\nหน่วยงานตรวจสถานที่และพิจารณา\nรับแจ้งผลและชำระค่าธรรมเนียม'
 
 export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
   const ago = (days: number) => addDays(tx.today, -days)
   const manual = (title: string, agency: string, days: string, fee: string) =>
-    publishManual(tx, parseFields(manualFields, {title, agency, steps, papers: papers.join('\n'), days, fee}))
+    publishManual(tx, parseFields(manualFields, {title, agency, steps, papers: documents.join('\n'), days, fee}))
   const trade = await manual('ขออนุญาตค้าของเก่า (ตัวอย่าง)', 'ที่ทำการปกครองจังหวัด', '15', '5000')
   const well = await manual('ขออนุญาตเจาะน้ำบาดาล (ตัวอย่าง)', 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัด', '30', '100')
-  const request = (manualId: string, applicant: string, days: number, brought = papers) =>
+  const request = (manualId: string, applicant: string, days: number, brought = documents) =>
     receiveRequest(tx, deps, manualId, {
       applicant,
       contact: 'อำเภอเมืองมุกดาหาร โทร 042-000-000',
@@ -30,5 +30,5 @@ export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
   const late = await request(trade, 'นางสมพร แสงโขง', 25)
   await takeRequestStep(tx, deps, late, 'delay', {why: 'รอผลการตรวจสถานที่', explainedOn: ago(4)})
   await request(well, 'นายบุญเลิศ นาดี', 8)
-  await request(well, 'นางสาวมาลี ภูผา', 2, papers.slice(0, 2))
+  await request(well, 'นางสาวมาลี ภูผา', 2, documents.slice(0, 2))
 }

@@ -82,8 +82,14 @@ export async function pmqaDemo(all: Deps): Promise<void> {
     ['governor', 'approve'],
   ] as const)
     await actingOn(all, account)(day(7), async (tx, deps) => {
-      const paper = await openDecision(tx.db, dutySubject, last)
-      if (paper) await sign(tx, deps, paper.id, {outcome, words: null, returnTo: null, version: paper.version})
+      const approvalRequest = await openDecision(tx.db, dutySubject, last)
+      if (approvalRequest)
+        await sign(tx, deps, approvalRequest.id, {
+          outcome,
+          words: null,
+          returnTo: null,
+          version: approvalRequest.version,
+        })
     })
   const now = await hr(day(40), async (tx, deps) => {
     await recordSubmission(tx, last, null, day(19))

@@ -33,9 +33,9 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
     const day = fiscalYearStart(year)
     const input = {fiscalYear: year, words: usualText, route: 'governor'}
-    const paper = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, input))
+    const approvalRequestId = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, input))
     await as('governor', day, (tx, then) =>
-      sign(tx, then, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+      sign(tx, then, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
     )
   }
 

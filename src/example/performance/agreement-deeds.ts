@@ -44,7 +44,7 @@ const targetsOfInput = (targets: readonly number[]) =>
 /** HR, or the official who gives the agreement, sends it; then each side signs in turn. */
 export async function signedBy(deps: Deps, day: Day, id: string, signers: readonly string[], sender = 'hr-head') {
   const then = onDay(deps, day)
-  const paper = await as(then, sender, async (tx) => {
+  const approvalRequestId = await as(then, sender, async (tx) => {
     const version = (await agreements.locked(tx, id, null)).version
     return proposeAgreement(tx, then, id, {note: null, version, signedOn: null})
   })
@@ -52,7 +52,7 @@ export async function signedBy(deps: Deps, day: Day, id: string, signers: readon
     const later = onDay(deps, addDays(day, at * 2))
     await as(later, account, async (tx) => {
       const version = (await openDecision(tx.db, agreementSubject, id))?.version ?? 0
-      await sign(tx, later, paper, {outcome: 'sign', words: null, returnTo: null, version})
+      await sign(tx, later, approvalRequestId, {outcome: 'sign', words: null, returnTo: null, version})
     })
   }
 }

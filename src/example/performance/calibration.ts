@@ -34,12 +34,12 @@ export async function demo(deps: Deps): Promise<void> {
 
 /** The governor decides the announcement, and it is published a few days before the round begins. */
 async function announced(deps: Deps, {id, startsOn, fiscalYear, number}: AppraisalRoundTable): Promise<void> {
-  const paper = await as(onDay(deps, addDays(startsOn, -12)), 'hr-head', (tx) =>
+  const approvalRequestId = await as(onDay(deps, addDays(startsOn, -12)), 'hr-head', (tx) =>
     proposeRound(tx, deps, id, {route: 'governor', note: null}),
   )
   const decided = onDay(deps, addDays(startsOn, -8))
   await as(decided, 'governor', (tx) =>
-    sign(tx, decided, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+    sign(tx, decided, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
   )
   const announcedOn = addDays(startsOn, -6)
   await as(onDay(deps, announcedOn), 'hr-head', async (tx) => {

@@ -89,7 +89,11 @@ export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<N
 let running = 0
 
 /** An order as a department writes it. */
-export function paperOf(kind: NewOrder['kind'], effectiveOn: Day, more: Partial<RecordedOrder> = {}): RecordedOrder {
+export function recordedOrderOf(
+  kind: NewOrder['kind'],
+  effectiveOn: Day,
+  more: Partial<RecordedOrder> = {},
+): RecordedOrder {
   running += 1
   return {
     ...headOf(kind, effectiveOn),
@@ -105,21 +109,21 @@ export function paperOf(kind: NewOrder['kind'], effectiveOn: Day, more: Partial<
 }
 
 /** Records an order from another office, puts it in force, and applies it if its day has come. */
-export const recorded = (house: House, paper: RecordedOrder, lines: readonly NewLine[]): Promise<string> =>
-  issued(house, paper, async (tx, id) => {
+export const recorded = (house: House, order: RecordedOrder, lines: readonly NewLine[]): Promise<string> =>
+  issued(house, order, async (tx, id) => {
     for (const line of lines) await addLine(tx, id, line)
   })
 
 /** The same for an order whose lines need more than a `NewLine`: `add` adds them. */
 export const issued = (
   {deps, caller, province, today}: House,
-  paper: RecordedOrder,
+  order: RecordedOrder,
   add: (tx: Tx, id: string) => Promise<void>,
 ): Promise<string> =>
   transact(deps, caller, async (tx) => {
-    const id = await recordOrder(tx, deps, province.id, paper)
+    const id = await recordOrder(tx, deps, province.id, order)
     await add(tx, id)
     await enforceRecorded(tx, id, {version: 1})
-    if (paper.effectiveOn <= today) await applyOrder(tx, id)
+    if (order.effectiveOn <= today) await applyOrder(tx, id)
     return id
   })

@@ -13,7 +13,7 @@ import type {PositionLevel, PositionType} from '#modules/personnel/position/posi
 import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {type House, headOf, issued, paperOf, recorded} from './order-house.ts'
+import {type House, headOf, issued, recorded, recordedOrderOf} from './order-house.ts'
 
 export async function ordersOfOtherKinds(house: House): Promise<void> {
   await newcomers(house)
@@ -74,11 +74,11 @@ async function newcomers(house: House): Promise<void> {
     await addLine(tx, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
     return id
   })
-  const paper = await acting(deps, 'hr-head', addDays(begins, -8), (tx, then) =>
+  const approvalRequestId = await acting(deps, 'hr-head', addDays(begins, -8), (tx, then) =>
     proposeOrder(tx, then, order, {route: 'governor', note: null}),
   )
   const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
-  await acting(deps, 'governor', addDays(begins, -6), (tx, then) => sign(tx, then, paper, approval))
+  await acting(deps, 'governor', addDays(begins, -6), (tx, then) => sign(tx, then, approvalRequestId, approval))
   await acting(deps, 'hr-head', addDays(begins, -5), (tx, then) =>
     issueOrder(tx, then, order, {
       version: 3,
@@ -114,7 +114,7 @@ const ofProvince = (
   effectiveOn: Day,
   more: Partial<RecordedOrder> = {},
 ): RecordedOrder =>
-  paperOf(kind, effectiveOn, {
+  recordedOrderOf(kind, effectiveOn, {
     issuer: province.name,
     orderedBy: 'governor',
     signedByName: `ผู้ว่าราชการ${province.name}`,
@@ -159,9 +159,11 @@ async function transferred(house: House): Promise<void> {
   const row = next()
   const belongs = {toDepartment: 'กรมการปกครอง', toRegisterKeeper: 'กรมการปกครอง', toPayer: 'กรมการปกครอง'}
   const line = {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle, ...belongs}
-  await recorded(house, paperOf('transfer', addDays(today, -18), {orderedBy: 'department', issuer: 'กรมการปกครอง'}), [
-    line,
-  ])
+  await recorded(
+    house,
+    recordedOrderOf('transfer', addDays(today, -18), {orderedBy: 'department', issuer: 'กรมการปกครอง'}),
+    [line],
+  )
 }
 
 /** Retirements, which are known long before, and the end of a contract. */

@@ -11,7 +11,7 @@ import {lineOfRenewal} from '#modules/personnel/order/renewal/renewal.ts'
 import {addDays, addMonths, type Day} from '#thai'
 import {actingDemo} from './order-acting.ts'
 import {historyDemo, rounds} from './order-history.ts'
-import {type House, headOf, houseOf, paperOf, recorded} from './order-house.ts'
+import {type House, headOf, houseOf, recorded, recordedOrderOf} from './order-house.ts'
 import {ordersOfOtherKinds} from './order-kinds.ts'
 
 export async function ordersDemo(deps: Deps): Promise<void> {
@@ -46,22 +46,22 @@ async function appliedOrders(house: House): Promise<void> {
     const least = addDays(rounds(today).at(-1) ?? today, 1)
     return day > least ? day : least
   }
-  await recorded(house, paperOf('promote', addDays(today, -20)), [risen(next(canRise)), risen(next(canRise))])
-  await recorded(house, paperOf('second', addDays(today, -15)), [
+  await recorded(house, recordedOrderOf('promote', addDays(today, -20)), [risen(next(canRise)), risen(next(canRise))])
+  await recorded(house, recordedOrderOf('second', addDays(today, -15)), [
     {...openLine(next().id), toUnitId: province.id, untilOn: addMonths(today, 5)},
   ])
   // the letter of resignation came too late for the day it asks for
   const leaves = {...openLine(next().id), submittedOn: addDays(today, -30), heldDays: 0, politicalOrElection: false}
-  await recorded(house, paperOf('resign', addDays(today, -9)), [leaves])
+  await recorded(house, recordedOrderOf('resign', addDays(today, -9)), [leaves])
   const raised = next()
   const pay = {...openLine(raised.id), toSalary: (raised.salary ?? 0) + 50_000}
-  const wrong = await recorded(house, paperOf('salary', paid(8)), [pay])
+  const wrong = await recorded(house, recordedOrderOf('salary', paid(8)), [pay])
   const right = {...pay, toSalary: (raised.salary ?? 0) + 65_000}
-  await recorded(house, paperOf('correct', paid(3), {correctsOrderId: wrong}), [right])
+  await recorded(house, recordedOrderOf('correct', paid(3), {correctsOrderId: wrong}), [right])
   const moved = next()
   const move = {...openLine(moved.id), toUnitId: province.id, toPositionTitle: moved.positionTitle}
-  const taken = await recorded(house, paperOf('relocate', addDays(today, -6)), [move])
-  await recorded(house, paperOf('cancel', addDays(today, -1), {correctsOrderId: taken}), [])
+  const taken = await recorded(house, recordedOrderOf('relocate', addDays(today, -6)), [move])
+  await recorded(house, recordedOrderOf('cancel', addDays(today, -1), {correctsOrderId: taken}), [])
 }
 
 const isEmployee = ({personnelType}: OfficialRow) => personnelType === 'พนักงานราชการ'
@@ -72,12 +72,19 @@ async function comingOrders(house: House): Promise<void> {
   const last = (await contractsOf(deps.db, [employee.id])).get(employee.id)?.at(-1)
   const begins = addDays(last?.validTo ?? today, 1)
   await transact(deps, caller, async (tx) => {
-    const id = await recordOrder(tx, deps, province.id, paperOf('renew', begins, {orderedOn: addDays(today, -2)}))
+    const id = await recordOrder(
+      tx,
+      deps,
+      province.id,
+      recordedOrderOf('renew', begins, {orderedOn: addDays(today, -2)}),
+    )
     const untilOn = addDays(addMonths(begins, 48), -1)
     await addLine(tx, id, lineOfRenewal({officialId: employee.id, untilOn, contractNumber: null}))
     await enforceRecorded(tx, id, {version: 1})
   })
-  await recorded(house, paperOf('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}), [risen(next(canRise))])
+  await recorded(house, recordedOrderOf('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}), [
+    risen(next(canRise)),
+  ])
 }
 
 /** Whether the governor has the power to move this official. */

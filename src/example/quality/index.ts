@@ -46,7 +46,7 @@ async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<v
     const of = {kind: 'comptroller-general', form: 'full', year: fiscalYear, dueOn: completedOn} as const
     return prepareExternalAssessment(tx, unitId, of)
   })
-  const paper = await actingOn(deps, on)('chief-auditor', async (tx, then): Promise<string | null> => {
+  const approvalRequestId = await actingOn(deps, on)('chief-auditor', async (tx, then): Promise<string | null> => {
     await fill(tx, id, ago)
     const version = (await assessmentById(tx.db, id))?.version ?? 1
     await concludeAssessment(tx, id, {
@@ -59,9 +59,9 @@ async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<v
     })
     return fromOutside ? null : proposeAssessment(tx, then, id, {route: 'governor', note: null})
   })
-  if (paper !== null)
+  if (approvalRequestId !== null)
     await actingOn(deps, on)('governor', (tx, then) =>
-      sign(tx, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
+      sign(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   await improve(deps, id, {on, ago})
 }

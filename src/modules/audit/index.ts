@@ -77,12 +77,12 @@ export const audit: Module = {
   ],
   dispatches: {Engagement: async () => (await import('./report/distribution.mail.ts')).auditMail},
   approvalKinds: {
-    [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planPaper,
-    [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermPaper,
-    [charterMatter]: async () => (await import('./charter/audit-charter.paper.ts')).charterPaper,
-    [editionMatter]: async () => (await import('./finding/edition/edition.paper.ts')).editionPaper,
-    [reportMatter]: async () => (await import('./report/report.paper.ts')).reportPaper,
-    [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportPaper,
+    [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planApproval,
+    [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermApproval,
+    [charterMatter]: async () => (await import('./charter/audit-charter.paper.ts')).charterApproval,
+    [editionMatter]: async () => (await import('./finding/edition/edition.paper.ts')).editionApproval,
+    [reportMatter]: async () => (await import('./report/report.paper.ts')).reportApproval,
+    [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportApproval,
   },
   records,
   imports: {

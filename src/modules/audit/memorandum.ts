@@ -28,8 +28,10 @@ export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentT
   view: 'audit/print',
   async draw(deps, db, id, on) {
     const today = deps.clock.today()
-    const papers = (await decisionsOf(db, subject, id)).filter((paper) => paper.matter === matter)
-    const proposed = papers.find(({state}) => (on ? isIssuedState(state) : state === 'open'))
+    const approvalRequests = (await decisionsOf(db, subject, id)).filter(
+      (approvalRequest) => approvalRequest.matter === matter,
+    )
+    const proposed = approvalRequests.find(({state}) => (on ? isIssuedState(state) : state === 'open'))
     const content = proposed ? {...proposed, document: contentOf(proposed)} : await draw(db, id, today)
     return content && memoToGovernor(deps, db, content, {day: proposed?.proposedOn ?? today, back: back(id)})
   },

@@ -109,7 +109,7 @@ const requestLetters = indexed({
   }),
 })
 
-const sentPapers = indexed({
+const sentLetters = indexed({
   kind: 'letters',
   part: 15,
   erasable: true,
@@ -154,4 +154,4 @@ const repliesToOthers = indexed({
   show: ({letter, findingId, title}) => ({href: findingPath(findingId), title: letter, under: title}),
 })
 
-export const sources = [findings, engagements, tortLetters, requestLetters, sentPapers, repliesToOthers]
+export const sources = [findings, engagements, tortLetters, requestLetters, sentLetters, repliesToOthers]

@@ -16,7 +16,7 @@ declare module '#core' {
 
 /** Records of the work that a committee of good governance does. */
 const oversight = ['OversightProject', 'OversightVisit'] as const
-const papers = ['Committee', 'Meeting', 'AgendaItem', 'Resolution', 'Minutes', ...oversight] as const
+const subjects = ['Committee', 'Meeting', 'AgendaItem', 'Resolution', 'Minutes', ...oversight] as const
 
 /**
  * A secretary keeps the committees of his office. A member reads the meetings of his own committee once the notice is
@@ -32,9 +32,9 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (has(...overseers)) allow('read', 'Committee', {unitId: {$in: units(...overseers)}})
   if (has('committee-secretary')) {
     const ownUnits = {unitId: {$in: units('committee-secretary')}}
-    for (const subject of papers) allow(['read', 'edit'], subject, ownUnits)
+    for (const subject of subjects) allow(['read', 'edit'], subject, ownUnits)
     allow('place', 'AgendaOffer', ownUnits)
-    allow('read', 'Reading', {...ownUnits, subject: {$in: [...papers]}})
+    allow('read', 'Reading', {...ownUnits, subject: {$in: [...subjects]}})
     // people and posts to which he may give a seat; he sees only their names
     for (const subject of ['Official', 'Position'] as const) allow('seat', subject, ownUnits)
     allow(['grant', 'revoke'], 'RoleGrant', {...ownUnits, role: 'committee-member', scopeKind: 'committee'})

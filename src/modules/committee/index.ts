@@ -81,7 +81,7 @@ export const committee: Module = {
     },
     {
       hears: [itemSubject],
-      listen: lazy(async () => (await import('./agenda/follow-papers.ts')).followPapers(deps)),
+      listen: lazy(async () => (await import('./agenda/follow-papers.ts')).followAttachments(deps)),
     },
     {hears: ['Order'], listen: lazy(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],
@@ -96,7 +96,7 @@ export const committee: Module = {
   },
   jobs: {
     [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
-    'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradePapers),
+    'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradeAttachments),
     'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/archive-sent.ts')).archiveSentMinutes),
   },
   nav: [

@@ -45,9 +45,9 @@ export const control: Module = {
   ),
   completions,
   approvalKinds: {
-    [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,
-    [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planPapers.plan,
-    [matters.results]: async () => (await import('./plan/plan.paper.ts')).planPapers.results,
+    [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,
+    [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,
+    [matters.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
   },
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,

@@ -71,7 +71,7 @@ export type View = {
 }
 
 /** The papers that went up, and why the last one came back. */
-async function papersOf({db}: Deps, subject: string, id: string, t: Translate) {
+async function approvalRequestsOf({db}: Deps, subject: string, id: string, t: Translate) {
   const all = await decisionsOf(db, subject, id)
   const [last] = all
   const back = last && (last.state === 'returned' || last.state === 'rejected')
@@ -98,7 +98,7 @@ export async function showRecord(
   const [panels, history, {papers, cameBack}] = await Promise.all([
     panelsOf(deps, caller, {subject, id}, lang),
     timelineFor(deps, caller, subject, id, lang, 8),
-    papersOf(deps, subject, id, t),
+    approvalRequestsOf(deps, subject, id, t),
   ])
   const model = {
     ...{...view, id, version, panels, papers},

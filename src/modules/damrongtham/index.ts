@@ -105,7 +105,7 @@ export const damrongtham: Module = {
     ),
     'damrongtham.bar-stored': lazy(async () => (await import('./concern/follow.ts')).barStored),
   },
-  approvalKinds: link.linkPapers,
+  approvalKinds: link.linkApprovals,
   dispatches: link.linkDispatches,
   issuedDocuments: async () => [
     ...(await counter.issuedDocuments()),

@@ -88,11 +88,11 @@ export const duties: Module = {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
   },
-  approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaPaper},
+  approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval},
   issuedDocuments: async () => [
-    (await import('./ethics/report.ts')).reportPaper,
+    (await import('./ethics/report.ts')).reportTemplate,
     (await import('./pmqa/pmqa.paper.ts')).pmqaDocument,
-    (await import('./evidence/live.ts')).evidencePaper,
-    (await import('./year/year.paper.ts')).yearPaper,
+    (await import('./evidence/live.ts')).evidenceTemplate,
+    (await import('./year/year.paper.ts')).yearTemplate,
   ],
 }

@@ -3,7 +3,7 @@ import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
 import {giftAbilities} from './gift/gift.ts'
 import {interestAbilities} from './interest/interest.ts'
 import {matterAbilities} from './resolution/withheld.ts'
-import {barredPapers, dutiesHeld, keptPapers, lapsedDuties} from './ties.ts'
+import {barredDecisionsTie, dutiesHeld, lapsedDuties, ownDecisionsTie} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -43,7 +43,7 @@ export const abilities: DefineAbilities = (define) => {
   for (const duty of new Set([...tied(dutiesHeld), ...(entering.length > 0 ? ['officer'] : [])]))
     allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
-  paperAbilities(define)
+  approvalAbilities(define)
   if (define.has(...desks)) allow('read', 'Reading', {subject: {$in: [docketSubject, 'DocketStep']}})
   if (define.has('hr-head', 'hr-officer')) allow('read', 'Reading', {subject: {$in: ['Gift', 'PostChange']}})
   matterAbilities(define)
@@ -64,11 +64,11 @@ const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): s
 ]
 
 /** Papers of a docket pass no front office: its keepers record what was signed with a pen. */
-function paperAbilities(define: Abilities): void {
+function approvalAbilities(define: Abilities): void {
   const {allow, forbid, has, tied} = define
   const matter = disciplineMatter
-  const ownDecisions = tied(keptPapers)
-  const barred = tied(barredPapers)
+  const ownDecisions = tied(ownDecisionsTie)
+  const barred = tied(barredDecisionsTie)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
   allow('recall', 'Decision', {id: {$in: ownDecisions}})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})

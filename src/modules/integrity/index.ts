@@ -114,7 +114,7 @@ export const integrity: Module = {
   },
   approvalKinds: {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
-    [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
+    [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyApproval,
   },
   disposables: {
     docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets,
@@ -129,7 +129,7 @@ export const integrity: Module = {
       : []
   },
   issuedDocuments: async () => [
-    (await import('./step/paper.ts')).stepPaper,
+    (await import('./step/paper.ts')).stepTemplate,
     (await import('./gift/policy.paper.ts')).policySheet,
   ],
 }

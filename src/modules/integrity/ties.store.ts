@@ -31,7 +31,7 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
   // whoever recorded a signature, or came second, is shown how the paper ended
   const justEnded = ownDecisions.orderBy('decision.closedAt', 'desc').limit(sql.lit(latestEnded))
   // by the papers themselves: one that is being proposed is not yet known to its step
-  const papers = steps
+  const approvalRequests = steps
     .innerJoin('decision', (on) =>
       on.on('decision.subject', '=', 'DocketStep').onRef('decision.subjectId', '=', 'docketStep.id'),
     )
@@ -39,9 +39,9 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
   const rows = await ownDecisions
     .where('docketStep.state', '=', 'proposed')
     .union(db.selectFrom(justEnded.as('ended')).select(['ended.tie', 'ended.id']))
-    .union(papers.where('docket.id', 'in', bars))
+    .union(approvalRequests.where('docket.id', 'in', bars))
     .union(
-      papers
+      approvalRequests
         .where('decision.proposedBy', '=', accountId)
         .where((where) => where.not(where.or([keeps(where), where('docket.id', 'in', own.select('docketId'))]))),
     )

@@ -20,11 +20,11 @@ export const lapsedDuties = 'integrity.lapsed-duties'
  * Papers for decision: those under way or just ended in dockets that he keeps; all of the dockets that are closed to him, with those
  * that he proposed in a docket that is no longer his.
  */
-export const keptPapers = 'integrity.kept-papers'
-export const barredPapers = 'integrity.barred-papers'
+export const ownDecisionsTie = 'integrity.kept-papers'
+export const barredDecisionsTie = 'integrity.barred-papers'
 
 export const integrityTies: TiesOf = async (db, actor, day): Promise<Ties> => {
   if (actor.kind !== 'account') return {}
   const {duties, lapsed, kept, barred} = await tiesOf(db, actor, day)
-  return {[dutiesHeld]: duties, [lapsedDuties]: lapsed, [keptPapers]: kept, [barredPapers]: barred}
+  return {[dutiesHeld]: duties, [lapsedDuties]: lapsed, [ownDecisionsTie]: kept, [barredDecisionsTie]: barred}
 }

@@ -41,8 +41,8 @@ export const performance: Module = {
     read: async () => (await import('./routes.ts')).routes,
   },
   approvalKinds: {
-    [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementPaper,
-    [roundMatter]: async () => (await import('./round/round.paper.ts')).roundPaper,
+    [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
+    [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,
   },
   records: {...agreementRecords, ...appraisalRecords},
   imports: {agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},

@@ -2,17 +2,17 @@ import {type Ability, type Reader, visible} from '#core'
 import {type DecisionTable, decisionsOf} from '#services/approvals'
 
 /** `opens`: whether the reader may open the page of the paper. Its title may be shown in any case. */
-export type KnownPaper = DecisionTable & {opens: boolean}
+export type KnownApprovalRequest = DecisionTable & {opens: boolean}
 
 /** The papers by which a record was sent up for decision, the latest first. */
-export async function papersOf(
+export async function approvalRequestsOf(
   db: Reader,
   ability: Ability,
   subject: string,
   subjectId: string,
-): Promise<KnownPaper[]> {
-  const papers = await decisionsOf(db, subject, subjectId)
-  if (papers.length === 0) return []
+): Promise<KnownApprovalRequest[]> {
+  const approvalRequests = await decisionsOf(db, subject, subjectId)
+  if (approvalRequests.length === 0) return []
   const rows = await db
     .selectFrom('decision')
     .leftJoin('decisionStep', 'decisionStep.decisionId', 'decision.id')
@@ -29,5 +29,5 @@ export async function papersOf(
     )
     .execute()
   const open = new Set(rows.map(({id}) => id))
-  return papers.map((paper) => ({...paper, opens: open.has(paper.id)}))
+  return approvalRequests.map((approvalRequest) => ({...approvalRequest, opens: open.has(approvalRequest.id)}))
 }

@@ -18,7 +18,7 @@ import {yearsRoutes} from './dashboard/years.routes.ts'
 import {agreementImportRoutes} from './import/agreement-import.routes.ts'
 import {indicatorRoutes} from './indicator/indicator.routes.ts'
 import {resultRoutes} from './indicator/result.routes.ts'
-import {agreementPaperRoutes} from './paper/paper.routes.ts'
+import {agreementDocumentRoutes} from './paper/paper.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {roundRoutes} from './round/round.routes.ts'
 
@@ -29,7 +29,7 @@ export const routes: DefinePages = (router, deps) => {
   coverageRoutes(router, deps)
   handOnRoutes(router, deps)
   yearsRoutes(router, deps)
-  agreementPaperRoutes(router, deps)
+  agreementDocumentRoutes(router, deps)
   agreementImportRoutes(router, deps)
   agreementRoutes(router, deps)
   signingRoutesOf(router, deps)

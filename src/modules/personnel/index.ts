@@ -154,7 +154,7 @@ export const personnel: Module = {
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject],
   issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
-  approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
+  approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
   livePages: {
     structure: lazy(async () => (await import('./live/live.ts')).structure),
     'hr-plan': lazy(async () => (await import('./live/live.ts')).hrPlan),

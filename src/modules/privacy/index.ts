@@ -48,7 +48,7 @@ export const privacy: Module = {
     ),
   },
   async issuedDocuments() {
-    const {noticePaper, tellingPaper} = await import('./breach/breach.papers.ts')
-    return [(await import('./request/request.paper.ts')).answerPaper, noticePaper, tellingPaper]
+    const {noticeTemplate: noticePaper, tellingTemplate: tellingPaper} = await import('./breach/breach.papers.ts')
+    return [(await import('./request/request.paper.ts')).answerTemplate, noticePaper, tellingPaper]
   },
 }

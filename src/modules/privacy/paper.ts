@@ -4,12 +4,12 @@ import {officeNames} from '#services/approvals'
 import {type Block, blocksModel} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
 
-export const paperView = 'privacy/paper'
+export const documentView = 'privacy/paper'
 
 /** With `to` a letter, which the Chief of the Provincial Office signs. */
 type Sheet = {title: string; on: Day; back: string; blocks: Block[]; to?: string; letter?: string | null}
 
-export async function paperOf(deps: Deps, db: Reader, unitId: string, {on, blocks, to, letter, ...sheet}: Sheet) {
+export async function documentOf(deps: Deps, db: Reader, unitId: string, {on, blocks, to, letter, ...sheet}: Sheet) {
   const {unit: province} = await officeNames(deps, db, unitId)
   const head = {province, date: formatDay(on, 'th', 'long'), to: to ?? null, letter: letter ?? null}
   return {model: {...sheet, ...head, crumbs: [], blocks: blocksModel(blocks)}, named: []}

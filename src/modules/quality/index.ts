@@ -46,7 +46,9 @@ export const quality: Module = {
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,
     (await import('./assessment/assessment-letter.paper.ts')).assessmentLetter,
   ],
-  approvalKinds: {[assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentPaper},
+  approvalKinds: {
+    [assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentApproval,
+  },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject],
   panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),

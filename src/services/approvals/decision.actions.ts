@@ -31,8 +31,8 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
  */
 export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
   const kind = await approvalKind(deps.modules, matter)
-  const paper = await kind.draw(tx.db, subjectId)
-  if (!paper) throw notFound()
+  const drawn = await kind.draw(tx.db, subjectId)
+  if (!drawn) throw notFound()
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
   const template = kind.routes.find(({id}) => id === (route ?? kind.routes[0].id))
   if (!template) throw invalidField('route', 'form.choiceUnknown')
@@ -41,12 +41,12 @@ export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, not
     matter,
     subject: kind.subject,
     subjectId,
-    unitId: paper.unitId,
-    title: paper.title,
-    amount: paper.amount,
-    content: JSON.stringify(paper.document),
-    contentHash: hashOf(paper),
-    names: JSON.stringify({...paper.names, ...(await headNames(deps, tx.db, paper.unitId))}),
+    unitId: drawn.unitId,
+    title: drawn.title,
+    amount: drawn.amount,
+    content: JSON.stringify(drawn.document),
+    contentHash: hashOf(drawn),
+    names: JSON.stringify({...drawn.names, ...(await headNames(deps, tx.db, drawn.unitId))}),
     note,
     proposedBy: tx.actor.accountId,
     proposedByName: tx.actor.name,
@@ -61,7 +61,7 @@ export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, not
   const steps = template.steps.map((step, at) => {
     // the author may sign for his own side; the last signature is the other side's
     const own = step.kind === 'signature' && at + 1 < template.steps.length
-    const kind = step.kind === 'decision' ? (paper.asks ?? step.kind) : step.kind
+    const kind = step.kind === 'decision' ? (drawn.asks ?? step.kind) : step.kind
     return newStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
   })
   await insertSteps(tx.db, steps)

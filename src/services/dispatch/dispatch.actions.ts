@@ -15,9 +15,9 @@ const thai = translator('th')
 const mostTyped = 30
 
 /** @throws Refusal not-found: not issued, or not the caller's to send; conflict: secret, or over */
-export async function paperToSend(deps: Deps, caller: Caller, of: Of, name: string): Promise<Outgoing> {
-  const papers = hasMail(deps) && idPattern.test(of.id) ? await outgoingOf(deps, caller, of) : []
-  const paper = papers.find((each) => each.name === name)
+export async function documentToSend(deps: Deps, caller: Caller, of: Of, name: string): Promise<Outgoing> {
+  const documents = hasMail(deps) && idPattern.test(of.id) ? await outgoingOf(deps, caller, of) : []
+  const paper = documents.find((each) => each.name === name)
   if (!paper) throw notFound()
   if (paper.secret) throw conflict('dispatch.secret')
   if (paper.over) throw conflict('dispatch.over')
@@ -35,7 +35,7 @@ type Addressee = {name: string; address: string; accountId: string | null; conte
 export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input: DispatchInput): Promise<Outgoing> {
   const deps = {...all, db: tx.db}
   await (await dispatchingOf(deps, of.subject))?.lock?.(tx, of.id)
-  const paper = await paperToSend(deps, tx.caller, of, name)
+  const paper = await documentToSend(deps, tx.caller, of, name)
   const stand = standOf(paper, await deliveriesOf(tx.db, of))
   const addressees = await addresseesOf(deps, paper, input)
   if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')

@@ -33,10 +33,10 @@ export function deliveryRow(link: Delivery, t: Translate) {
 
 export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
   const [all, links] = await Promise.all([outgoingOf(deps, caller, of), deliveriesOf(deps.db, of)])
-  const papers = all.filter(({over, name}) => !over || links.some(({paper}) => paper === name))
-  if (papers.length === 0) return []
+  const documents = all.filter(({over, name}) => !over || links.some(({paper}) => paper === name))
+  if (documents.length === 0) return []
   const t = translator(lang)
-  const rows = papers.map((paper) => {
+  const rows = documents.map((paper) => {
     const last = lastDeliveries(links, paper)
     const behind = last.filter((link) => stateOf(link) !== 'failed' && !isOfEdition(link, paper)).length
     const sent = last.filter((link) => stateOf(link) === 'sent' && isOfEdition(link, paper)).length

@@ -3,7 +3,7 @@ import {once} from '#lib'
 import {addressesOf} from '#services/mail'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
-import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
+import {documentToSend, sendByMail, standOf} from './dispatch.actions.ts'
 import {deliveryRow, isOfEdition, lastDeliveries} from './dispatch.page.ts'
 import {deliveriesOf, stateOf} from './dispatch.store.ts'
 import {dispatchPath, type Of} from './dispatch.ts'
@@ -69,13 +69,13 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 
 /** The document, its deliveries so far, and its recipients with and without a known address. */
 async function readDispatch(ctx: Ctx, deps: Deps, record: Of, name: string) {
-  const paper = await paperToSend(deps, ctx.state.caller, record, name)
-  const [recipients, links] = await Promise.all([paper.recipients(), deliveriesOf(deps.db, record)])
+  const document = await documentToSend(deps, ctx.state.caller, record, name)
+  const [recipients, links] = await Promise.all([document.recipients(), deliveriesOf(deps.db, record)])
   const ids = recipients.flatMap(({accountId}) => accountId ?? [])
   const known = await addressesOf(deps.db, ids)
   const options = recipients.flatMap(({accountId, name: label}) =>
     accountId && known.has(accountId) ? [{value: accountId, label}] : [],
   )
   const withoutAddress = recipients.filter(({accountId}) => !known.has(accountId ?? '')).map((each) => each.name)
-  return {paper, links, options, withoutAddress}
+  return {paper: document, links, options, withoutAddress}
 }

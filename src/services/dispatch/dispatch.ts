@@ -80,7 +80,8 @@ export type Dispatching = {
 
 export const followJob = 'dispatch.follow'
 
-export const dispatchPath = ({subject, id}: Of, paper: string): string => `/dispatch/${subject}/${id}/${paper}`
+export const dispatchPath = ({subject, id}: Of, documentName: string): string =>
+  `/dispatch/${subject}/${id}/${documentName}`
 
 declare module '#core' {
   interface Module {

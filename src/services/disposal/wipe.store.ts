@@ -46,14 +46,14 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
       .where('subjectId', 'in', ids)
   const files = idsOf(await of('file').select('id').execute())
   const issued = await db.selectFrom('issuedPaper').select(['id', 'subjectId']).where('subjectId', 'in', ids).execute()
-  const papers = idsOf(issued.filter(({subjectId}) => !keepIssued.includes(subjectId)))
+  const issuedIds = idsOf(issued.filter(({subjectId}) => !keepIssued.includes(subjectId)))
   const events = await of('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['subjectId', 'unitId', 'eventPayload.eventId'])
     .execute()
   const payloads = events.flatMap(({eventId}) => eventId ?? [])
 
-  for (const subjectId of papers) tx.record({type: 'trail.paper.disposed', subject: 'IssuedPaper', subjectId})
+  for (const subjectId of issuedIds) tx.record({type: 'trail.paper.disposed', subject: 'IssuedPaper', subjectId})
   for (const subjectId of payloads) tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
   for (const [subjectId, its] of Map.groupBy(events, (event) => event.subjectId))
     tx.record({
@@ -67,7 +67,7 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
 
   await forgetDispatches(db, subject, ids)
   await inBatches(files, (some) => deleteFiles(db, some))
-  await inBatches(papers, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())
+  await inBatches(issuedIds, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())
   await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
 }
 

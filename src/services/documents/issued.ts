@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {type DocumentPage, emptyLayout, type Note, pathWith, sendPaper, showDocument} from './show-document.ts'
+import {type DocumentPage, emptyLayout, type Note, pathWith, sendDocument, showDocument} from './show-document.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
@@ -96,7 +96,10 @@ export async function showIssued(
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, form.view, model)
   const t = translatorFor(ctx)
   const notes = [...since, ...(await changedSince(deps, row, t)), ...editionNotes(ctx, row, editions, t)]
-  await sendPaper(ctx, deps, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
+  await sendDocument(ctx, deps, 'issued', model, {
+    notes,
+    main: readSheet(readBy(filled(row.sheet, fill, written), may)),
+  })
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */

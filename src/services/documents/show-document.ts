@@ -24,7 +24,7 @@ export async function showDocument<Model extends DocumentPage>(
   notes: Note[] = [],
 ) {
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, view, model)
-  await sendPaper(ctx, deps, view, model, {notes})
+  await sendDocument(ctx, deps, view, model, {notes})
 }
 
 const secretTitle = 'เอกสารลับ'
@@ -33,7 +33,7 @@ const secretTitle = 'เอกสารลับ'
 export type Note = {text: string; href: string | null}
 
 /** `kept.main`: an archived sheet to show in place of the view's own. */
-export async function sendPaper(
+export async function sendDocument(
   ctx: Ctx,
   deps: Deps,
   view: string,

@@ -3,7 +3,7 @@ import {type Deps, isDuplicate, type Tx} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
 import {readableHolders} from './holders.ts'
-import {deleteOutside, insertOutside, outsideNumber, ownPapers, papersIn} from './outside.store.ts'
+import {deleteOutside, insertOutside, outsideDocuments, outsideDocumentsIn, outsideNumber} from './outside.store.ts'
 import {insertNumbers, lockRegister, numberIn, settledKind, updateNumber, updateRegister} from './register.store.ts'
 import {firstKinds, orderRegister, registerYear, writtenNumber} from './register.ts'
 import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
@@ -62,8 +62,8 @@ export async function takeFrom(
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
   const known = wanted.manner === 'next' ? undefined : await numberIn(tx.db, register.id, number)
   if (known?.state === 'taken') throw await usedBy(tx, deps, known, register.year)
-  const paper = wanted.manner === 'next' ? undefined : (await papersIn(tx.db, register)).get(number)
-  if (paper) throw await usedBy(tx, deps, paper, register.year)
+  const outsideDocument = wanted.manner === 'next' ? undefined : (await outsideDocumentsIn(tx.db, register)).get(number)
+  if (outsideDocument) throw await usedBy(tx, deps, outsideDocument, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
   if (wanted.manner === 'back-filled') assertPassedOver(register, known, number)
@@ -148,7 +148,7 @@ export async function keepOutsideNumber(
     throw invalidField('number', 'register.problem.used', {number: writtenNumber(place)})
   }
   const running = Number(place.number)
-  if ((await ownPapers(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
+  if ((await outsideDocuments(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
   // The province's own document cannot have a number that its register gave to another record.
   const register = await lockRegister(tx.db, await kindOf(tx, {provinceId: unitId, code: orderRegister}), place.year)
   const input = await numberIn(tx.db, register.id, running)

@@ -25,7 +25,11 @@ export const deleteOutside = (db: Writer, subject: string, subjectId: string) =>
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
 
 /** The province's own documents of a year, by their running number. */
-export async function ownPapers(db: Reader, unitId: string, year: number): Promise<Map<number, RegisterOutsideTable>> {
+export async function outsideDocuments(
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<Map<number, RegisterOutsideTable>> {
   const rows = await db
     .selectFrom('registerOutside')
     .innerJoin('unit', 'unit.id', 'registerOutside.unitId')
@@ -45,14 +49,17 @@ export async function ownPapers(db: Reader, unitId: string, year: number): Promi
 type Register = RegisterTable & {code?: string}
 
 /** The typed numbers that count in this register; only the register of orders has any. */
-export async function papersIn(db: Reader, {kindId, code, unitId, year}: Register): ReturnType<typeof ownPapers> {
+export async function outsideDocumentsIn(
+  db: Reader,
+  {kindId, code, unitId, year}: Register,
+): ReturnType<typeof outsideDocuments> {
   const kind =
     code ?? (await db.selectFrom('registerKind').select('code').where('id', '=', kindId).executeTakeFirst())?.code
-  return kind === orderRegister ? ownPapers(db, unitId, year) : new Map()
+  return kind === orderRegister ? outsideDocuments(db, unitId, year) : new Map()
 }
 
 /** Raises `lastNumber` to the highest typed number. A register that has given no number yet begins after it. */
-export async function withPapers<R extends Register>(db: Reader, register: R): Promise<R> {
-  const lastNumber = Math.max(register.lastNumber, ...(await papersIn(db, register)).keys())
+export async function withOutsideDocuments<R extends Register>(db: Reader, register: R): Promise<R> {
+  const lastNumber = Math.max(register.lastNumber, ...(await outsideDocumentsIn(db, register)).keys())
   return {...register, lastNumber, ...(register.lastNumber === register.begunAfter && {begunAfter: lastNumber})}
 }

@@ -2,7 +2,7 @@ import {type Ability, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {eventOf, kindOf, type NumberInput, numberRow, takeFrom, type WantedNumber} from './number.actions.ts'
-import {papersIn} from './outside.store.ts'
+import {outsideDocumentsIn} from './outside.store.ts'
 import {
   insertKind,
   insertNumbers,
@@ -65,7 +65,7 @@ export async function releaseNumber(tx: Tx, registerId: string, number: number):
 }
 
 /** Gives a number to a document that exists only outside this program. */
-export async function enterPaper(
+export async function enterOutsideDocument(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   registerId: string,
@@ -91,7 +91,7 @@ export async function settleStanding(
   const register = await registerFor(tx, registerId)
   if (register.version !== version) throw conflict('register.problem.changed')
   if (register.lastNumber > register.begunAfter) throw conflict('register.problem.inUse')
-  const last = Math.max(0, ...(await papersIn(tx.db, register)).keys())
+  const last = Math.max(0, ...(await outsideDocumentsIn(tx.db, register)).keys())
   if (lastNumber < last) throw invalidField('lastNumber', 'register.problem.belowRecorded', {last})
   await updateRegister(tx.db, register, {lastNumber, begunAfter: lastNumber})
   tx.record({...eventOf('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})

@@ -7,7 +7,7 @@ import {readableHolders} from './holders.ts'
 import {
   addKind,
   beginYear,
-  enterPaper,
+  enterOutsideDocument,
   mayKeep,
   releaseNumber,
   reserveNumbers,
@@ -82,7 +82,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
   form('enter', {
     ...adding('entries'),
     fields: entry,
-    run: (tx, {id}, input) => enterPaper(tx, deps, id, {manner: 'next'}, input),
+    run: (tx, {id}, input) => enterOutsideDocument(tx, deps, id, {manner: 'next'}, input),
     flash: 'register.said.given',
   })
   form('reserve', {
@@ -103,7 +103,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
       reason: field.textarea(1000, {label: 'register.late.reason'}),
     },
     run: (tx, {id}, {number, reason, ...input}) =>
-      enterPaper(tx, deps, id, {manner: 'back-filled', number, reason}, input),
+      enterOutsideDocument(tx, deps, id, {manner: 'back-filled', number, reason}, input),
     flash: 'register.said.given',
   })
   form('settle', {

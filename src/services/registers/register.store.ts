@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, upsert, visible, type Writer} from '#core'
 import {newId} from '#lib'
-import {ownPapers, withPapers} from './outside.store.ts'
+import {outsideDocuments, withOutsideDocuments} from './outside.store.ts'
 import {orderRegister} from './register.ts'
 import type {NumberState, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
@@ -20,14 +20,14 @@ export const visibleRegisters = (db: Reader, ability: Ability): Promise<Register
     .orderBy('register.year', 'desc')
     .orderBy('registerKind.id')
     .execute()
-    .then((rows) => Promise.all(rows.map((row) => withPapers(db, row))))
+    .then((rows) => Promise.all(rows.map((row) => withOutsideDocuments(db, row))))
 
 export const visibleRegister = (db: Reader, ability: Ability, id: string): Promise<RegisterRow | undefined> =>
   withKind(db)
     .where('register.id', '=', id)
     .where(visible(ability, 'read', 'Register', 'register'))
     .executeTakeFirst()
-    .then((row) => row && withPapers(db, row))
+    .then((row) => row && withOutsideDocuments(db, row))
 
 export const visibleRegisterIds = (db: Reader, ability: Ability) =>
   db
@@ -73,13 +73,13 @@ export async function lockRegister(
     db,
     db.selectFrom('register').selectAll().where('kindId', '=', id).where('year', '=', year),
   ).executeTakeFirstOrThrow()
-  return withPapers(db, {...locked, code})
+  return withOutsideDocuments(db, {...locked, code})
 }
 
 export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | undefined> =>
   lockRow(db, db.selectFrom('register').selectAll().where('id', '=', id))
     .executeTakeFirst()
-    .then((row) => row && withPapers(db, row))
+    .then((row) => row && withOutsideDocuments(db, row))
 
 export const updateRegister = (db: Writer, {id, version, begunAfter}: RegisterTable, changes: Partial<RegisterTable>) =>
   db
@@ -137,7 +137,7 @@ export const registerOf = (db: Reader, {provinceId, code}: {provinceId: string; 
     .where('code', '=', code)
     .where('year', '=', year)
     .executeTakeFirst()
-    .then((row) => row && withPapers(db, row))
+    .then((row) => row && withOutsideDocuments(db, row))
 
 export const provinceName = async (db: Reader, id: string): Promise<string> =>
   (await db.selectFrom('unit').select('name').where('id', '=', id).executeTakeFirstOrThrow()).name
@@ -145,7 +145,7 @@ export const provinceName = async (db: Reader, id: string): Promise<string> =>
 /** The number that the province's next order of a year would get. */
 export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
   const register = await registerOf(db, {provinceId: unitId, code: orderRegister}, year)
-  return Math.max(register?.lastNumber ?? 0, ...(await ownPapers(db, unitId, year)).keys()) + 1
+  return Math.max(register?.lastNumber ?? 0, ...(await outsideDocuments(db, unitId, year)).keys()) + 1
 }
 
 /** The province whose registers an ability may edit; null where there is none. */

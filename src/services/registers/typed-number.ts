@@ -3,7 +3,7 @@ import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type Holder, keepOutsideNumber, type Which} from './number.actions.ts'
-import {papersIn} from './outside.store.ts'
+import {outsideDocumentsIn} from './outside.store.ts'
 import {numberIn, provinceName, registerOf} from './register.store.ts'
 import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
 
@@ -23,10 +23,10 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
   const next = register.lastNumber + 1
   const values = {number: writtenNumber(running), next: writtenNumber({number: next, year: running.year})}
   const entry = await numberIn(db, register.id, running.number)
-  const holder = entry?.state === 'taken' ? entry : (await papersIn(db, register)).get(running.number)
-  const isSamePaper = typed.cited && !entry?.subject && holder?.takenOn === typed.on
+  const holder = entry?.state === 'taken' ? entry : (await outsideDocumentsIn(db, register)).get(running.number)
+  const isSameDocument = typed.cited && !entry?.subject && holder?.takenOn === typed.on
   const problem = (name: string) => ({key: `register.problem.${name}${typed.cited ? 'Cited' : 'Typed'}`, values})
-  if (holder) return isSamePaper ? null : problem('given')
+  if (holder) return isSameDocument ? null : problem('given')
   // a register that has given no number yet does not know where the office's book stands
   const isInUse = register.lastNumber > register.begunAfter
   return isInUse && running.number > (typed.cited ? register.lastNumber : next) ? problem('ahead') : null

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {paperHead} from '#modules/committee/meeting/agenda.paper.ts'
+import {documentHead} from '#modules/committee/meeting/agenda.paper.ts'
 import {wordType} from '#services/documents'
 import type {Client} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -35,8 +35,8 @@ test('the letter of invitation is written for the secretary, with its number onc
 
 test('a paper says where a meeting is, in a room or online', (t) => {
   const held = {number: 1, year: 2570, heldOn: '2027-01-25', startsAt: '09:30'}
-  t.is(paperHead({...held, place: 'ห้องประชุมแก้วมุกดา'}).where, 'ณ ห้องประชุมแก้วมุกดา')
-  t.is(paperHead({...held, place: null}).where, 'ผ่านสื่ออิเล็กทรอนิกส์')
+  t.is(documentHead({...held, place: 'ห้องประชุมแก้วมุกดา'}).where, 'ณ ห้องประชุมแก้วมุกดา')
+  t.is(documentHead({...held, place: null}).where, 'ผ่านสื่ออิเล็กทรอนิกส์')
 })
 
 test('who may read an item prints what the minutes say of it alone, and whether they were confirmed', async (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import type {StepPaper} from '#modules/integrity/step/step.ts'
+import type {StepDocument} from '#modules/integrity/step/step.ts'
 import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
 import {lines} from '#services/approvals'
 import {readSheet} from '#services/documents'
@@ -21,7 +21,7 @@ inLibreOffice(test)('every page of each form of paper is marked secret in Word, 
   for (const form of ['order', 'letter', 'memo', 'record'] as const) {
     const blocks = lines('ข้อความ\n'.repeat(60))
     const signers = form === 'record' ? ['ประธาน', 'กรรมการ', 'เลขานุการ'].map((post) => ['(นายสอบ สวน)', post]) : []
-    const paper: StepPaper = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
+    const paper: StepDocument = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
     const step = await bySystem(async (tx) =>
       writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
     )

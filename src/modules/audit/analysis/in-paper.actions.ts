@@ -7,7 +7,7 @@ import {addFinding} from '../finding/draft/draft.actions.ts'
 import {findingFields} from '../finding/finding.fields.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {openPaper, paperToWrite, writeInPaper} from '../paper/working-paper.actions.ts'
+import {lockPaperForWriting, openPaper, writeInPaper} from '../paper/working-paper.actions.ts'
 import {paperFields} from '../paper/working-paper.fields.ts'
 import {lastReference, papers} from '../paper/working-paper.store.ts'
 import {type AttachedResult, nextReference, resultsIn} from '../paper/working-paper.ts'
@@ -42,7 +42,7 @@ export async function putInPaper(tx: Tx, ledger: LedgerTable, ids: readonly stri
   if (chosen.length < ids.length) throw invalidField('results', 'form.choiceUnknown')
   if (paperId !== null && !(await paperChoices(tx.db, engagement.id)).some(({id}) => id === paperId))
     throw invalidField('paperId', 'form.choiceUnknown')
-  const {paper} = await paperToWrite(tx, engagement.id, paperId ?? (await newPaper(tx, ledger, chosen)), null)
+  const {paper} = await lockPaperForWriting(tx, engagement.id, paperId ?? (await newPaper(tx, ledger, chosen)), null)
   const attached = resultsIn(paper)
   const added = chosen
     .filter(({id}) => !attached.some((each) => each.id === id))
@@ -89,7 +89,7 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
 
 /** Earlier signatures still name it. @throws Refusal as `paperToWrite`; conflict: it is not in the paper */
 export async function takeFromPaper(tx: Tx, engagementId: string, paperId: string, resultId: string): Promise<void> {
-  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const attached = resultsIn(paper)
   const taken = attached.find(({id}) => id === resultId)
   if (!taken) throw conflict('analysis.problem.notInPaper')

@@ -135,7 +135,7 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
     propose:
       draft && missing.length === 0 && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/proposal` : null,
     print: `${path}/print`,
-    papers: papers.map((paper) => ({...paper, badge: decisionBadge(paper.state, t)})),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
     panels,
     history: history.events,
     allHistory: history.all,

@@ -23,7 +23,7 @@ export const annualReportSheet = memorandum({
   },
 })
 
-export const annualReportPaper: ApprovalKind = {
+export const annualReportApproval: ApprovalKind = {
   label: 'annualReport.one',
   subject: 'AnnualAuditReport',
   routes: [toGovernor, throughDeputy],

@@ -12,7 +12,7 @@ import {fiscalYear} from '../universe/auditable.ts'
 import {beginAnnualReport, proposeAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
 import {textFields} from './annual-report.fields.ts'
 import {aboveReports, annualReportList, annualReportPage, nameOf} from './annual-report.page.ts'
-import {annualReportPaper, annualReportSheet} from './annual-report.paper.ts'
+import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
 import {annualReportPath, annualReportsPath, type Figures, typedParts} from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
@@ -71,7 +71,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${one}/proposal`,
     load: loadById(deps, annualReports, 'propose'),
-    ...auditProposal(annualReportPaper.routes, nameOf),
+    ...auditProposal(annualReportApproval.routes, nameOf),
     run: (tx, {id}, input) => proposeAnnualReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })

@@ -97,7 +97,7 @@ export function charterPage(
       by: recordedByName,
     })),
     returned: returnedNotice(papers, row.state === 'draft', t),
-    papers: papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
     panels,
     history: history.events,
     allHistory: history.all,

@@ -16,7 +16,7 @@ export const charterSheet = memorandum({
   draw: (db, id) => drawCharter(db, id),
 })
 
-export const charterPaper: ApprovalKind = {
+export const charterApproval: ApprovalKind = {
   label: 'audit.charter.one',
   subject: 'AuditCharter',
   routes: [toGovernor, throughDeputy],

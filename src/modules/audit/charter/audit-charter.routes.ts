@@ -10,7 +10,7 @@ import type {AuditCharterTable} from '../tables.ts'
 import {draftCharter, editCharter, proposeCharter, publishCharter, reviewCharter} from './audit-charter.actions.ts'
 import {publicationFields, reviewFields, textFields} from './audit-charter.fields.ts'
 import {charterPage, chartersPage, nameOf} from './audit-charter.page.ts'
-import {charterPaper, charterSheet} from './audit-charter.paper.ts'
+import {charterApproval, charterSheet} from './audit-charter.paper.ts'
 import {charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
 import {charterPath, chartersPath} from './audit-charter.ts'
 
@@ -71,7 +71,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'draft') throw conflict('audit.problem.notADraft')
     },
-    ...auditProposal(charterPaper.routes, nameOf),
+    ...auditProposal(charterApproval.routes, nameOf),
     view: 'audit/proposal',
     model: async ({id, state}, {page}, ctx) => ({
       ...(await page()),

@@ -84,10 +84,10 @@ function risksBlocks({engagement: {risks}, matrix}: EngagementFile): DocumentBlo
 }
 
 /** What the signatures cover of the matrix, so without its results. */
-const annexOf = (paper: string, file: EngagementFile): Sheet['annex'] =>
+const annexOf = (documentName: string, file: EngagementFile): Sheet['annex'] =>
   file.matrix.length === 0
     ? null
-    : {title: `${matrixName} แนบท้าย${paper}`, blocks: shownBlocks(matrixBlocks(file, null))}
+    : {title: `${matrixName} แนบท้าย${documentName}`, blocks: shownBlocks(matrixBlocks(file, null))}
 
 /** The matrix with its results. `withFindings`: the reader may see them. */
 export async function matrixSheet(deps: Deps, {engagement, file}: FileRead, withFindings: boolean) {

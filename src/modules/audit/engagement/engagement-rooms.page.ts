@@ -27,7 +27,7 @@ export function roomsOf(file: EngagementFile, reader: PageReader): Room[] {
   const programme = isConsulting(engagement)
     ? []
     : [matrixRoom(file, reader, rowOf), programmeRoom(file, reader, rowOf)]
-  const papers = papersRoom(file, reader, rowOf)
+  const papers = papersLink(file, reader, rowOf)
   const ledgers = can(ability, 'read', 'Ledger', {...engagement, engagementId: engagement.id})
     ? [rowOf('ledgers', t('engagement.room.ledgersNote'))]
     : []
@@ -68,7 +68,7 @@ const programmeRoom = (file: EngagementFile, {t}: PageReader, rowOf: Line): Room
     programmeApproval(file) ? 'good' : 'neutral',
   )
 
-function papersRoom({papers}: EngagementFile, {t}: PageReader, rowOf: Line): Room {
+function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: Line): Room {
   const count = papers.length
   const reviewed = papers.filter(({state}) => state === 'reviewed').length
   const notes = papers.reduce((sum, {openNotes}) => sum + openNotes, 0)

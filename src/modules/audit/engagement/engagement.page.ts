@@ -92,7 +92,7 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
     advice: isConsulting(engagement) ? adviceOf(engagement, path, works, lang, t) : null,
     rooms: roomsOf(file, reader),
     facts: factsOf(engagement, file, lang, t),
-    papers: papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
     prints: [
       ...(engagement.noticeLetter === null
         ? []

@@ -21,7 +21,7 @@ import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, objectivesOf, visibleEngagement, visibleOrDestroyed} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {engagementListRoutes} from './engagement-list.routes.ts'
-import {papersIn, readEngagementFile} from './read-engagement.ts'
+import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
 const one = `${engagementsPath}/:id`
@@ -172,6 +172,6 @@ async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
     timelineFor(deps, caller, 'Engagement', engagement.id, lang, 8),
   ])
   const inPlan = engagement.planItemId === null ? null : engagement.inPlan !== null
-  const data = {engagement, inPlan, file, panels, papers: papersIn(file), history}
+  const data = {engagement, inPlan, file, panels, papers: approvalRequestsIn(file), history}
   show(ctx, deps, 'audit/engagement/show', engagementPage(data, reader))
 }

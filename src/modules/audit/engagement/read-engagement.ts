@@ -76,7 +76,7 @@ export async function readEngagementFile(
 }
 
 /** Its papers for decision, the newest first. */
-export const papersIn = ({small}: Pick<EngagementFile, 'small'>): ApprovalRef[] =>
+export const approvalRequestsIn = ({small}: Pick<EngagementFile, 'small'>): ApprovalRef[] =>
   [...small.decision].reverse().map(({id, words: text, more, fromDay, toDay}) => ({
     href: decisionPath(id),
     title: text ?? '',

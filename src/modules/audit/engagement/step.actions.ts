@@ -140,10 +140,10 @@ export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step
   await comeInto(tx, row, 'closed', onDay, {closedOn: onDay})
 }
 
-const recordSent = async (tx: Tx, {id, agencyId}: EngagementTable, paper: string, letter: string, sentOn: Day) =>
+const recordSent = async (tx: Tx, {id, agencyId}: EngagementTable, documentKind: string, letter: string, sentOn: Day) =>
   distributions.insert(tx, {
     engagementId: id,
-    paper,
+    paper: documentKind,
     recipient: (await agencies(tx.db, tx.ability)).find((each) => each.id === agencyId)?.name ?? '',
     letter,
     sentOn,

@@ -114,7 +114,7 @@ export function longTermPlanPage(
             badge: badgeOf(edition, t),
           })),
     returned: returnedNotice(papers, row.state === 'draft', t),
-    papers: papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
     history: history.events,
     allHistory: history.all,
   }

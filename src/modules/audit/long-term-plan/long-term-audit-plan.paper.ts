@@ -24,7 +24,7 @@ export const longTermSheet = memorandum({
   draw: (db, id) => drawLongTermPlan(db, id),
 })
 
-export const longTermPaper: ApprovalKind = {
+export const longTermApproval: ApprovalKind = {
   label: 'audit.longTerm.one',
   subject: 'LongTermAuditPlan',
   routes: [toGovernor, throughDeputy],

@@ -17,7 +17,7 @@ import {
 } from './long-term-audit-plan.actions.ts'
 import {checkSpan, planFields} from './long-term-audit-plan.fields.ts'
 import {longTermName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
-import {longTermPaper, longTermSheet} from './long-term-audit-plan.paper.ts'
+import {longTermApproval, longTermSheet} from './long-term-audit-plan.paper.ts'
 import {editionsOf, longTermPlans} from './long-term-audit-plan.store.ts'
 import {longTermPlanPath, longTermPlansPath, whyNotProposed} from './long-term-audit-plan.ts'
 import {itemsOf} from './long-term-item.store.ts'
@@ -81,7 +81,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     load: loadById(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
-    ...auditProposal<LongTermAuditPlanTable>(longTermPaper.routes, longTermName),
+    ...auditProposal<LongTermAuditPlanTable>(longTermApproval.routes, longTermName),
     view: 'audit/proposal',
     async model({id, state}, shown, ctx) {
       const t = translatorFor(ctx)

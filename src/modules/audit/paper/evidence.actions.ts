@@ -9,7 +9,7 @@ import {deleteReferencesTo} from './cross-reference.store.ts'
 import {evidence, sameContent, setReplacedBy} from './evidence.store.ts'
 import {sentFiles} from './evidence-sent.store.ts'
 import {mostSent, originOf} from './evidence-sent.ts'
-import {paperToWrite, writeInPaper} from './working-paper.actions.ts'
+import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
 import {signaturesOf} from './working-paper.store.ts'
 import {restsOn} from './working-paper.ts'
 
@@ -48,7 +48,7 @@ async function keep(
 
 /** @throws Refusal invalid at `file`: not an accepted type, too large, or already in the engagement */
 export async function addEvidence(tx: Tx, engagementId: string, paperId: string, upload: Upload): Promise<void> {
-  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   await keep(tx, paper, upload, null)
 }
 
@@ -57,7 +57,7 @@ export async function addEvidence(tx: Tx, engagementId: string, paperId: string,
  * @throws Refusal invalid at `sent`: none, one that was not sent to this engagement, or one it has already
  */
 export async function useAsEvidence(tx: Tx, engagementId: string, paperId: string, ids: string[]): Promise<void> {
-  const {engagement, paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   if (ids.length === 0) throw invalidField('sent', 'form.choiceRequired')
   const known = ids.length <= mostSent && ids.every((id) => idPattern.test(id))
   const files = known ? await sentFiles(tx.db, engagement, {ids}) : []
@@ -80,7 +80,7 @@ export async function replaceEvidence(
   evidenceId: string,
   upload: Upload,
 ): Promise<void> {
-  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const old = await evidence.locked(tx, evidenceId, null, {paperId})
   if (old.replacedById !== null) throw conflict('paper.problem.replacedAlready')
   await keep(tx, paper, upload, old)
@@ -88,7 +88,7 @@ export async function replaceEvidence(
 
 /** Removes a file that no signature covers. If it had replaced another, that one is current again. */
 export async function removeEvidence(tx: Tx, engagementId: string, paperId: string, evidenceId: string): Promise<void> {
-  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const row = await evidence.locked(tx, evidenceId, null, {paperId})
   if (row.replacedById !== null) throw conflict('paper.problem.replacedAlready')
   if ((await signaturesOf(tx.db, paperId)).some((signature) => restsOn(signature, row.id)))

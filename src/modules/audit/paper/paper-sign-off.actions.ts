@@ -5,7 +5,7 @@ import {reviewMethodOf} from '../programme/review-method.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {requestedPaperReview} from './paper-review.ts'
 import {insertSignOff} from './sign-off.store.ts'
-import {paperInHand, paperToWrite, writtenEngagement} from './working-paper.actions.ts'
+import {lockPaper, lockPaperForWriting, writtenEngagement} from './working-paper.actions.ts'
 import {evidenceOf, notesOf, papers, signaturesOf} from './working-paper.store.ts'
 import {handsOf, missingParts, paperContent, secondLookChecklist} from './working-paper.ts'
 
@@ -37,7 +37,7 @@ export async function signPaper(
   paperId: string,
   {version}: {version: number},
 ): Promise<void> {
-  const {engagement, paper} = await paperToWrite(tx, engagementId, paperId, version)
+  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   await requireUnimpaired(tx, engagement)
   if (!handsOf(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
   if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
@@ -62,7 +62,7 @@ export async function reviewPaper(
   {version, note, checklist}: Review,
 ): Promise<void> {
   const engagement = await writtenEngagement(tx, engagementId, 'review')
-  const paper = await paperInHand(tx, engagement, paperId, version)
+  const paper = await lockPaper(tx, engagement, paperId, version)
   await requireUnimpaired(tx, engagement)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')

@@ -5,12 +5,12 @@ import {isReviewer} from '../programme/review-method.ts'
 import {requestedPaperReview} from './paper-review.ts'
 import {notes} from './review-note.store.ts'
 import {mayClear} from './review-note.ts'
-import {paperInHand, paperToWrite, writtenEngagement} from './working-paper.actions.ts'
+import {lockPaper, lockPaperForWriting, writtenEngagement} from './working-paper.actions.ts'
 
 /** The paper, for a reviewer, and whether he had no part in preparing it. */
 async function paperToReview(tx: Tx, engagementId: string, paperId: string) {
   const engagement = await writtenEngagement(tx, engagementId, 'review')
-  const paper = await paperInHand(tx, engagement, paperId, null)
+  const paper = await lockPaper(tx, engagement, paperId, null)
   tx.require('review', 'WorkingPaper', paper)
   const params = await requestedPaperReview(tx.db, engagement, paper, tx.today)
   return {paper, reviewer: isReviewer(params, tx.actor.accountId)}
@@ -41,7 +41,7 @@ export async function answerNote(
   noteId: string,
   {answer, version}: {answer: string; version: number},
 ): Promise<void> {
-  const {paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const row = await openNote(tx, paper, noteId, version)
   if (row.notedBy === tx.actor.accountId) throw forbidden('paper.problem.ownNote')
   await notes.change(tx, row, {answer, answeredByName: tx.actor.name, answeredAt: tx.now}, 'answered')

@@ -3,7 +3,7 @@ import {forbidden, invalidField, notFound} from '#lib'
 import type {About, Intake} from '#services/imports'
 import {drawSample, hashOfLines, type Sample} from './sample.ts'
 import {type Population, populationForm, populationIn} from './sample-params.ts'
-import {paperToWrite, writeInPaper} from './working-paper.actions.ts'
+import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
 import {papers, visiblePaper} from './working-paper.store.ts'
 import {paperPath} from './working-paper.ts'
 
@@ -37,7 +37,7 @@ export async function samplePaper(
 ): Promise<void> {
   const {lines, count} = params
   if (params.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
-  const {paper} = await paperToWrite(tx, engagementId, paperId, version)
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   const sample: Sample = {
     ...params,
     populationHash: lines && hashOfLines(lines),

@@ -22,7 +22,7 @@ export async function writtenEngagement(tx: Tx, id: string, action: Action<'Enga
 export type LockedWorkingPaper = {engagement: EngagementTable; paper: WorkingPaperTable}
 
 /** The paper, locked. `version` is the one the person saw, or null if the change replaces nothing he typed over. */
-export async function paperInHand(
+export async function lockPaper(
   tx: Tx,
   engagement: EngagementTable,
   paperId: string,
@@ -35,14 +35,14 @@ export async function paperInHand(
 }
 
 /** The paper for somebody who writes in it: a member of the team, while papers can be written. */
-export async function paperToWrite(
+export async function lockPaperForWriting(
   tx: Tx,
   engagementId: string,
   paperId: string,
   version: number | null,
 ): Promise<LockedWorkingPaper> {
   const engagement = await writtenEngagement(tx, engagementId, 'work')
-  const paper = await paperInHand(tx, engagement, paperId, version)
+  const paper = await lockPaper(tx, engagement, paperId, version)
   tx.require('work', 'WorkingPaper', paper)
   await requireTeam(tx, engagement)
   return {engagement, paper}
@@ -98,7 +98,7 @@ export async function editPaper(
   paperId: string,
   {version, ...input}: WorkingPaperInput,
 ): Promise<void> {
-  const {paper} = await paperToWrite(tx, engagementId, paperId, version)
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   const is = await procedureNamed(tx, engagementId, input.procedureId)
   const was = await procedureNamed(tx, engagementId, paper.procedureId)
   const payload = await writeInPaper(tx, paper, {...input, referenceKey: referenceKey(input.reference)})
@@ -116,7 +116,7 @@ export async function editPaper(
  * @throws Refusal conflict: it was signed once, or something belongs to it
  */
 export async function removePaper(tx: Tx, engagementId: string, paperId: string): Promise<void> {
-  const {engagement, paper} = await paperToWrite(tx, engagementId, paperId, null)
+  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   if ((await signaturesOf(tx.db, paperId)).length > 0) throw conflict('paper.problem.signedOnce')
   const belongings = [...(await evidenceOf(tx.db, paperId)), ...(await notesOf(tx.db, paperId))]
   if (belongings.length > 0) throw conflict('paper.problem.holdsSomething')

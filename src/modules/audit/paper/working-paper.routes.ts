@@ -21,7 +21,7 @@ import {workingPaperFormRoutes} from './working-paper-form.routes.ts'
 
 /** The working papers of an engagement. Fixed addresses are registered before those with a paper's id. */
 export function workingPaperRoutes(router: Routes, deps: Deps): void {
-  router.get('/audit/papers/:paperId', (ctx) => leadToPaper(ctx, deps))
+  router.get('/audit/papers/:paperId', (ctx) => redirectToPaper(ctx, deps))
   listRoutes(router, deps, {path: papersRoute, view: 'audit/paper/index', page: (ctx) => loadList(ctx, deps)})
   router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx, deps))
   workingPaperFormRoutes(router, deps)
@@ -34,7 +34,7 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Leads to a paper from the trail, which knows only its id. */
-async function leadToPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.paperId)
   const row = idPattern.test(id) ? await visiblePaperById(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()

@@ -101,7 +101,9 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
         }))
       : [],
     returned: inner ? returnedNotice(inner.papers, edition.state === 'draft', t) : null,
-    papers: inner ? inner.papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})) : [],
+    papers: inner
+      ? inner.papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)}))
+      : [],
     panels: inner ? inner.panels : [],
     history: history.events,
     allHistory: history.all,

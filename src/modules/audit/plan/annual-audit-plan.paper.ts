@@ -34,7 +34,7 @@ export const planSheet = memorandum({
   draw: (db, id) => drawPlan(db, id),
 })
 
-export const planPaper: ApprovalKind = {
+export const planApproval: ApprovalKind = {
   label: 'audit.plan.one',
   subject: 'AnnualAuditPlan',
   routes: [toGovernor, throughDeputy],

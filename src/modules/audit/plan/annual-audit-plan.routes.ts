@@ -11,7 +11,7 @@ import {fiscalYear} from '../universe/auditable.ts'
 import {beginEdition, makePlan, proposePlan, publishPlan, settleFoundation} from './annual-audit-plan.actions.ts'
 import {checkEarlier, foundationFields} from './annual-audit-plan.fields.ts'
 import {planPage} from './annual-audit-plan.page.ts'
-import {planPaper, planSheet} from './annual-audit-plan.paper.ts'
+import {planApproval, planSheet} from './annual-audit-plan.paper.ts'
 import {editionsOfPlans, visiblePlans} from './annual-audit-plan.store.ts'
 import {planPath, plansPath} from './annual-audit-plan.ts'
 import {comparisonPage} from './plan-comparison.page.ts'
@@ -106,7 +106,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     load: loadPlan(deps, 'propose'),
     requireOpen: requireDraft,
-    ...auditProposal(planPaper.routes, (plan: LoadedPlan, t) => t('audit.plan.ofYear', yearOfPlan(plan))),
+    ...auditProposal(planApproval.routes, (plan: LoadedPlan, t) => t('audit.plan.ofYear', yearOfPlan(plan))),
     view: 'audit/proposal',
     async model({edition, ...plan}, {page}, ctx) {
       const t = translatorFor(ctx)

@@ -4,7 +4,7 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {requireTeam} from '../team/team.ts'
 import {distributions} from './distribution.store.ts'
-import {allRecipients, type IssuedPaper, issuedSince} from './distribution.ts'
+import {allRecipients, type IssuedDocumentKind, issuedSince} from './distribution.ts'
 import type {NewDistribution} from './report.fields.ts'
 
 const longest = 240
@@ -14,17 +14,22 @@ const longest = 240
  * @throws Refusal not-found, forbidden; conflict: not issued yet, or over; invalid: no recipient, or a day before the
  * issue
  */
-export async function distribute(tx: Tx, id: string, paper: IssuedPaper, input: NewDistribution): Promise<void> {
+export async function distribute(
+  tx: Tx,
+  id: string,
+  documentKind: IssuedDocumentKind,
+  input: NewDistribution,
+): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
   await requireTeam(tx, engagement)
   // papers about the follow-up are also sent after an engagement is closed
   if (
     engagement.state === 'cancelled' ||
     engagement.destroyedOn ||
-    (isOver(engagement) && paper !== 'follow-up-report')
+    (isOver(engagement) && documentKind !== 'follow-up-report')
   )
     throw conflict('distribution.problem.over')
-  const since = issuedSince(engagement, paper)
+  const since = issuedSince(engagement, documentKind)
   if (since === null) throw conflict('distribution.problem.notIssued')
   const recipients = allRecipients(input)
   const problems: Problem[] = []
@@ -42,9 +47,9 @@ export async function distribute(tx: Tx, id: string, paper: IssuedPaper, input: 
   const {letter, sentOn, way} = input
   await distributions.insertAll(
     tx,
-    recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way})),
+    recipients.map((recipient) => ({engagementId: id, paper: documentKind, recipient, letter, sentOn, way})),
   )
   engagements.tell(tx, engagement, 'distributed', {
-    after: {issuedPaper: paper, recipients, sentOn, sendingWay: way, letter},
+    after: {issuedPaper: documentKind, recipients, sentOn, sendingWay: way, letter},
   })
 }

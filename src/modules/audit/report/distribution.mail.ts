@@ -13,7 +13,7 @@ import {reportMatter} from './report.ts'
 const thai = translator('th')
 
 /** The papers of the distribution list, with their names among the kept ones. */
-const archivedPapers = [
+const archivedDocuments = [
   ['notice', 'audit-notice'],
   ['draft-report', 'draft-report'],
   ['report', reportMatter],
@@ -26,8 +26,8 @@ export const auditMail: Dispatching = {
     if (!row || row.state === 'cancelled' || !can(ability, 'work', 'Engagement', row)) return []
     if (!can(ability, 'lead', 'Engagement', row) && !(await isMember(db, id, actor.officialId, clock.today())))
       return []
-    const issued = archivedPapers.filter(([name]) => issuedSince(row, name) !== null)
-    const papers = issued.map(async ([name, kind]): Promise<Outgoing> => {
+    const issued = archivedDocuments.filter(([name]) => issuedSince(row, name) !== null)
+    const documents = issued.map(async ([name, kind]): Promise<Outgoing> => {
       const label = thai(`distribution.paper.${name}`)
       return {
         name,
@@ -43,7 +43,7 @@ export const auditMail: Dispatching = {
         }),
       }
     })
-    return (await Promise.all(papers)).filter(({edition}) => edition > 0)
+    return (await Promise.all(documents)).filter(({edition}) => edition > 0)
   },
 
   lock: (tx, id) => engagements.locked(tx, id, null),

@@ -5,13 +5,13 @@ import type {PageReader} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
-import {distributionPath, type IssuedPaper, issuedPapers, issuedSince, theAgency} from './distribution.ts'
+import {distributionPath, type IssuedDocumentKind, issuedDocumentKinds, issuedSince, theAgency} from './distribution.ts'
 import {crumbsTo} from './report.page.ts'
 
 type DistributionPageData = {
   engagement: EngagementRow
   rows: DistributionTable[]
-  usual: ReadonlyMap<IssuedPaper, string[]>
+  usual: ReadonlyMap<IssuedDocumentKind, string[]>
 }
 
 /** The usual recipients by name; the agency under its own name. */
@@ -19,27 +19,27 @@ export const namedRecipients = (usual: readonly string[], {agencyName}: Pick<Eng
   usual.map((name) => (name === theAgency ? agencyName : name))
 
 /** Those who have not received a paper yet. Usual recipients are named without the province. */
-export const withoutPaper = (named: readonly string[], received: readonly string[]): string[] =>
+export const notYetReceived = (named: readonly string[], received: readonly string[]): string[] =>
   named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))
 
 /** `/audit/engagements/:id/distribution` */
 export function distributionPage({engagement, rows, usual}: DistributionPageData, {ability, lang, t}: PageReader) {
   const path = distributionPath(engagement.id)
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
-  const papers = issuedPapers.map((paper) => {
-    const since = issuedSince(engagement, paper)
-    const sent = rows.filter((row) => row.paper === paper)
-    const open = since !== null && works && (!isOver(engagement) || paper === 'follow-up-report')
-    const waiting = withoutPaper(
-      namedRecipients(usual.get(paper) ?? [], engagement),
+  const documents = issuedDocumentKinds.map((documentKind) => {
+    const since = issuedSince(engagement, documentKind)
+    const sent = rows.filter((row) => row.paper === documentKind)
+    const open = since !== null && works && (!isOver(engagement) || documentKind === 'follow-up-report')
+    const waiting = notYetReceived(
+      namedRecipients(usual.get(documentKind) ?? [], engagement),
       sent.map(({recipient}) => recipient),
     )
     return {
-      paper,
-      label: t(`distribution.paper.${paper}`),
+      paper: documentKind,
+      label: t(`distribution.paper.${documentKind}`),
       issued: since !== null,
       // a follow-up report is written anew each time it is sent
-      issuedOn: since === null || paper === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
+      issuedOn: since === null || documentKind === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
       rows: sent.map((row) => ({
         recipient: row.recipient,
         letter: row.letter,
@@ -47,14 +47,14 @@ export function distributionPage({engagement, rows, usual}: DistributionPageData
         way: t(`distribution.way.${row.way}`),
       })),
       waiting: since === null || waiting.length === 0 ? null : waiting.join(', '),
-      record: open ? `${path}/${paper}/new` : null,
+      record: open ? `${path}/${documentKind}/new` : null,
     }
   })
   return {
     title: t('distribution.title'),
     crumbs: [...crumbsTo(engagement, t), {label: t('distribution.title'), href: null}],
     lead: t('distribution.lead', {count: rows.length}),
-    papers,
+    papers: documents,
     items: rows.map(({paper, recipient, letter, sentOn, way}) => ({paper, recipient, letter, sentOn, way})),
     next: null,
     total: rows.length,
@@ -68,8 +68,8 @@ export function distributionSheet({engagement, rows}: Pick<DistributionPageData,
   const head = [cell('ผู้รับ'), cell('หนังสือที่'), cell('วันที่ส่ง'), cell('วิธีส่ง')]
   return {
     opening: `งานตรวจสอบ: ${engagement.title} หน่วยรับตรวจ: ${engagement.agencyName}`,
-    blocks: issuedPapers.flatMap((paper) => {
-      const some = rows.filter((row) => row.paper === paper)
+    blocks: issuedDocumentKinds.flatMap((documentKind) => {
+      const some = rows.filter((row) => row.paper === documentKind)
       if (some.length === 0) return []
       const lines = some.map((row) => [
         cell(row.recipient),
@@ -78,7 +78,7 @@ export function distributionSheet({engagement, rows}: Pick<DistributionPageData,
         cell(t(`distribution.way.${row.way}`)),
       ])
       return [
-        {kind: 'heading' as const, text: t(`distribution.paper.${paper}`)},
+        {kind: 'heading' as const, text: t(`distribution.paper.${documentKind}`)},
         {kind: 'table' as const, head, rows: lines},
       ]
     }),

@@ -9,13 +9,13 @@ import {engagementsPath} from '../engagement/engagement.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {distribute} from './distribution.actions.ts'
-import {distributionPage, distributionSheet, namedRecipients, withoutPaper} from './distribution.page.ts'
+import {distributionPage, distributionSheet, namedRecipients, notYetReceived} from './distribution.page.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {
   distributionPath,
-  type IssuedPaper,
-  isIssuedPaper,
-  issuedPapers,
+  type IssuedDocumentKind,
+  isIssuedDocumentKind,
+  issuedDocumentKinds,
   issuedSince,
   usualRecipients,
 } from './distribution.ts'
@@ -30,7 +30,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'distribution',
     keyOf: () => 'distribution.form',
-    load: (ctx) => paperToSend(ctx, deps),
+    load: (ctx) => documentToSend(ctx, deps),
     above: ({engagement}, t) => [
       ...crumbsTo(engagement, t),
       {label: t('distribution.title'), href: distributionPath(engagement.id)},
@@ -47,7 +47,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
     async values({engagement, paper, usual}) {
       const sent = (await distributionsOf(deps.db, engagement.id)).filter((row) => row.paper === paper)
       const received = sent.map(({recipient}) => recipient)
-      return {recipients: withoutPaper(usual, received), way: 'letter'}
+      return {recipients: notYetReceived(usual, received), way: 'letter'}
     },
     page: ({engagement, paper}, t) => ({
       title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
@@ -58,20 +58,21 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function paperToSend(ctx: Ctx, deps: Deps) {
+async function documentToSend(ctx: Ctx, deps: Deps) {
   const engagement = await inspectedEngagement(ctx, deps)
-  const paper = String(ctx.params.paper)
-  if (!isIssuedPaper(paper)) throw notFound()
+  const documentKind = String(ctx.params.paper)
+  if (!isIssuedDocumentKind(documentKind)) throw notFound()
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  const usual = await readSetting(deps.db, usualRecipients(paper), deps.clock.today())
-  return {engagement, paper, usual: namedRecipients(usual, engagement)}
+  const usual = await readSetting(deps.db, usualRecipients(documentKind), deps.clock.today())
+  return {engagement, paper: documentKind, usual: namedRecipients(usual, engagement)}
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const engagement = await inspectedEngagement(ctx, deps)
   const today = deps.clock.today()
-  const usual = new Map<IssuedPaper, string[]>()
-  for (const paper of issuedPapers) usual.set(paper, await readSetting(deps.db, usualRecipients(paper), today))
+  const usual = new Map<IssuedDocumentKind, string[]>()
+  for (const documentKind of issuedDocumentKinds)
+    usual.set(documentKind, await readSetting(deps.db, usualRecipients(documentKind), today))
   const rows = await distributionsOf(deps.db, engagement.id)
   return distributionPage({engagement, rows, usual}, readerOf(ctx, deps))
 }

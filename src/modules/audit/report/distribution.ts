@@ -6,28 +6,30 @@ import type {EngagementTable} from '../engagement/tables.ts'
 export const distributionPath = (engagementId: string): string => `${engagementPath(engagementId)}/distribution`
 
 /** Words `distribution.paper.<paper>`. */
-export const issuedPapers = ['notice', 'draft-report', 'report', 'follow-up-report'] as const
-export type IssuedPaper = (typeof issuedPapers)[number]
+export const issuedDocumentKinds = ['notice', 'draft-report', 'report', 'follow-up-report'] as const
+export type IssuedDocumentKind = (typeof issuedDocumentKinds)[number]
 
 /** Words `distribution.way.<way>`. */
 export const channels = ['letter', 'circular', 'e-document', 'e-mail', 'by-hand'] as const
 
-export const isIssuedPaper = (word: string): word is IssuedPaper => (issuedPapers as readonly string[]).includes(word)
+export const isIssuedDocumentKind = (word: string): word is IssuedDocumentKind =>
+  (issuedDocumentKinds as readonly string[]).includes(word)
 
-export const usualRecipients = (paper: IssuedPaper): `audit.distribution.${IssuedPaper}` & SettingKey =>
-  `audit.distribution.${paper}`
+export const usualRecipients = (
+  documentKind: IssuedDocumentKind,
+): `audit.distribution.${IssuedDocumentKind}` & SettingKey => `audit.distribution.${documentKind}`
 
 /** Stands for the agency of the engagement in a list of usual recipients. */
 export const theAgency = 'หน่วยรับตรวจ'
 
 /** The day from which a paper can be sent. Null if it does not exist yet. */
-export const issuedSince = (engagement: EngagementTable, paper: IssuedPaper): string | null =>
+export const issuedSince = (engagement: EngagementTable, documentKind: IssuedDocumentKind): string | null =>
   ({
     notice: engagement.notifiedOn,
     'draft-report': engagement.draftIssuedOn,
     report: engagement.reportDecidedOn,
     'follow-up-report': engagement.reportDecidedOn,
-  })[paper]
+  })[documentKind]
 
 /** All recipients, without duplicates. */
 export const allRecipients = ({recipients, others}: {recipients: string[]; others: string | null}): string[] => [

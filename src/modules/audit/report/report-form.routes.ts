@@ -12,7 +12,7 @@ import {inspectedEngagement} from '../team/inspected.ts'
 import {proposeReport, putOrder, removeOrder, writeReport} from './report.actions.ts'
 import {orderFields, reportFields} from './report.fields.ts'
 import {crumbsTo} from './report.page.ts'
-import {reportPaper} from './report.paper.ts'
+import {reportApproval} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {reportPath} from './report.ts'
 
@@ -82,7 +82,7 @@ export function reportFormRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${one}/proposal`,
     load: (ctx) => withReport(ctx, deps, 'propose'),
-    ...auditProposal(reportPaper.routes, (_, t) => t('report.one')),
+    ...auditProposal(reportApproval.routes, (_, t) => t('report.one')),
     run: (tx, {id}, input) => proposeReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })

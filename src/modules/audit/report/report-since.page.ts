@@ -41,8 +41,11 @@ export async function sinceReport(db: Reader, engagement: Reported, t: Translate
 /** While the report waits for its decision, whoever reads it also reads the answers that it does not have. */
 export const lateAnswerPanels: NonNullable<Module['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
   if (subject !== 'Engagement' || !canSome(ability, 'decide', 'DecisionStep')) return []
-  const paper = await openDecision(db, subject, id)
-  const engagement = paper && (await knownDecision(db, ability, paper.id))?.readable && (await engagementById(db, id))
+  const approvalRequest = await openDecision(db, subject, id)
+  const engagement =
+    approvalRequest &&
+    (await knownDecision(db, ability, approvalRequest.id))?.readable &&
+    (await engagementById(db, id))
   const t = translator(lang)
   const items = (engagement ? await answersSince(db, engagement) : []).map(({finding, answer}) => ({
     name: t('finding.numbered', {number: finding.number, title: finding.title}),

@@ -106,7 +106,10 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       href: each.id === report?.id ? path : `${path}/print?edition=${each.edition}`,
       current: each.id === report?.id,
     })),
-    papers: read.papers.map((paper) => ({...paper, badge: decisionBadge(paper.state, t)})),
+    papers: read.papers.map((approvalRequest) => ({
+      ...approvalRequest,
+      badge: decisionBadge(approvalRequest.state, t),
+    })),
   }
 }
 

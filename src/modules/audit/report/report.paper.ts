@@ -21,7 +21,7 @@ export const reportSheet = memorandum({
   draw: (db, id) => drawReport(db, id),
 })
 
-export const reportPaper: ApprovalKind = {
+export const reportApproval: ApprovalKind = {
   label: 'report.one',
   subject: 'Engagement',
   routes: [toGovernor, throughDeputy],

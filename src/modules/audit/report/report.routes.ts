@@ -55,15 +55,15 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const wanted = Number(queryOf(ctx).edition)
   const [, ...sentBack] = await reportsOf(deps.db, engagement.id)
   const earlier = sentBack.find(({edition}) => edition === wanted)
-  const papers = earlier ? await decisionsOf(deps.db, 'Engagement', engagement.id) : []
-  const paper = papers.find(({id}) => id === earlier?.decisionId)
-  if (!paper)
+  const approvalRequests = earlier ? await decisionsOf(deps.db, 'Engagement', engagement.id) : []
+  const approvalRequest = approvalRequests.find(({id}) => id === earlier?.decisionId)
+  if (!approvalRequest)
     return showIssued(ctx, deps, reportSheet, engagement.id, {
       since: await sinceReport(deps.db, engagement, translatorFor(ctx)),
     })
-  const content = {...paper, document: contentOf(paper)}
+  const content = {...approvalRequest, document: contentOf(approvalRequest)}
   const back = reportPath(engagement.id)
-  const {model} = await memoToGovernor(deps, deps.db, content, {day: paper.proposedOn, back})
+  const {model} = await memoToGovernor(deps, deps.db, content, {day: approvalRequest.proposedOn, back})
   await showDocument(ctx, deps, 'audit/print', model)
 }
 

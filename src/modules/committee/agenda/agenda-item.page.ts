@@ -55,11 +55,11 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     addPapers: keeps && !isOver(row) ? `${path}/papers` : null,
     removals:
       keeps && !isOver(row)
-        ? papers.map((paper) =>
+        ? papers.map((attachment) =>
             confirmButton(
               {
-                action: `${path}/papers/${paper.id}/removal`,
-                label: t('agenda.removePaper', {name: paper.name}),
+                action: `${path}/papers/${attachment.id}/removal`,
+                label: t('agenda.removePaper', {name: attachment.name}),
                 what: t('agenda.removePaperWhat'),
                 danger: true,
               },

@@ -17,7 +17,7 @@ import {itemFields} from './agenda-item.fields.ts'
 import {itemPage} from './agenda-item.page.ts'
 import {carriedFrom, partiesOf} from './agenda-item.store.ts'
 import {itemPath, itemSubject, parts} from './agenda-item.ts'
-import {addPapers, removePaper} from './agenda-papers.actions.ts'
+import {addAttachments, removeAttachment} from './agenda-papers.actions.ts'
 import {copiesOf} from './item-copy.store.ts'
 import {ownNote} from './item-note.store.ts'
 import {readableNote} from './item-note.ts'
@@ -106,7 +106,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     fields: {files: field.files({help: 'agenda.field.filesHelp', optional: false})},
     version: ({item}) => item.version,
     page: titleAsLead,
-    run: (tx, {row, item}, {files}) => addPapers(tx, deps.keys, row.id, item.id, files),
+    run: (tx, {row, item}, {files}) => addAttachments(tx, deps.keys, row.id, item.id, files),
     flash: 'agenda.said.papers',
   })
   form('paperRemoval', {
@@ -116,7 +116,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       return {row, item, files: await filesFor(deps, itemSubject, item.id, translatorFor(ctx))}
     },
     run: (tx, {row, item, files}, _, {param}) =>
-      removePaper(tx, {meetingId: row.id, id: item.id, file: param('file')}, files),
+      removeAttachment(tx, {meetingId: row.id, id: item.id, file: param('file')}, files),
     flash: 'agenda.said.paperRemoved',
   })
 }

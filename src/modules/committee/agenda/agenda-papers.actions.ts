@@ -10,7 +10,7 @@ import {laterItems} from './papers.store.ts'
  * Attaches papers to an item, and to the one that waits if it was carried over. Papers of a secret item are encrypted.
  * @throws Refusal invalid at `files`
  */
-export async function addPapers(
+export async function addAttachments(
   tx: Tx,
   keys: Pick<Keys, 'file'>,
   meetingId: string,
@@ -31,18 +31,18 @@ export async function addPapers(
 }
 
 /** Withdraws a paper and tells members who may have read it. `files`: all papers of the item. */
-export async function removePaper(
+export async function removeAttachment(
   tx: Tx,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
   files: readonly Pick<ShownFile, 'id' | 'name' | 'sealed'>[],
 ): Promise<void> {
   await agendaOf(tx, meetingId)
   const row = await editableItem(tx, meetingId, id, null)
-  const paper = files.find((each) => each.id === file)
-  if (!paper) throw notFound()
+  const attachment = files.find((each) => each.id === file)
+  if (!attachment) throw notFound()
   await removeFile(tx, file)
   // the name of an encrypted paper is stored nowhere in plain text
-  const titleBefore = paper.sealed ? null : paper.name
+  const titleBefore = attachment.sealed ? null : attachment.name
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
 }

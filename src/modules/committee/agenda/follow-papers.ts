@@ -6,7 +6,13 @@ import {copyFiles, fileName, filesOfRecord, sealFiles} from '#services/files'
 import type {AgendaItemTable} from '../tables.ts'
 import {items} from './agenda-item.store.ts'
 import {itemSubject} from './agenda-item.ts'
-import {forgetWithdrawnNames, gotEarlierPapers, hasWithdrawnNames, itemById, offerWithFiles} from './papers.store.ts'
+import {
+  forgetWithdrawnNames,
+  gotEarlierAttachments,
+  hasWithdrawnNames,
+  itemById,
+  offerWithFiles,
+} from './papers.store.ts'
 
 const ownerOf = ({id, unitId, secrecy}: AgendaItemTable) => ({
   subject: itemSubject,
@@ -23,7 +29,7 @@ async function earlierItems({db}: Tx, {carriedFrom}: AgendaItemTable): Promise<A
 }
 
 /** Encrypts the papers of a secret item, also where they lie with the items that it was carried over from. */
-export async function sealPapers(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
+export async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
   for (const each of [item, ...(await earlierItems(tx, item))]) {
     await sealFiles(tx, keys, ownerOf(each))
@@ -37,16 +43,16 @@ export async function sealPapers(tx: Tx, keys: Keys, item: AgendaItemTable): Pro
  * Gives a carried item the papers of its matter, once. It looks further back where an earlier item never got them, and
  * leaves out what somebody has attached again by hand. @returns whether there were any to copy
  */
-export async function carryPapers(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<boolean> {
-  if (await gotEarlierPapers(tx.db, item.id)) return false
+export async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<boolean> {
+  if (await gotEarlierAttachments(tx.db, item.id)) return false
   const own = await filesOfRecord(tx.db, itemSubject, item.id)
   const signOf = (file: (typeof own)[number]) => `${file.size} ${fileName({keys}, file)}`
   const missing: typeof own = []
   for (const {id} of await earlierItems(tx, item)) {
-    const papers = await filesOfRecord(tx.db, itemSubject, id)
+    const attachments = await filesOfRecord(tx.db, itemSubject, id)
     const known = new Set([...own, ...missing].map(signOf))
-    missing.unshift(...papers.filter((paper) => !known.has(signOf(paper))))
-    if (await gotEarlierPapers(tx.db, id)) break
+    missing.unshift(...attachments.filter((attachment) => !known.has(signOf(attachment))))
+    if (await gotEarlierAttachments(tx.db, id)) break
   }
   if (missing.length === 0) return false
   await copyFiles(tx, keys, missing, ownerOf(item))
@@ -65,12 +71,12 @@ async function bringOfferedFiles(tx: Tx, keys: Keys, item: AgendaItemTable): Pro
 
 const steps: Record<string, (tx: Tx, keys: Keys, item: AgendaItemTable) => Promise<unknown>> = {
   'committee.agenda-item.added': bringOfferedFiles,
-  'committee.agenda-item.carried-over': carryPapers,
-  'committee.agenda-item.changed': sealPapers,
+  'committee.agenda-item.carried-over': carryAttachments,
+  'committee.agenda-item.changed': sealAttachments,
 }
 
 /** A listener, so that it runs in the same transaction by whichever way an item was added, carried over or changed. */
-export const followPapers =
+export const followAttachments =
   ({keys}: {keys: Keys}) =>
   async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
     for (const {type, subjectId} of events) await steps[type]?.(tx, keys, await itemById(tx.db, subjectId))

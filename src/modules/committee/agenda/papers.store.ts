@@ -12,7 +12,7 @@ export async function laterItems(db: Reader, id: string): Promise<AgendaItemTabl
 }
 
 /** Whether the item got the papers of the one it was carried over from. Items of earlier versions did not. */
-export async function gotEarlierPapers(db: Reader, id: string): Promise<boolean> {
+export async function gotEarlierAttachments(db: Reader, id: string): Promise<boolean> {
   const event = await db
     .selectFrom('event')
     .select('id')

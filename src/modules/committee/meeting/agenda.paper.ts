@@ -14,7 +14,7 @@ import {meetingPath} from './meeting.ts'
 const thai = translator('th')
 
 /** The heading that names a meeting on its papers. */
-export const paperHead = (row: Pick<MeetingRow, 'number' | 'year' | 'heldOn' | 'startsAt' | 'place'>) => ({
+export const documentHead = (row: Pick<MeetingRow, 'number' | 'year' | 'heldOn' | 'startsAt' | 'place'>) => ({
   nth: `ครั้งที่ ${row.number}/${row.year}`,
   when: `วันที่ ${formatDay(row.heldOn, 'th', 'long')} เวลา ${row.startsAt.replace(':', '.')} น.`,
   where: row.place ? `ณ ${row.place}` : thai('meeting.online'),
@@ -52,7 +52,7 @@ export const committeeOf = ({committeeId, committeeName}: MeetingRow): Named => 
 function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[]) {
   const numbers = itemNumbers(items)
   return {
-    ...paperHead(row),
+    ...documentHead(row),
     title: `ระเบียบวาระการประชุม${afterWord(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
@@ -87,7 +87,7 @@ type Enclosed = {row: MeetingRow; item: AgendaItemTable; number: string; copies:
 /** The papers of one secret item, a numbered copy for each member who has been given one. */
 export function enclosureSheet({row, item, number, copies}: Enclosed) {
   return {
-    ...paperHead(row),
+    ...documentHead(row),
     title: `เอกสารประกอบวาระที่ ${number} การประชุม${afterWord(row.committeeName)}`,
     crumbs: [],
     back: itemPath(item),

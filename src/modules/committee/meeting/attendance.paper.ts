@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import {afterWord} from '../committee/committee.ts'
 import type {MeetingReplyTable} from '../tables.ts'
-import {paperHead} from './agenda.paper.ts'
+import {documentHead} from './agenda.paper.ts'
 import type {MeetingRow} from './meeting.store.ts'
 import {meetingPath} from './meeting.ts'
 import type {Seat} from './seat.store.ts'
@@ -28,7 +28,7 @@ export function attendanceSheet({row, seats, replies}: Called) {
     title: `ใบลงชื่อผู้มาประชุม${afterWord(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
-    ...paperHead(row),
+    ...documentHead(row),
     groups: [
       lines(
         'ผู้มาประชุม',

@@ -5,7 +5,7 @@ import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {afterWord} from '../committee/committee.ts'
 import {kindOn} from '../committee/committee-kind.ts'
-import {committeeOf, paperHead, secrecyMark} from './agenda.paper.ts'
+import {committeeOf, documentHead, secrecyMark} from './agenda.paper.ts'
 import {type MeetingRow, meetingById} from './meeting.store.ts'
 import {meetingPath} from './meeting.ts'
 
@@ -22,7 +22,7 @@ export const invitation: DocumentTemplate = {
 }
 
 function invitationSheet(row: MeetingRow, office: string, secrecy: string | null) {
-  const {nth, when, where} = paperHead(row)
+  const {nth, when, where} = documentHead(row)
   const committee = afterWord(row.committeeName)
   return {
     title: `${row.postponedFrom === null ? 'ขอเชิญประชุม' : 'ขอเลื่อนการประชุม'}${committee} ${nth}`,

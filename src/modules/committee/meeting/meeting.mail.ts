@@ -10,7 +10,7 @@ import {isOut} from '../agenda/recusal.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {confirmedMinutes} from '../minutes/minutes-document.ts'
-import {paperHead, secrecyMark} from './agenda.paper.ts'
+import {documentHead, secrecyMark} from './agenda.paper.ts'
 import {meetingEntry} from './meeting.calendar.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
@@ -23,13 +23,15 @@ export const meetingMail: Dispatching = {
   async papers(deps, {ability}, id) {
     const row = await visibleMeeting(deps.db, ability, id)
     if (!row?.noticeSentOn || !can(ability, 'edit', meetingSubject, row)) return []
-    const papers = [await invitationOf(deps, row, ability), await minutesOf(deps, row, ability)]
+    const documents = [await invitationOf(deps, row, ability), await minutesOf(deps, row, ability)]
     const recipients = () => seatsOn(deps.db, row.committeeId, row.heldOn)
-    return papers.flatMap((paper) => (paper ? {...paper, unitId: row.unitId, back: meetingPath(id), recipients} : []))
+    return documents.flatMap((document) =>
+      document ? {...document, unitId: row.unitId, back: meetingPath(id), recipients} : [],
+    )
   },
 }
 
-type Paper = Omit<Outgoing, 'unitId' | 'back' | 'recipients'>
+type MeetingDocument = Omit<Outgoing, 'unitId' | 'back' | 'recipients'>
 
 /** An address outside may be any member's: it gets what the sender reads, and nobody had to leave the room for. */
 async function openItems(db: Reader, id: string, sender: Ability, reader: Ability | null): Promise<Set<string>> {
@@ -39,7 +41,7 @@ async function openItems(db: Reader, id: string, sender: Ability, reader: Abilit
   return open
 }
 
-async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promise<Paper | null> {
+async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promise<MeetingDocument | null> {
   const {id, state} = row
   const edition = await lastEdition(db, 'invitation', id)
   if (edition === 0) return null
@@ -51,7 +53,7 @@ async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promi
     const entry = await meetingEntry(db, id)
     if (!entry || (reader && !can(reader, 'read', meetingSubject, row))) return null
     const open = await openItems(db, id, sender, reader)
-    const {when} = paperHead(row)
+    const {when} = documentHead(row)
     const letters = isBare ? [] : isMarked ? ['agenda'] : ['invitation', 'agenda']
     return {
       subject: isInquiry(row) ? label : `${label} ${meetingName(row, thai)}`,
@@ -67,7 +69,7 @@ async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promi
 }
 
 /** They go out twice: for the members' remarks, and as they were confirmed. */
-async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<Paper | null> {
+async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<MeetingDocument | null> {
   const {db} = deps
   const minutes = await visibleMinutes(db, sender, row.id)
   if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'edit', minutesSubject, minutes)) return null

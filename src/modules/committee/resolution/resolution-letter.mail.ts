@@ -19,7 +19,7 @@ export const resolutionMail: Dispatching = {
     const resolution = await resolutionToTell(db, ability, id)
     if (!resolution || !can(ability, 'edit', resolutionSubject, resolution)) return []
     const {kind: committeeKind} = await committeeOf(db, resolution.committeeId)
-    const papers = (await lettersOf(db, id)).map(async (row): Promise<Outgoing> => {
+    const letters = (await lettersOf(db, id)).map(async (row): Promise<Outgoing> => {
       const label = thai('dispatch.paper.resolution', {letter: row.letter ?? ''})
       return {
         name: row.id,
@@ -36,6 +36,6 @@ export const resolutionMail: Dispatching = {
         contentFor: async () => ({subject: label, enclosures: [await issuedEnclosure(db, kind, row.id)]}),
       }
     })
-    return (await Promise.all(papers)).filter(({edition}) => edition > 0)
+    return (await Promise.all(letters)).filter(({edition}) => edition > 0)
   },
 }

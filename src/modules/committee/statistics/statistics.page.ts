@@ -151,7 +151,7 @@ export function statisticsPage(read: StatisticsRead, reader: PageReader) {
 }
 
 /** The paper is always in Thai, so `reader` must have Thai messages. */
-export const statisticsPaper = (read: StatisticsRead, reader: PageReader) => ({
+export const statisticsDocument = (read: StatisticsRead, reader: PageReader) => ({
   title: `${reader.t('committeeStatistics.title')} ${read.committee.name}`,
   crumbs: [],
   back: `${statisticsPath(read.committee.id)}?year=${read.year}`,

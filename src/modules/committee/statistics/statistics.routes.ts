@@ -10,7 +10,7 @@ import {seatedOn, seatsOf} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
 import {meetingRecords} from '../records-begin.store.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {type StatisticsRead, statisticsPage, statisticsPaper, statisticsSheet} from './statistics.page.ts'
+import {type StatisticsRead, statisticsDocument, statisticsPage, statisticsSheet} from './statistics.page.ts'
 import {readYear, yearsOfMeetings} from './statistics.store.ts'
 import {attendanceOf, statisticsPath} from './statistics.ts'
 
@@ -26,7 +26,7 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(`${base}/print`, async (ctx) => {
     const reader = {...readerOf(ctx, deps), lang: 'th' as const, t: translator('th')}
     const read = await readStatistics(ctx, deps, reader.t)
-    await showDocument(ctx, deps, 'committee/statistics/print', statisticsPaper(read, reader))
+    await showDocument(ctx, deps, 'committee/statistics/print', statisticsDocument(read, reader))
   })
 }
 

@@ -96,7 +96,7 @@ const sheet = (which: Which): DocumentTemplate => ({
 
 export const planSheets = {plan: sheet('plan'), results: sheet('results')}
 
-const paper = (which: Which): ApprovalKind => ({
+const approvalKind = (which: Which): ApprovalKind => ({
   label: `control.${which}`,
   subject: planSubject,
   routes: routesTo('decision'),
@@ -130,7 +130,7 @@ const paper = (which: Which): ApprovalKind => ({
   },
 })
 
-export const planPapers = {plan: paper('plan'), results: paper('results')}
+export const planApprovals = {plan: approvalKind('plan'), results: approvalKind('results')}
 
 /** Only what the governor has seen, and without those who answer for it. */
 export const risksPage =

@@ -128,7 +128,7 @@ const within = ({form, head, to, blocks}: Leaf): DocumentBlock[] => [
   ...blocks,
 ]
 
-export const certificatePaper: ApprovalKind = {
+export const certificateApproval: ApprovalKind = {
   label: 'control.report',
   subject: reportSubject,
   routes: routesTo('signature'),

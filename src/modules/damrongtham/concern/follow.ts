@@ -7,7 +7,7 @@ import {closeAtCommittees} from '../field/taking-back.ts'
 import {proposedLetter} from '../link/letter.paper.ts'
 import {links, linksOf} from '../link/link.store.ts'
 import {linkSubject} from '../link/link.ts'
-import {awaitedPaper, signingOf} from '../link/signer.ts'
+import {pendingApproval, signingOf} from '../link/signer.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {addBars, barMentioned} from './concern.actions.ts'
@@ -39,11 +39,16 @@ export async function followBars(tx: Tx, events: readonly Recorded[]): Promise<v
 /** A letter that awaits its signature comes back to the centre when its signer, addressee or wording no longer fits. */
 async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
   for (const link of await linksOf(tx.db, matterId)) {
-    const paper = link.state === 'proposed' && (await awaitedPaper(tx.db, link.id))
-    if (!paper) continue
+    const approvalRequest = link.state === 'proposed' && (await pendingApproval(tx.db, link.id))
+    if (!approvalRequest) continue
     const {office, concernsHeadOf} = await signingOf(tx.db, matterId, tx.today)
     const drawn = await proposedLetter.draw(tx.db, link.id)
-    if (office === paper.office && !concernsHeadOf(link.agencyId) && drawn && hashOf(drawn) === paper.contentHash)
+    if (
+      office === approvalRequest.office &&
+      !concernsHeadOf(link.agencyId) &&
+      drawn &&
+      hashOf(drawn) === approvalRequest.contentHash
+    )
       continue
     await withdrawRequest(tx, linkSubject, link.id)
     await links.change(tx, link, {state: 'returned'}, 'returned')

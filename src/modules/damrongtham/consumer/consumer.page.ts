@@ -8,7 +8,7 @@ import {linksOf} from '../counter/step.ts'
 import type {Reading, Section} from '../matter/section.ts'
 import {caseOf, disputeSteps} from './consumer.actions.ts'
 import {disputeOf} from './consumer.store.ts'
-import {disputePath, disputeSubject, duesOfDispute, noticesMissing, paperPath} from './consumer.ts'
+import {disputePath, disputeSubject, documentPath, duesOfDispute, noticesMissing} from './consumer.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const consumerSection: Section = async (reading) => {
@@ -26,7 +26,7 @@ export const consumerSection: Section = async (reading) => {
   ])
   const model = {
     facts: factsOf(it.dispute, reading),
-    papers: papersOf(it.dispute, reading),
+    papers: documentLinks(it.dispute, reading),
     meetings: it.meetings.map((meeting) => meetingOf(meeting, reading)),
     ways: links.filter(({next}) => !next),
     panels,
@@ -65,12 +65,12 @@ function factsOf(row: DisputeTable, reading: Reading) {
   )
 }
 
-const linksTo = (papers: Record<string, unknown>, id: string, query: string, {may, t}: Reading) =>
-  Object.keys(papers)
-    .filter((name) => may.keep && papers[name])
-    .map((name) => ({label: t(`consumer.paper.${name}`), href: paperPath(id, name) + query}))
+const linksTo = (documents: Record<string, unknown>, id: string, query: string, {may, t}: Reading) =>
+  Object.keys(documents)
+    .filter((name) => may.keep && documents[name])
+    .map((name) => ({label: t(`consumer.paper.${name}`), href: documentPath(id, name) + query}))
 
-const papersOf = ({id, evidenceAskedOn, settledOn, referredOn}: DisputeTable, reading: Reading) =>
+const documentLinks = ({id, evidenceAskedOn, settledOn, referredOn}: DisputeTable, reading: Reading) =>
   linksTo({notices: true, evidence: evidenceAskedOn, agreement: settledOn, referral: referredOn}, id, '', reading)
 
 /** Who came and what was offered is for the centre alone. */

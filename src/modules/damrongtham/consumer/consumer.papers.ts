@@ -3,7 +3,7 @@ import {type Deps, type Reader, translator} from '#core'
 import {heading, lines, text} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn, withheld} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
-import {blank, facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
+import {blank, documentOf, documentView, facts, type Leaf, longDay, numbered} from '../counter/paper.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {meetingOf, meetingsOf, type NumberedDispute, numberedDispute} from './consumer.store.ts'
 import {notices} from './consumer.ts'
@@ -16,7 +16,7 @@ const subCommittee = 'คณะอนุกรรมการคุ้มคร�
 type Leaves = [Leaf, ...Leaf[]]
 
 const draw = (deps: Deps, db: Reader, row: NumberedDispute, leaves: Leaves, secret = false) =>
-  paperOf(
+  documentOf(
     deps,
     db,
     {unitId: row.unitId, reference: `เรื่องที่ ${matterNumber(row)}`, back: matterPath(row.id), ...(secret && {secret})},
@@ -48,7 +48,7 @@ const sheet = (row: NumberedDispute) =>
 const bothSides: NonNullable<Leaf['signers']> = [['ผู้บริโภค', buyer], ['ผู้ประกอบธุรกิจหรือผู้รับมอบอำนาจ'], ['ผู้ไกล่เกลี่ย']]
 
 /** The sheet with the four notices, to be handed over. It follows the sheet, and is not kept. */
-export const noticesPaper = (deps: Deps, row: NumberedDispute) =>
+export const noticesDocument = (deps: Deps, row: NumberedDispute) =>
   draw(deps, deps.db, row, [
     {
       title: 'ใบรับเรื่องร้องทุกข์และแจ้งสิทธิของผู้บริโภค',
@@ -69,7 +69,7 @@ function ofDispute(
 ): DocumentTemplate {
   return {
     name,
-    view: paperView,
+    view: documentView,
     async draw(deps, db, id) {
       const row = await numberedDispute(db, id)
       const on = row?.[day]
@@ -86,7 +86,7 @@ function ofMeeting(
 ): DocumentTemplate {
   return {
     name,
-    view: paperView,
+    view: documentView,
     async draw(deps, db, id) {
       const meeting = await meetingOf(db, id)
       const row = meeting && (await numberedDispute(db, meeting.disputeId))
@@ -97,7 +97,7 @@ function ofMeeting(
   }
 }
 
-export const disputePapers = {
+export const disputeTemplates = {
   evidence: ofDispute('consumer-evidence', 'evidenceAskedOn', (row, on) => [
     {
       title: 'ขอให้ส่งพยานหลักฐานเพิ่มเติม',

@@ -2,19 +2,19 @@ import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {filledIn, showDocument, showIssued} from '#services/documents'
 import {type Ctx, queryOf, type Routes} from '#web'
-import {blank, paperView} from '../counter/paper.ts'
+import {blank, documentView} from '../counter/paper.ts'
 import {named, stepForm} from '../counter/step.ts'
 import {matterForms} from '../desk/matter-form.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {openMatter} from '../matter/opened.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import {caseOf, disputeSteps, takeDisputeStep} from './consumer.actions.ts'
-import {disputePapers, noticesPaper} from './consumer.papers.ts'
+import {disputeTemplates, noticesDocument} from './consumer.papers.ts'
 import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
-import {type Case, disputePath, paperPath} from './consumer.ts'
+import {type Case, disputePath, documentPath} from './consumer.ts'
 
 export function consumerRoutes(router: Routes, deps: Deps): void {
-  router.get(paperPath(':id', ':paper'), (ctx) => showPaper(ctx, deps))
+  router.get(documentPath(':id', ':paper'), (ctx) => showPrint(ctx, deps))
   matterForms(
     router,
     deps,
@@ -32,14 +32,14 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Papers are for the centre alone. One that names the buyer is on record. */
-async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, petitionerKind} = await openMatter(ctx, deps, 'edit')
   const {db, keys} = deps
-  const paper = String(ctx.params.paper)
+  const documentName = String(ctx.params.paper)
   const dispute = await numberedDispute(db, id)
   if (!dispute) throw notFound()
-  const form = paper === 'notices' ? null : named(disputePapers, paper)
-  const ofMeeting = paper === 'invitation' || paper === 'record'
+  const form = documentName === 'notices' ? null : named(disputeTemplates, documentName)
+  const ofMeeting = documentName === 'invitation' || documentName === 'record'
   const meetings = ofMeeting ? await meetingsOf(db, [id]) : []
   const subjectId = ofMeeting ? meetings.find(({round}) => String(round) === queryOf(ctx).round)?.id : id
   if (!subjectId) throw notFound()
@@ -47,6 +47,6 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const name = mayName ? identityOf(keys, await petitionerOf(db, id))?.name : null
   const fill = {buyer: name ?? blank}
   if (form) await showIssued(ctx, deps, form, subjectId, {fill})
-  else await showDocument(ctx, deps, paperView, filledIn((await noticesPaper(deps, dispute)).model, fill))
+  else await showDocument(ctx, deps, documentView, filledIn((await noticesDocument(deps, dispute)).model, fill))
   if (name) await recordSeen(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))
 }

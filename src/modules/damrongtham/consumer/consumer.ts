@@ -7,7 +7,7 @@ import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const disputeSubject = 'ConsumerDispute'
 export const disputePath = (id: string): string => `${matterPath(id)}/consumer`
-export const paperPath = (id: string, paper: string): string => `${disputePath(id)}/papers/${paper}`
+export const documentPath = (id: string, documentName: string): string => `${disputePath(id)}/papers/${documentName}`
 
 /** After these ends nothing is left to mediate, to refer or to decide. */
 export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court']

@@ -8,7 +8,7 @@ import {dayWithin, letter, longText} from '../counter/step.ts'
 import {takeFromCommittees} from '../field/taking-back.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
-import {disputePapers} from './consumer.papers.ts'
+import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {awaited, type Case, disputeSubject} from './consumer.ts'
 import {lastDay, mayMeet} from './mediation.steps.ts'
@@ -42,7 +42,7 @@ export const agreement = step({
   }),
   async take(tx, deps, it, input) {
     await disputes.change(tx, sheetOf(it), input, 'settled')
-    await archiveIssued(tx, deps, disputePapers.agreement, it.matter.id, {on: input.settledOn})
+    await archiveIssued(tx, deps, disputeTemplates.agreement, it.matter.id, {on: input.settledOn})
     await finish(tx, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', input.settledOn)
   },
 })
@@ -88,7 +88,7 @@ export const referral = step({
   async take(tx, deps, it, input) {
     const dispute = sheetOf(it)
     await disputes.change(tx, dispute, input, 'referred')
-    await archiveIssued(tx, deps, disputePapers.referral, dispute.id, {on: input.referredOn})
+    await archiveIssued(tx, deps, disputeTemplates.referral, dispute.id, {on: input.referredOn})
   },
 })
 

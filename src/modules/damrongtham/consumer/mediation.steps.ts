@@ -6,7 +6,7 @@ import {readClockTime} from '#thai'
 import {field} from '#web'
 import {problemAt, requiredText} from '#web/fields'
 import {dayWithin, letter, longText} from '../counter/step.ts'
-import {disputePapers} from './consumer.papers.ts'
+import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, mediations} from './consumer.store.ts'
 import {type Case, mediationEndsOn, mostMeetings} from './consumer.ts'
 import {inHand, sheetOf, step} from './sheet.steps.ts'
@@ -49,7 +49,7 @@ export const invitation = step({
     const row = {...input, invitedOn, disputeId: dispute.id, round: meetingsHeld(it).length + 1}
     const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(tx, dispute, {})
-    await archiveIssued(tx, deps, disputePapers.invitation, id, {on: invitedOn})
+    await archiveIssued(tx, deps, disputeTemplates.invitation, id, {on: invitedOn})
   },
 })
 
@@ -77,6 +77,6 @@ export const record = step({
     if (input.result === 'failed')
       await disputes.change(tx, dispute, {unsettledKnownOn: input.heldOn, unsettledWhy: 'failed'}, 'unsettled')
     else await disputes.update(tx, dispute, {})
-    await archiveIssued(tx, deps, disputePapers.record, meeting.id, {on: input.heldOn})
+    await archiveIssued(tx, deps, disputeTemplates.record, meeting.id, {on: input.heldOn})
   },
 })

@@ -10,7 +10,7 @@ import {isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
-import {disputePapers} from './consumer.papers.ts'
+import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
 import {awaited, type Case, notices, noticesMissing} from './consumer.ts'
 
@@ -88,7 +88,7 @@ export const evidence = step({
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: today}),
   async take(tx, deps, it, {letter, ...input}) {
     await disputes.change(tx, sheetOf(it), {...input, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
-    await archiveIssued(tx, deps, disputePapers.evidence, it.matter.id, {on: input.evidenceAskedOn})
+    await archiveIssued(tx, deps, disputeTemplates.evidence, it.matter.id, {on: input.evidenceAskedOn})
   },
 })
 

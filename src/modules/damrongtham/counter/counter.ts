@@ -15,7 +15,7 @@ export const counter = {
   offers: {[disputeSubject]: offeredDisputes},
   tasks: lazy(async () => (await import('./tasks.ts')).counterTasks),
   issuedDocuments: async () => [
-    ...Object.values((await import('../consumer/consumer.papers.ts')).disputePapers),
-    ...Object.values((await import('../permission/permission.papers.ts')).requestPapers),
+    ...Object.values((await import('../consumer/consumer.papers.ts')).disputeTemplates),
+    ...Object.values((await import('../permission/permission.papers.ts')).requestTemplates),
   ],
 } satisfies Partial<Module>

@@ -3,7 +3,7 @@ import type {Deps, Reader} from '#core'
 import {type DocumentBlock, officeNames, text} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 
-export const paperView = 'damrongtham/counter/paper'
+export const documentView = 'damrongtham/counter/paper'
 
 export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 
@@ -33,7 +33,7 @@ export type Leaf = {
 type About = {unitId: string; reference: string; back: string; secret?: true}
 
 /** Each leaf begins a page. */
-export async function paperOf(deps: Deps, db: Reader, about: About, leaves: [Leaf, ...Leaf[]]) {
+export async function documentOf(deps: Deps, db: Reader, about: About, leaves: [Leaf, ...Leaf[]]) {
   const {unit: province} = await officeNames(deps, db, about.unitId)
   const model = {
     title: leaves[0].title,

@@ -4,7 +4,7 @@ import type {Listener} from '#core'
 import {lazy} from '#lib'
 import type {PanelsFor} from '#web'
 import {matterSubject} from '../matter/matter.ts'
-import {linkPaper, linkSubject} from './link.ts'
+import {linkMatter, linkSubject} from './link.ts'
 
 export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
@@ -18,7 +18,7 @@ export const linkListeners: Listener[] = [
   {hears: ['Unit'], listen: lazy(async () => (await import('./follow.ts')).followAgencies)},
 ]
 
-export const linkPapers = {[linkPaper]: async () => (await import('./letter.paper.ts')).proposedLetter}
+export const linkApprovals = {[linkMatter]: async () => (await import('./letter.paper.ts')).proposedLetter}
 
 export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
 

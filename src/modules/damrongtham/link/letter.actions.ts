@@ -14,7 +14,7 @@ import {followAgencies} from './follow.ts'
 import {agenciesOf, bodyOf, headOf, isExempt} from './letter.ts'
 import type {Letter} from './link.fields.ts'
 import {links, linksOf, nextNumber, originOf} from './link.store.ts'
-import {isDraft, isLive, isSameBody, isSendable, linkPaper, linkSubject, mayBeNamed} from './link.ts'
+import {isDraft, isLive, isSameBody, isSendable, linkMatter, linkSubject, mayBeNamed} from './link.ts'
 import {enter, lockLink, restand} from './lock.ts'
 import {signingOf} from './signer.ts'
 import type {LinkTable} from './tables.ts'
@@ -73,7 +73,7 @@ async function submit(tx: Tx, deps: Deps, id: string, needed: string | null): Pr
   if (office === null) throw conflict('concern.problem.noSigner')
   // the new paper has to be among those that are closed to whom the matter concerns
   if (isSecret) await renewAbilities(tx)
-  await propose(tx, deps, {matter: linkPaper, subjectId: id, route: office, note: null}).catch((error) => {
+  await propose(tx, deps, {matter: linkMatter, subjectId: id, route: office, note: null}).catch((error) => {
     // the form has no field for the route
     throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
   })

@@ -6,7 +6,7 @@ import {barsOf} from '../concern/concern.store.ts'
 import {mentionsIn} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {links, originOf} from './link.store.ts'
-import {isWithAgency, linkPaper, linkPath, linkSubject} from './link.ts'
+import {isWithAgency, linkMatter, linkPath, linkSubject} from './link.ts'
 
 const thai = translator('th')
 
@@ -16,10 +16,10 @@ export const linkMail: Dispatching = {
     const link = await links.one(db, ability, id)
     if (!link?.sentOn || !can(ability, 'edit', linkSubject, link)) return []
     const label = thai('dispatch.paper.link', {letter: link.letter ?? ''})
-    const paper: Outgoing = {
+    const document: Outgoing = {
       name: 'letter',
       label,
-      edition: await lastEdition(db, linkPaper, id),
+      edition: await lastEdition(db, linkMatter, id),
       unitId: link.unitId,
       back: linkPath(id),
       secret: (await barsOf(db, link.matterId)).length > 0,
@@ -37,10 +37,10 @@ export const linkMail: Dispatching = {
         const safe = (text: string) =>
           mentionsIn(text, petitioners).some(({isCertain}) => isCertain) ? thai('print.withheld') : text
         const fill = {title: safe(link.title), what: safe(link.what), spot: safe(link.spot ?? '')}
-        const {main} = await issuedEnclosure(db, linkPaper, id, {fill})
+        const {main} = await issuedEnclosure(db, linkMatter, id, {fill})
         return {subject: label, enclosures: [{title: label, main}], href: linkPath(id)}
       },
     }
-    return paper.edition > 0 ? [paper] : []
+    return document.edition > 0 ? [document] : []
   },
 }

@@ -11,7 +11,7 @@ import {linkClock} from './clock.ts'
 import {letterEnded} from './letter.actions.ts'
 import {headOf} from './letter.ts'
 import {entriesOf, entryById, linkById, originOf} from './link.store.ts'
-import {linkPaper, linkPath, linkSubject, namesInformant} from './link.ts'
+import {linkMatter, linkPath, linkSubject, namesInformant} from './link.ts'
 import {signingOf} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
@@ -45,7 +45,7 @@ async function frameOf(deps: Deps, db: Reader, link: LinkTable, signed: string |
  * alone. There nothing changes them once it is signed, but the hiding of a third person's data.
  */
 export const letterForm: DocumentTemplate = {
-  name: linkPaper,
+  name: linkMatter,
   view: 'damrongtham/link/letter',
   async draw(deps, db, id) {
     const link = await linkById(db, id)

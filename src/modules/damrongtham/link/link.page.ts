@@ -6,13 +6,18 @@ import type {ActionLink} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {actNames, acts, isOnPaper, mayEnter} from './entry.ts'
 import {isDraft, linkPath, linkSubject, namesInformant} from './link.ts'
-import type {AwaitedPaper} from './signer.ts'
+import type {PendingApproval} from './signer.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
 export type Reader = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
 
 /** `paper`: the decision that waits for a signature. */
-export function actionsOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): ActionLink[] {
+export function actionsOf(
+  link: LinkTable,
+  origin: MatterTable,
+  approvalRequest: PendingApproval,
+  reader: Reader,
+): ActionLink[] {
   const {ability, accountId, t} = reader
   const linkTo = (name: string, next: boolean, href = `${linkPath(link.id)}/${name}`) => ({
     name,
@@ -21,12 +26,12 @@ export function actionsOf(link: LinkTable, origin: MatterTable, paper: AwaitedPa
     next,
   })
   const keeps = can(ability, 'edit', linkSubject, link)
-  const signs = paper && can(ability, 'decide', 'DecisionStep', paper)
-  const records = paper && keeps && paper.proposedBy !== accountId
+  const signs = approvalRequest && can(ability, 'decide', 'DecisionStep', approvalRequest)
+  const records = approvalRequest && keeps && approvalRequest.proposedBy !== accountId
   const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
   return [
-    ...(signs ? [linkTo('sign', true, decisionPath(paper.id))] : []),
-    ...(records ? [linkTo('pen', false, `${decisionPath(paper.id)}/paper`)] : []),
+    ...(signs ? [linkTo('sign', true, decisionPath(approvalRequest.id))] : []),
+    ...(records ? [linkTo('pen', false, `${decisionPath(approvalRequest.id)}/paper`)] : []),
     ...(keeps && isDraft(link) ? [linkTo('correct', link.state === 'returned')] : []),
     ...(keeps && link.state === 'not-ours' ? [linkTo('on', true)] : []),
     ...actNames

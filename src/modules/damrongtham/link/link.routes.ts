@@ -20,7 +20,7 @@ import {entriesOf, links, originOf} from './link.store.ts'
 import {entrySubject, isWithAgency, linkBadge, linkPath, linkSubject, linksPath, namesInformant} from './link.ts'
 import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
-import {awaitedPaper} from './signer.ts'
+import {pendingApproval} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, deps: Deps): void {
@@ -64,10 +64,10 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const files = await filesForMany(deps, entrySubject, entryIds, t)
   const isTold = await tellsAgency(ctx, deps, link, origin)
   const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
-  const links = actionsOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
+  const links = actionsOf(link, origin, paper?.state === 'open' ? await pendingApproval(db, id) : undefined, reader)
   const returned = paper && link.state === 'returned' ? await lastRemarks(db, paper.id) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
-  const knowsPaper = paper && can(caller.ability, 'read', 'Decision', paper)
+  const canReadApproval = paper && can(caller.ability, 'read', 'Decision', paper)
   show(ctx, deps, 'damrongtham/link/show', {
     id,
     state: link.state,
@@ -90,7 +90,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
       ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterPath(matter.id)) : []),
       ...fact(t('link.field.agencyName'), link.agencyName),
       ...dayFacts(link, remindOn, reader),
-      ...(knowsPaper ? fact(t('link.signing'), t('link.memo'), null, decisionPath(paper.id)) : []),
+      ...(canReadApproval ? fact(t('link.signing'), t('link.memo'), null, decisionPath(paper.id)) : []),
     ],
     panels: panels.filter(({view}) => !view.startsWith('damrongtham/link/')),
     history: history?.events ?? [],

@@ -7,7 +7,7 @@ import type {Section} from '../matter/section.ts'
 import {actionsOf, entryLine, isInner, letterFacts} from './link.page.ts'
 import {entriesOf, links, linksOf, originOf} from './link.store.ts'
 import {entrySubject, isLive, isSendable, linkBadge, linkPath, newLinkPath} from './link.ts'
-import {awaitedPaper} from './signer.ts'
+import {pendingApproval} from './signer.ts'
 
 export const linkSection: Section = async ({deps, caller, matter, may, lang, t}) => {
   const {db} = deps
@@ -24,8 +24,8 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
   const files = await filesForMany(deps, entrySubject, answerIds, t)
   const rows = await Promise.all(
     all.map(async (link) => {
-      const paper = link.state === 'proposed' ? await awaitedPaper(db, link.id) : undefined
-      const links = actionsOf(link, matter, paper, reader).filter(
+      const approvalRequest = link.state === 'proposed' ? await pendingApproval(db, link.id) : undefined
+      const links = actionsOf(link, matter, approvalRequest, reader).filter(
         ({name}) => name !== 'disclosed' && name !== 'revealed',
       )
       const isAnswered = link.state === 'answered' || link.state === 'checked'

@@ -11,7 +11,7 @@ import {
 } from '#core'
 import type {Day} from '#thai'
 import {openStates} from '../matter/matter.ts'
-import {centreStates, entrySubject, linkPaper, linkPath, linkSubject, liveStates} from './link.ts'
+import {centreStates, entrySubject, linkMatter, linkPath, linkSubject, liveStates} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 declare module '#core' {
@@ -44,7 +44,7 @@ export const links = entity('link', {
     abilities({allow, forbid, has, units, provinces, mandates}) {
       const centre = provinces('centre-head', 'centre-officer')
       const inPlace = mandates()
-        .filter(({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkPaper) ?? true))
+        .filter(({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkMatter) ?? true))
         .flatMap((each) => each.provinces)
       const above = [...provinces('governor', 'deputy-governor', 'head-of-office'), ...inPlace]
       allow(['open', 'read'], linkSubject, {unitId: {$in: [...centre, ...above]}, hidden: 0})
@@ -53,14 +53,14 @@ export const links = entity('link', {
       const sentTo = (ids: string[]) => ({agencyId: {$in: ids}, sentOn: {$ne: null}, hidden: 0})
       allow(['open', 'answer'], linkSubject, sentTo(units('centre-contact', 'unit-head')))
       allow('attend', linkSubject, sentTo(units('centre-contact')))
-      const papers = {matter: linkPaper, unitId: {$in: centre}}
-      allow('read', 'Decision', papers)
-      allow(['follow', 'record'], 'DecisionStep', papers)
+      const approvalRequests = {matter: linkMatter, unitId: {$in: centre}}
+      allow('read', 'Decision', approvalRequests)
+      allow(['follow', 'record'], 'DecisionStep', approvalRequests)
       // only the letter of a matter that concerns the Chief goes higher, and it passes nobody who cannot read it
       if (centre.length > 0) return
-      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkPaper})
+      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkMatter})
       if (above.length === 0 && mandates().length > 0)
-        forbid(['read', 'decide'], 'DecisionStep', {matter: linkPaper, office: {$ne: 'head-of-office'}})
+        forbid(['read', 'decide'], 'DecisionStep', {matter: linkMatter, office: {$ne: 'head-of-office'}})
     },
   },
 })

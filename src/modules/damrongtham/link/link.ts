@@ -8,7 +8,7 @@ import type {LinkState, LinkTable} from './tables.ts'
 export const linkSubject = 'Link'
 export const entrySubject = 'LinkEntry'
 /** Its kind among the papers for decision. */
-export const linkPaper = 'service-link'
+export const linkMatter = 'service-link'
 /** Who may sign it, in the order in which they are asked. */
 export const signingOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
 

@@ -33,9 +33,9 @@ export async function signingOf(db: Reader, matterId: string, day: Day) {
 }
 
 /** The decision that waits for a signature, with the office at which it waits. */
-export async function awaitedPaper(db: Reader, linkId: string) {
-  const paper = await openDecision(db, linkSubject, linkId)
-  return paper && {...paper, office: (await stepsOf(db, paper.id))[0]?.office}
+export async function pendingApproval(db: Reader, linkId: string) {
+  const approvalRequest = await openDecision(db, linkSubject, linkId)
+  return approvalRequest && {...approvalRequest, office: (await stepsOf(db, approvalRequest.id))[0]?.office}
 }
 
-export type AwaitedPaper = Awaited<ReturnType<typeof awaitedPaper>>
+export type PendingApproval = Awaited<ReturnType<typeof pendingApproval>>

@@ -7,7 +7,7 @@ import type {State} from '#web'
 import {lawOf} from '../counter/law.ts'
 import {named, takeStep} from '../counter/step.ts'
 import type {RequestInput} from './permission.fields.ts'
-import {requestPapers} from './permission.papers.ts'
+import {requestTemplates} from './permission.papers.ts'
 import {requestSteps} from './permission.steps.ts'
 import {delaysOf, manualOf, manuals, nextRequestNumber, requests} from './permission.store.ts'
 import {type Case, contactPurpose, listIn} from './permission.ts'
@@ -18,7 +18,7 @@ export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, input
   const manual = await manuals.lockForUpdate(tx, manualId, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   const {applicant, contact, receivedOn, supplyBy} = input
-  const gaps = listIn(manual.papers).filter((paper) => !input.papers.includes(paper))
+  const gaps = listIn(manual.papers).filter((document) => !input.papers.includes(document))
   const id = newId()
   const {unitId} = manual
   const fiscalYear = fiscalYearOf(receivedOn)
@@ -34,7 +34,7 @@ export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, input
       : ({state: 'complete', completeOn: receivedOn, dueOn: addDays(receivedOn, manual.days)} as const)),
   }
   requests.tell(tx, {id, unitId}, 'received', (await requests.insert(tx, row, id)).payload)
-  await archiveIssued(tx, deps, requestPapers.note, id, {on: receivedOn})
+  await archiveIssued(tx, deps, requestTemplates.note, id, {on: receivedOn})
   return id
 }
 

@@ -25,11 +25,11 @@ export const manualFields = {
 export type ManualInput = Input<typeof manualFields>
 
 /** `papers`: those that the manual asks for. */
-export const requestFields = (papers: string[], today: Day | null) => ({
+export const requestFields = (documents: string[], today: Day | null) => ({
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: true}),
   receivedOn: dayWithin(null, today),
-  papers: field.custom({kind: 'checkboxes', options: plainOptions(papers), help: true}, choices(papers)),
+  papers: field.custom({kind: 'checkboxes', options: plainOptions(documents), help: true}, choices(documents)),
   supplyBy: field.date({optional: true, help: true}),
 })
 export type RequestInput = Input<ReturnType<typeof requestFields>>

@@ -64,7 +64,7 @@ export function requestPage(
   const number = matterNumber(request)
   const lacking = listIn(request.lacking)
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
-  const paper = (name: string, query = '') => ({
+  const documentLink = (name: string, query = '') => ({
     label: t(`permission.paper.${name}`),
     href: `${path}/papers/${name}${query}`,
   })
@@ -101,7 +101,14 @@ export function requestPage(
         ? {tone: 'attention', label: t('permission.lacks')}
         : {tone: 'good', label: t('permission.has')},
     })),
-    papers: [paper('note'), ...(request.toldOn && request.decision !== 'withdrawn' ? [paper('result')] : [])],
-    delays: delays.map(({explainedOn, why}, at) => ({explainedOn, why, papers: [paper('delay', `?round=${at + 1}`)]})),
+    papers: [
+      documentLink('note'),
+      ...(request.toldOn && request.decision !== 'withdrawn' ? [documentLink('result')] : []),
+    ],
+    delays: delays.map(({explainedOn, why}, at) => ({
+      explainedOn,
+      why,
+      papers: [documentLink('delay', `?round=${at + 1}`)],
+    })),
   }
 }

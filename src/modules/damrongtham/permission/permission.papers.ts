@@ -3,7 +3,7 @@ import type {Deps, Reader} from '#core'
 import {heading, text} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatBaht} from '#thai'
-import {facts, type Leaf, longDay, numbered, paperOf, paperView} from '../counter/paper.ts'
+import {documentOf, documentView, facts, type Leaf, longDay, numbered} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {delayOf, manualOf, requestOf} from './permission.store.ts'
 import {listIn, requestPath} from './permission.ts'
@@ -19,7 +19,7 @@ async function draw(
   const leaves = request && leavesOf(request, await manualOf(db, request.manualId))
   if (!request || !leaves) return null
   const about = {unitId: request.unitId, reference: `คำขอที่ ${matterNumber(request)}`, back: requestPath(id)}
-  return paperOf(deps, db, about, leaves)
+  return documentOf(deps, db, about, leaves)
 }
 
 const requestPhrase = (request: RequestTable, {title, agency}: ManualTable) =>
@@ -30,7 +30,7 @@ const nothingElse = 'เจ้าหน้าที่จะไม่เรี�
 function note(request: RequestTable, manual: ManualTable): [Leaf] {
   const {applicant, receivedOn, supplyBy, dueOn} = request
   const gaps = listIn(request.gaps)
-  const brought = listIn(manual.papers).filter((paper) => !gaps.includes(paper))
+  const brought = listIn(manual.papers).filter((document) => !gaps.includes(document))
   return [
     {
       title: gaps.length > 0 ? 'บันทึกความบกพร่องของคำขอและรายการเอกสารที่ต้องยื่นเพิ่มเติม' : 'บันทึกรับคำขอและตรวจสอบเอกสาร',
@@ -91,16 +91,16 @@ function result(request: RequestTable, manual: ManualTable): [Leaf] | null {
   ]
 }
 
-export const requestPapers = {
+export const requestTemplates = {
   note: {
     name: 'permission-note',
-    view: paperView,
+    view: documentView,
     draw: (deps, db, id) => draw(deps, db, id, note),
     unkept: unarchivedIn('permission-note', 'permissionRequest', 'receivedOn'),
   },
   result: {
     name: 'permission-result',
-    view: paperView,
+    view: documentView,
     draw: (deps, db, id) => draw(deps, db, id, result),
     unkept: unarchivedIn('permission-result', 'permissionRequest', 'toldOn', {
       decision: ['granted', 'refused', 'returned'],
@@ -108,7 +108,7 @@ export const requestPapers = {
   },
   delay: {
     name: 'permission-delay',
-    view: paperView,
+    view: documentView,
     async draw(deps, db, id) {
       const delay = await delayOf(db, id)
       if (!delay) return null

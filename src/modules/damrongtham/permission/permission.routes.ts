@@ -25,7 +25,7 @@ import {manualRoutes} from './manual.routes.ts'
 import {caseOf, receiveRequest, takeRequestStep} from './permission.actions.ts'
 import {requestFields} from './permission.fields.ts'
 import {requestPage, tabsOf, topCrumb} from './permission.page.ts'
-import {requestPapers} from './permission.papers.ts'
+import {requestTemplates} from './permission.papers.ts'
 import {requestSteps} from './permission.steps.ts'
 import {delaysOf, manuals, requests, requestsListed} from './permission.store.ts'
 import {
@@ -47,7 +47,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
   listRoutes(router, deps, {path: requestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(one, (ctx) => showRequest(ctx, deps))
-  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx, deps))
+  router.get(`${one}/papers/:paper`, (ctx) => showDocument(ctx, deps))
   formGroup<ManualTable>(router, deps, {
     messages: 'permission',
     keyOf: () => 'permission.receive',
@@ -65,7 +65,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     check({papers, supplyBy, receivedOn}, manual) {
       // a manual that is no longer current is refused as that
       if (manual.state !== 'current') return []
-      if (!papers || listIn(manual.papers).every((paper) => papers.includes(paper))) return []
+      if (!papers || listIn(manual.papers).every((document) => papers.includes(document))) return []
       if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
       return supplyBy && receivedOn && supplyBy < receivedOn
         ? [problemAt('supplyBy', 'counter.notBefore', {day: receivedOn})]
@@ -151,12 +151,12 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'damrongtham/permission/show', {...page, panels, history: history.events})
 }
 
-async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, destroyedOn} = await loadById(deps, requests, 'read')(ctx)
   if (destroyedOn) throw notFound()
-  const form = named(requestPapers, ctx.params.paper)
+  const form = named(requestTemplates, ctx.params.paper)
   const subjectId =
-    form === requestPapers.delay ? (await delaysOf(deps.db, [id]))[Number(queryOf(ctx).round) - 1]?.id : id
+    form === requestTemplates.delay ? (await delaysOf(deps.db, [id]))[Number(queryOf(ctx).round) - 1]?.id : id
   if (!subjectId) throw notFound()
   await showIssued(ctx, deps, form, subjectId)
 }

@@ -6,7 +6,7 @@ import {field} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {dayWithin, letter, longText, optionalDayWithin, type Steps, stepOf} from '../counter/step.ts'
 import {plainOptions} from '../desk/matter-form.ts'
-import {requestPapers} from './permission.papers.ts'
+import {requestTemplates} from './permission.papers.ts'
 import {delays, requests} from './permission.store.ts'
 import {type Case, isLate, listIn} from './permission.ts'
 
@@ -14,7 +14,7 @@ const step = stepOf<Case>()
 
 const lastDay = ({request, delays}: Case) => delays.at(-1)?.explainedOn ?? request.completeOn ?? request.receivedOn
 
-const papers = step({
+const documentsStep = step({
   offered: ({request}) => request.state === 'incomplete' && 'next',
   fields: ({request, today}) => ({
     brought: field.custom(
@@ -25,7 +25,7 @@ const papers = step({
   }),
   values: ({today}) => ({broughtOn: today}),
   async take(tx, _deps, {request, manual}, {brought, broughtOn}) {
-    const left = listIn(request.lacking).filter((paper) => !brought.includes(paper))
+    const left = listIn(request.lacking).filter((document) => !brought.includes(document))
     const complete = {state: 'complete', completeOn: broughtOn, dueOn: addDays(broughtOn, manual.days)} as const
     await requests.change(tx, request, {lacking: JSON.stringify(left), ...(left.length === 0 && complete)}, 'supplied')
   },
@@ -43,7 +43,7 @@ const delay = step({
   async take(tx, deps, {request}, input) {
     const id = await delays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})
     await requests.update(tx, request, {})
-    await archiveIssued(tx, deps, requestPapers.delay, id, {on: input.explainedOn})
+    await archiveIssued(tx, deps, requestTemplates.delay, id, {on: input.explainedOn})
   },
 })
 
@@ -73,7 +73,7 @@ const telling = step({
   values: ({today}) => ({toldOn: today}),
   async take(tx, deps, {request}, input) {
     await requests.change(tx, request, {...input, state: 'ended'}, 'told')
-    await archiveIssued(tx, deps, requestPapers.result, request.id, {on: input.toldOn})
+    await archiveIssued(tx, deps, requestTemplates.result, request.id, {on: input.toldOn})
   },
 })
 
@@ -84,7 +84,7 @@ const giveBack = step({
   async take(tx, deps, {request}, input) {
     const ended = {state: 'ended', decision: 'returned', decidedOn: tx.today, toldOn: tx.today} as const
     await requests.change(tx, request, {...input, ...ended}, 'returned')
-    await archiveIssued(tx, deps, requestPapers.result, request.id, {on: tx.today})
+    await archiveIssued(tx, deps, requestTemplates.result, request.id, {on: tx.today})
   },
 })
 
@@ -102,4 +102,4 @@ const withdrawal = step({
   },
 })
 
-export const requestSteps: Steps<Case> = {papers, delay, decision, telling, return: giveBack, withdrawal}
+export const requestSteps: Steps<Case> = {papers: documentsStep, delay, decision, telling, return: giveBack, withdrawal}

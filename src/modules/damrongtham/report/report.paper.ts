@@ -11,9 +11,9 @@ import {reportPath} from './report.ts'
 import {sentReportById} from './sent-report.store.ts'
 import {countsSent, periodSent, type SentReport} from './sent-report.ts'
 
-export const papers = ['print', 'memo', 'letter'] as const
+export const reportDocumentKinds = ['print', 'memo', 'letter'] as const
 
-export type PaperName = (typeof papers)[number]
+export type ReportDocumentKind = (typeof reportDocumentKinds)[number]
 
 const matters = (count: number) => `${formatNumber(count)} เรื่อง`
 
@@ -34,7 +34,13 @@ function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Repo
 }
 
 /** Without `sent` it is a draft, whose number is blank. */
-export function reportPaper(kind: PaperName, read: ReportPageData, office: string, day: Day, sent?: SentReport) {
+export function reportDocument(
+  kind: ReportDocumentKind,
+  read: ReportPageData,
+  office: string,
+  day: Day,
+  sent?: SentReport,
+) {
   const t = translator('th')
   const names = {office, unit: office}
   const province = office.replace(/^สำนักงาน/, '')
@@ -63,7 +69,7 @@ export function reportPaper(kind: PaperName, read: ReportPageData, office: strin
   }
 }
 
-const formOf = (kind: PaperName): DocumentTemplate => ({
+const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
   name: `centre-report-${kind}`,
   view: 'damrongtham/report/print',
   async draw(_parts, db, id) {
@@ -75,7 +81,7 @@ const formOf = (kind: PaperName): DocumentTemplate => ({
       counts: countsSent(sent),
       unrecorded: await unrecordedIn(db, periodSent(sent), sent.sentOn),
     }
-    return {model: reportPaper(kind, read, office, sent.sentOn, sent), named: []}
+    return {model: reportDocument(kind, read, office, sent.sentOn, sent), named: []}
   },
   unkept: async () => [],
 })

@@ -10,7 +10,7 @@ import {listsOn} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agenciesPage, readAgencies} from './agencies.page.ts'
 import {reportPage, sheetOf, titleOf} from './report.page.ts'
-import {type PaperName, papers, reportForms, reportPaper} from './report.paper.ts'
+import {type ReportDocumentKind, reportDocument, reportDocumentKinds, reportForms} from './report.paper.ts'
 import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
 import {agenciesPath, originsOf, periodOf, reportsPath, tableOf, yearPeriod} from './report.ts'
 import {countProvince} from './sent-report.actions.ts'
@@ -21,7 +21,7 @@ import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   router.get(reportsPath, (ctx) => showReport(ctx, deps))
-  for (const kind of papers) router.get(`${reportsPath}/${kind}`, (ctx) => showPaper(ctx, deps, kind))
+  for (const kind of reportDocumentKinds) router.get(`${reportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
   router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
   listRoutes(router, deps, {
@@ -67,13 +67,13 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showPaper(ctx: Ctx, deps: Deps, kind: PaperName): Promise<void> {
+async function showPrint(ctx: Ctx, deps: Deps, kind: ReportDocumentKind): Promise<void> {
   const read = await readReport(ctx, deps, translator('th'))
   const since = sendingLines({...read, isToday: false}, translatorFor(ctx)).map((text) => ({text, href: null}))
   // the lines are about the latest edition
   if (read.report) return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
   const office = await readSetting(deps.db, 'office.name', read.today)
-  await showDocument(ctx, deps, 'damrongtham/report/print', reportPaper(kind, read, office, read.today), since)
+  await showDocument(ctx, deps, 'damrongtham/report/print', reportDocument(kind, read, office, read.today), since)
 }
 
 async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {

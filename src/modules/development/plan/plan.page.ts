@@ -128,7 +128,7 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
   }
 }
 
-export async function planPaper(db: Reader, plan: Plan, today: Day) {
+export async function planDocument(db: Reader, plan: Plan, today: Day) {
   const t = translator('th')
   const {all, ...official} = await whole(db, plan, today)
   const on = (day: Day | null) => day && `เห็นชอบเมื่อวันที่ ${formatDay(day, 'th', 'long')}`

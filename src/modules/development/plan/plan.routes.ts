@@ -23,7 +23,7 @@ import {officialsOf} from '../names.store.ts'
 import {requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {yearPath} from '../year/year.ts'
 import * as act from './plan.actions.ts'
-import {planBadge, planCrumbs, planPage, planPaper} from './plan.page.ts'
+import {planBadge, planCrumbs, planDocument, planPage} from './plan.page.ts'
 import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
 import * as it from './plan.ts'
 
@@ -56,8 +56,8 @@ export function planRoutes(router: Routes, deps: Deps): void {
     show(ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
   })
   router.get(`${one}/print`, async (ctx) => {
-    const paper = await planPaper(deps.db, await readable(ctx), deps.clock.today())
-    await showDocument(ctx, deps, 'development/plan/print', paper)
+    const document = await planDocument(deps.db, await readable(ctx), deps.clock.today())
+    await showDocument(ctx, deps, 'development/plan/print', document)
   })
   button('agreed', {postTo: `${one}/agreement`, run: (tx, {id}, _, {version}) => act.agreePlan(tx, id, version)})
   button('removed', {

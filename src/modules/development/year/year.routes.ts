@@ -14,7 +14,7 @@ import {budgetMeasure, planPage, reportPage} from './year.live.ts'
 import {type Figures, figuresOf, needsOf, type Year, yearPlanOf} from './year.store.ts'
 import {developmentPath, yearPath, yearSubject} from './year.ts'
 
-const papers = {plan: planPage, report: counting(courseRecords, reportPage)}
+const documents = {plan: planPage, report: counting(courseRecords, reportPage)}
 /** Needs that people wrote themselves are many, and most stand on one form only. */
 const mostNeeds = 40
 
@@ -37,7 +37,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
     page: ({year}) => ({action: yearPath(year.fiscalYear, '/edit')}),
     run: (tx, {year}, input, {version}) => planYear(tx, year, input, version),
   })
-  for (const [name, page] of Object.entries(papers))
+  for (const [name, page] of Object.entries(documents))
     router.get(`${developmentPath}/${name}/print`, async (ctx) => {
       const {unitId: provinceId, fiscalYear} = await requestedYear(ctx, deps)
       const t = translator('th')
@@ -109,7 +109,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     edit: may ? yearPath(fiscalYear, '/edit') : null,
     plans: mayListPlans(caller.ability) ? yearPath(fiscalYear, '/plans') : null,
     more: [
-      ...Object.keys(papers).map(printed),
+      ...Object.keys(documents).map(printed),
       ...(readsDuty ? [{label: t('development.items'), href: dutyPath(duty.id), icon: 'clipboard'}] : []),
     ],
     tiles: tilesOf(figures, t),

@@ -85,12 +85,12 @@ async function wordsOf(db: Reader, id: string): Promise<string[]> {
   for (const table of tablesOfYear)
     rows.push(...(await db.selectFrom(table).selectAll().where('dutyId', '=', id).execute()))
   const evidence = db.selectFrom('dutyEvidence').select('id').where('dutyId', '=', id)
-  const papers = await db
+  const documents = await db
     .selectFrom('issuedPaper')
     .select('model')
     .where((where) => where('subjectId', '=', id).or('subjectId', 'in', evidence))
     .execute()
-  return [...rows, ...papers].flatMap(wordsIn)
+  return [...rows, ...documents].flatMap(wordsIn)
 }
 
 export const disposableYears: Disposable = {

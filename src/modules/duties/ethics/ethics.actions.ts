@@ -7,7 +7,7 @@ import {duties} from '../duty.store.ts'
 import {whileOpen} from '../item/item.actions.ts'
 import {activities, ethicsYearOf, ethicsYears, questions} from './ethics.store.ts'
 import {activityKinds} from './ethics.ts'
-import {reportPaper} from './report.ts'
+import {reportTemplate} from './report.ts'
 
 const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
 
@@ -59,7 +59,7 @@ export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sen
   if (!year) throw conflict('ethics.nameFirst')
   if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
   else await ethicsYears.change(tx, year, input, 'reported')
-  await archiveIssued(tx, deps, reportPaper, dutyId, {on: input.sentOn})
+  await archiveIssued(tx, deps, reportTemplate, dutyId, {on: input.sentOn})
 }
 
 export const ask = (tx: Tx, unitId: string, question: string): Promise<string> =>

@@ -77,7 +77,7 @@ export const ethicsReport: LivePage = async (context) => {
   ]
 }
 
-export const reportPaper: DocumentTemplate = {
+export const reportTemplate: DocumentTemplate = {
   name: 'ethics-report',
   view: 'duties/sheet',
   async draw(deps, db, id) {

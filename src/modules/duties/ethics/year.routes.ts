@@ -18,7 +18,7 @@ import {
 } from './ethics.actions.ts'
 import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
 import {ethicsYearPath} from './ethics.ts'
-import {reportPaper} from './report.ts'
+import {reportTemplate} from './report.ts'
 
 const unchecked = Object.fromEntries(
   Object.entries(activityFields).map(([name, each]) => [name, field.parsedBy(each, z.any().optional())]),
@@ -91,6 +91,6 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${ethicsYearPath(':id')}/report`, async (ctx) => {
     const {duty} = await openedYear(ctx, deps, 'read', 'ethics')
-    await showIssued(ctx, deps, reportPaper, duty.id)
+    await showIssued(ctx, deps, reportTemplate, duty.id)
   })
 }

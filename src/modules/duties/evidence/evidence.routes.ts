@@ -11,7 +11,7 @@ import {evidencePath, itemPath} from '../duty.ts'
 import {dutyForms, ofItem, reasonFields} from '../forms.ts'
 import {openedItem} from '../year/opened.ts'
 import {addEvidence, withdrawEvidence} from './evidence.actions.ts'
-import {evidencePaper} from './live.ts'
+import {evidenceTemplate} from './live.ts'
 
 export const webUrl = () =>
   requiredText(2000).refine((url) => /^https?:\/\/\S+$/i.test(url) && URL.canParse(url), 'dutyItem.noAddress')
@@ -81,5 +81,5 @@ async function showLive(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await evidenceById(deps.db, String(ctx.params.id))
   if (!row?.page || !(await items.one(deps.db, ctx.state.caller.ability, row.itemId))) throw notFound()
   const {closedOn} = await dutyById(deps.db, row.dutyId)
-  await showIssued(ctx, deps, evidencePaper, row.id, {drafting: !closedOn})
+  await showIssued(ctx, deps, evidenceTemplate, row.id, {drafting: !closedOn})
 }

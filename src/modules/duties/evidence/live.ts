@@ -26,7 +26,7 @@ export async function sheetOf(
   return {...head, crumbs: [], province: unit, on: deps.clock.today(), blocks: blocksModel(blocks)}
 }
 
-export const evidencePaper: DocumentTemplate = {
+export const evidenceTemplate: DocumentTemplate = {
   name: 'duty-evidence',
   view: 'duties/sheet',
   async draw(deps, db, id) {

@@ -65,7 +65,7 @@ async function reportedOf(now: Standing, {deps, t}: Reading) {
   return {fact: [{label: t('duty.field.indicator'), value, id: result?.id, note}], waits: possible && !same, possible}
 }
 
-async function paperOf({deps: {db}, caller, duty, t}: Reading): Promise<ActionLink[]> {
+async function approvalLinks({deps: {db}, caller, duty, t}: Reading): Promise<ActionLink[]> {
   const [latest] = await decisionsOf(db, dutySubject, duty.id)
   if (!latest || !(await knownDecision(db, caller.ability, latest.id))) return []
   return [{name: 'decision', label: t('pmqa.way.decision'), href: decisionPath(latest.id), next: false}]
@@ -78,7 +78,7 @@ async function year(reading: Reading): Promise<Section> {
   const {stage, asked, own, assessed, final, marks, plan} = now
   const [reported, paper, all] = await Promise.all([
     reportedOf(now, reading),
-    paperOf(reading),
+    approvalLinks(reading),
     plan.length > 0 ? standingOfYear(deps.db, duty.id) : [],
   ])
   const link = (name: string, next = false): ActionLink => ({

@@ -116,7 +116,7 @@ export const pmqaDocument: DocumentTemplate = {
   unkept: async () => [],
 }
 
-export const pmqaPaper: ApprovalKind = {
+export const pmqaApproval: ApprovalKind = {
   label: 'pmqa.one',
   subject: dutySubject,
   routes: [

@@ -5,12 +5,12 @@ import {archiveIssued} from '#services/documents'
 import {addYears} from '#thai'
 import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutySubject} from '../duty.ts'
-import {drawLive, evidencePaper} from '../evidence/live.ts'
+import {drawLive, evidenceTemplate} from '../evidence/live.ts'
 import {reopened, reworded, whileOpen} from '../item/item.actions.ts'
 import {possibleOwners} from '../item/owner.store.ts'
 import {differences, type List, listFor} from '../list/list.ts'
 import {works} from '../works.ts'
-import {yearPaper} from './year.paper.ts'
+import {yearTemplate} from './year.paper.ts'
 
 const unanswered = ({id, unitId, kind}: DutyTable) => ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
 
@@ -97,8 +97,8 @@ export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number 
   await duties.change(tx, duty, {closedOn: tx.today}, 'closed')
   await works[duty.kind]?.closing?.(tx, deps, duty)
   for (const row of await pagesOf(tx.db, id))
-    if (row.item.state !== 'dropped') await archiveIssued(tx, deps, evidencePaper, row.id, {on: tx.today})
-  await archiveIssued(tx, deps, yearPaper, id, {on: tx.today})
+    if (row.item.state !== 'dropped') await archiveIssued(tx, deps, evidenceTemplate, row.id, {on: tx.today})
+  await archiveIssued(tx, deps, yearTemplate, id, {on: tx.today})
 }
 
 /** What was kept stays as an earlier edition. */

@@ -8,7 +8,7 @@ import {dutyPath} from '../duty.ts'
 import {sheetOf} from '../evidence/live.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 
-export const yearPaper: DocumentTemplate = {
+export const yearTemplate: DocumentTemplate = {
   name: 'duty-year',
   view: 'duties/sheet',
   async draw(deps, db, id) {

@@ -11,13 +11,13 @@ import {itemRows, tally} from '../item/standing.ts'
 import {listFor} from '../list/list.ts'
 import {works} from '../works.ts'
 import {anyYear, openedYear, sectionsOf} from './opened.ts'
-import {yearPaper} from './year.paper.ts'
+import {yearTemplate} from './year.paper.ts'
 
 export function yearRoutes(router: Routes, deps: Deps): void {
   router.get(dutyPath(':id'), (ctx) => showYear(ctx, deps))
   router.get(`${dutyPath(':id')}/print`, async (ctx) => {
     const {duty} = await openedYear(ctx, deps)
-    await showIssued(ctx, deps, yearPaper, duty.id, {drafting: !duty.closedOn})
+    await showIssued(ctx, deps, yearTemplate, duty.id, {drafting: !duty.closedOn})
   })
 }
 

@@ -8,7 +8,7 @@ import {type Ctx, listPage, show, translatorFor} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {stepPath} from '../docket/docket.ts'
-import {stepPaper} from '../step/paper.ts'
+import {stepTemplate} from '../step/paper.ts'
 import {destroyedDocket, ordersLeft} from './destroyed.store.ts'
 
 async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
@@ -49,6 +49,6 @@ export async function showOrderLeft(ctx: Ctx, deps: Deps): Promise<boolean> {
   if (!order) throw notFound()
   const seen = {after: {step: order.kind}}
   await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, left.docket, 'viewed', seen))
-  await showIssued(ctx, deps, stepPaper, order.id)
+  await showIssued(ctx, deps, stepTemplate, order.id)
   return true
 }

@@ -51,7 +51,7 @@ export async function accountOfOfficial(db: Reader, officialId: string): Promise
 }
 
 /** Whether a paper of the docket was ever submitted for a decision. */
-export async function hasPapers(db: Reader, docketId: string): Promise<boolean> {
+export async function hasApprovalRequests(db: Reader, docketId: string): Promise<boolean> {
   const submitted = db.selectFrom('docketStep').select('id').where('decisionId', 'is not', null)
   return (await submitted.where('docketId', '=', docketId).limit(1).executeTakeFirst()) !== undefined
 }

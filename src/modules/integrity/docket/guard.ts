@@ -6,7 +6,7 @@ import {concernsOf, isSame, type Why} from './concern.ts'
 import {bars, dockets, duties} from './docket.store.ts'
 import {type Desk, desks} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import {accountOfOfficial, hasPapers, type Watcher, watchersOn} from './guard.store.ts'
+import {accountOfOfficial, hasApprovalRequests, type Watcher, watchersOn} from './guard.store.ts'
 import {lockDocket} from './lock.ts'
 import type {BarTable, DocketTable, DutyTable, Somebody} from './tables.ts'
 
@@ -51,7 +51,7 @@ export async function guard(tx: Tx, id: string, named: readonly Desk[] = []): Pr
   for (const duty of ended) await duties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
   const desk = deskAmong(watchers.filter((one) => !out.includes(one)))
   if (desk !== docket.desk) await dockets.change(tx, docket, {desk}, 'routed')
-  if (ended.length > 0 || (await hasPapers(tx.db, id))) await renewAbilities(tx)
+  if (ended.length > 0 || (await hasApprovalRequests(tx.db, id))) await renewAbilities(tx)
   return lockDocket(tx, id)
 }
 

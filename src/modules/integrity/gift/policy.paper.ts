@@ -36,7 +36,7 @@ export const policySheet: DocumentTemplate = {
 
 const governor = {office: 'governor', kind: 'decision'} as const
 
-export const policyPaper: ApprovalKind = {
+export const policyApproval: ApprovalKind = {
   label: 'giftPolicy.one',
   subject: policySubject,
   routes: [

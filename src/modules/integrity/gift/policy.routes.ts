@@ -9,7 +9,7 @@ import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
 import {proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
-import {policyPaper, policySheet} from './policy.paper.ts'
+import {policyApproval, policySheet} from './policy.paper.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
 const yearField = (years: string[]) =>
@@ -18,7 +18,7 @@ const yearField = (years: string[]) =>
     choice(years).transform(Number),
   )
 
-const routeOptions = (t: Translate) => policyPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))
+const routeOptions = (t: Translate) => policyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
 export function policyRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, policyList(deps))
@@ -46,7 +46,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
       const earlier = await policiesOf(deps.db, unitId)
       const taken = earlier.filter(({state}) => state !== 'draft').map(({fiscalYear}) => String(fiscalYear))
       const fiscalYear = years().find((year) => !taken.includes(year))
-      return {fiscalYear, words: earlier[0]?.words ?? usualText, route: policyPaper.routes[0].id}
+      return {fiscalYear, words: earlier[0]?.words ?? usualText, route: policyApproval.routes[0].id}
     },
     run: (tx, unitId, input) => proposePolicy(tx, deps, unitId, input),
     redirect: decisionPath,
@@ -71,9 +71,11 @@ const policyList = (deps: Deps) =>
       const rows = await policies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
       const items = []
       for (const {id, fiscalYear: year, state, declaredOn} of rows) {
-        const paper = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
+        const approvalRequest = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
         const href =
-          paper && can(ability, 'read', 'Decision', paper) ? decisionPath(paper.id) : `${policyPath(id)}/print`
+          approvalRequest && can(ability, 'read', 'Decision', approvalRequest)
+            ? decisionPath(approvalRequest.id)
+            : `${policyPath(id)}/print`
         items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
       }
       return items

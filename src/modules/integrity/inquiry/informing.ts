@@ -4,7 +4,7 @@ import type {Step} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
 import {served, servingAsks, servingSays} from '../step/serving.ts'
-import {type At, next, type StepPaper, stepKind} from '../step/step.ts'
+import {type At, next, type StepDocument, stepKind} from '../step/step.ts'
 import {within} from './members.ts'
 import {numberOf} from './numbers.ts'
 import {type Sitting, sitting, sittingOf} from './stage.ts'
@@ -48,7 +48,7 @@ export const servedSince = (committee: Sitting, who: AccusedTable | null, order 
   )
 
 /** What he signs when he is handed the order. Its day is left for the pen. */
-export async function receiptOf(at: At): Promise<StepPaper> {
+export async function receiptOf(at: At): Promise<StepDocument> {
   const committee = sitting(at)
   const latest = latestOrder(committee)
   const {province} = await provinceOf(at)

@@ -5,7 +5,7 @@ import {showDocument} from '#services/documents'
 import {type Ctx, queryOf, type Routes} from '#web'
 import {dockets} from '../docket/docket.store.ts'
 import {openDocket} from '../docket/lock.ts'
-import {blankSheet, stepPaper} from '../step/paper.ts'
+import {blankSheet, stepTemplate} from '../step/paper.ts'
 import {whoOf} from '../step/step.actions.ts'
 import {receiptPath} from './committee.page.ts'
 import {orderServed, receiptOf} from './informing.ts'
@@ -26,5 +26,5 @@ async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
   if (!sittingOf(at)) throw notFound()
   await recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
   const {office} = await officeNames(deps, db, docket.unitId)
-  await showDocument(ctx, deps, stepPaper.view, blankSheet(docket, {...(await receiptOf(at)), office}))
+  await showDocument(ctx, deps, stepTemplate.view, blankSheet(docket, {...(await receiptOf(at)), office}))
 }

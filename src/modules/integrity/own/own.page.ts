@@ -14,7 +14,7 @@ function outcomeOf(step: Step, who: AccusedTable, t: Translate): string | null {
 }
 
 /** Of the docket itself it tells only the reference, which stands on his papers. */
-export function ownPage(served: readonly Served[], papers: ReadonlySet<string>, t: Translate) {
+export function ownPage(served: readonly Served[], documents: ReadonlySet<string>, t: Translate) {
   const title = t('dockets.own.title')
   return {
     title,
@@ -28,7 +28,7 @@ export function ownPage(served: readonly Served[], papers: ReadonlySet<string>, 
         what: t(step.kind === 'inquiry-reported' ? 'dockets.own.result' : `docket.step.${step.kind}`),
         onDay: step.onDay,
         letter: shows === 'paper' ? step.letter : null,
-        href: shows === 'paper' && papers.has(step.id) ? `${ownPath}/${step.id}` : null,
+        href: shows === 'paper' && documents.has(step.id) ? `${ownPath}/${step.id}` : null,
         outcome: shows === 'outcome' ? outcomeOf(step, who, t) : null,
       })),
     })),

@@ -9,14 +9,14 @@ import {clocksOf} from '../clock/clocks.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {lawOf} from '../law.ts'
-import {stepPaper} from '../step/paper.ts'
+import {stepTemplate} from '../step/paper.ts'
 import {ownPage, type Served} from './own.page.ts'
-import {servedOn, withPapers} from './own.store.ts'
+import {servedOn, withDocuments} from './own.store.ts'
 import {ownPath, ownSteps} from './own.ts'
 
 export function ownRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: ownPath, view: 'integrity/own/index', page: (ctx) => loadOwn(ctx, deps)})
-  router.get(`${ownPath}/:step`, (ctx) => showPaper(ctx, deps))
+  router.get(`${ownPath}/:step`, (ctx) => showDocument(ctx, deps))
 }
 
 async function servedOf(ctx: Ctx, deps: Deps): Promise<Served[]> {
@@ -39,8 +39,8 @@ async function servedOf(ctx: Ctx, deps: Deps): Promise<Served[]> {
   )
 }
 
-const papersOf = ({db}: Deps, served: readonly Served[]) =>
-  withPapers(
+const documentsOf = ({db}: Deps, served: readonly Served[]) =>
+  withDocuments(
     db,
     served.flatMap(({own}) => own.flatMap(({step, shows}) => (shows === 'paper' ? step.id : []))),
   )
@@ -51,17 +51,17 @@ async function loadOwn(ctx: Ctx, deps: Deps) {
     await recordSeen(deps, ctx.state.caller, async (tx) => {
       for (const {docket} of served) dockets.tell(tx, docket, 'viewed')
     })
-  return ownPage(served, await papersOf(deps, served), translatorFor(ctx))
+  return ownPage(served, await documentsOf(deps, served), translatorFor(ctx))
 }
 
-async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.step)
   const served = await servedOf(ctx, deps)
   const found = served
     .flatMap(({docket, own}) => own.map(({step}) => ({docket, step})))
     .find(({step}) => step.id === id)
-  if (!found || !(await papersOf(deps, served)).has(id)) throw notFound()
+  if (!found || !(await documentsOf(deps, served)).has(id)) throw notFound()
   const after = {step: found.step.kind}
   await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, found.docket, 'viewed', {after}))
-  await showIssued(ctx, deps, stepPaper, id, {back: ownPath})
+  await showIssued(ctx, deps, stepTemplate, id, {back: ownPath})
 }

@@ -20,7 +20,7 @@ export const servedOn = (db: Reader, {accountId, officialId}: Actor) =>
       ),
     )
 
-export async function withPapers(db: Reader, ids: string[]): Promise<Set<string>> {
+export async function withDocuments(db: Reader, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const rows = await db
     .selectFrom('docketStep')

@@ -2,7 +2,7 @@
 import {act, corruptionAct} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
 import {resolutionForSigner} from '../resolution/resolved-penalty.ts'
-import type {At, Draft, StepPaper} from '../step/step.ts'
+import type {At, Draft, StepDocument} from '../step/step.ts'
 import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
 import {citedAs, fromWords, returnText} from './filing.ts'
 import {type Numbers, numbersOn} from './numbers.ts'
@@ -31,7 +31,7 @@ export function moneyText(at: At, isReplaced: boolean): string | null {
   return `${restored}ให้คืนเงินที่ถูก${old.penalty}ไปแล้วตามคำสั่งเดิม${isReplaced ? ' โดยหักกลบกับเงินที่ต้องถูกตัดหรือลดตามคำสั่งนี้ (ถ้ามี)' : ''}`
 }
 
-export async function penaltyPaper(at: At, {details, words: text}: Draft<'penalty-ordered'>): Promise<StepPaper> {
+export async function penaltyDocument(at: At, {details, words: text}: Draft<'penalty-ordered'>): Promise<StepDocument> {
   const {penalty, serious, effect, leniency, since} = details
   const ruling = owedToRuling(at) ? lastRuling(at) : undefined
   const old = penaltyOf(at)

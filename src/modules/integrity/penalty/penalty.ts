@@ -27,7 +27,7 @@ import {cutOf} from './cut.ts'
 import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
 import {listedSections, sectionProblem, sectionsIn, wealthSection} from './offence.ts'
-import {penaltyPaper, powerCited} from './penalty.paper.ts'
+import {penaltyDocument, powerCited} from './penalty.paper.ts'
 import {amountText, offenceText, payText, penaltyText, termsOf} from './wording.ts'
 
 const {problemAt} = filing
@@ -211,7 +211,7 @@ export const penaltyOrdered = stepKind({
     const amount = amountText(details)
     return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
   },
-  paper: penaltyPaper,
+  paper: penaltyDocument,
   async done(tx, at, step) {
     const {details} = step
     const replaced = ever(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)

@@ -9,7 +9,7 @@ import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import {concernsOf} from '../docket/guard.ts'
-import {inWords, stepPaper, withPost} from '../step/paper.ts'
+import {inWords, stepTemplate, withPost} from '../step/paper.ts'
 import {unadmitted} from './admission.ts'
 import {unbarredDocketOf} from './item-file.store.ts'
 import {fileOf, itemFilePath} from './resolution.ts'
@@ -17,7 +17,7 @@ import {fileOf, itemFilePath} from './resolution.ts'
 export function itemFileRoutes(router: Routes, deps: Deps): void {
   const base = itemFilePath(':item')
   router.get(base, (ctx) => showFile(ctx, deps))
-  router.get(`${base}/steps/:step/paper`, (ctx) => showPaper(ctx, deps))
+  router.get(`${base}/steps/:step/paper`, (ctx) => showDocument(ctx, deps))
   router.get(`${base}/files/:file`, (ctx) => download(ctx, deps))
 }
 
@@ -78,12 +78,12 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const {item, steps, seen} = await openFile(ctx, deps)
   const step = steps.find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
   await seen(step.kind)
-  await showIssued(ctx, deps, stepPaper, step.id, {back: itemFilePath(item.id)})
+  await showIssued(ctx, deps, stepTemplate, step.id, {back: itemFilePath(item.id)})
 }
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {

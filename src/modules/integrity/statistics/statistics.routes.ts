@@ -28,7 +28,7 @@ import {countsOwn, figuresOf, mayCount, statisticsPath} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(statisticsPath, (ctx) => showStatistics(ctx, deps))
-  router.get(`${statisticsPath}/print`, (ctx) => showPaper(ctx, deps))
+  router.get(`${statisticsPath}/print`, (ctx) => showPrint(ctx, deps))
   router.get(`${statisticsPath}/export.xlsx`, (ctx) => sendFigures(ctx, deps))
   router.get(`${statisticsPath}/ministry.xlsx`, (ctx) => sendCases(ctx, deps))
 }
@@ -83,7 +83,7 @@ async function endedFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promi
   return read
 }
 
-async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await endedFigures(ctx, deps, thai)
   await showDocument(ctx, deps, 'integrity/statistics/print', {
     title: titleOf(read, thai),

@@ -10,7 +10,7 @@ import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
-import type {StepPaper} from './step.ts'
+import type {StepDocument} from './step.ts'
 
 /** Official papers are in Thai for every reader. */
 export const thai = translator('th')
@@ -36,7 +36,7 @@ export const inWords = (summary: StepSummary, t: Translate) =>
   }))
 
 /** With the name of the office as it was then. */
-export type ArchivedPaper = StepPaper & {office: string}
+export type ArchivedDocument = StepDocument & {office: string}
 
 const dots = (count: number) => '.'.repeat(count)
 
@@ -47,7 +47,7 @@ type Signer = {above: string; lines: string[]}
 const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
 
 /** Who signs, in rows: those of a committee two beside each other. */
-function signaturesOf(step: Signed, {form, to = '', signers = [], office}: ArchivedPaper) {
+function signaturesOf(step: Signed, {form, to = '', signers = [], office}: ArchivedDocument) {
   const isSubmitted = step.typed !== null
   const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
   const lines = step.signature === null ? unsigned : (JSON.parse(step.signature) as string[])
@@ -64,8 +64,8 @@ function signaturesOf(step: Signed, {form, to = '', signers = [], office}: Archi
 
 const provinceOf = (office: string) => office.replace(/^สำนักงาน/, '')
 
-function sheetOf(docket: DocketTable, paper: ArchivedPaper, step: Signed & Partial<StepTable>) {
-  const {form, title, to = '', refers = null, enclosed = null, office, opening, blocks, closing} = paper
+function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed & Partial<StepTable>) {
+  const {form, title, to = '', refers = null, enclosed = null, office, opening, blocks, closing} = document
   const draft = step.state === 'proposed' || step.state === 'returned'
   return {
     title,
@@ -82,13 +82,13 @@ function sheetOf(docket: DocketTable, paper: ArchivedPaper, step: Signed & Parti
     letter: step.letter ?? null,
     date: draft || !step.onDay ? dots(40) : longDay(step.onDay),
     document: shownDocument({opening, blocks, closing}),
-    signatures: signaturesOf(step, paper),
+    signatures: signaturesOf(step, document),
   }
 }
 
 /** A paper to be filled in with a pen, before there is a step. */
-export const blankSheet = (docket: DocketTable, paper: ArchivedPaper) =>
-  sheetOf(docket, paper, {typed: null, signature: null, recordedByName: ''})
+export const blankSheet = (docket: DocketTable, document: ArchivedDocument) =>
+  sheetOf(docket, document, {typed: null, signature: null, recordedByName: ''})
 
 async function draw(db: Reader, stepId: string) {
   const step = await stepById(db, stepId)
@@ -96,7 +96,7 @@ async function draw(db: Reader, stepId: string) {
   return {model: sheetOf(await docketById(db, step.docketId), JSON.parse(step.paper), step), named: []}
 }
 
-export const stepPaper: DocumentTemplate = {
+export const stepTemplate: DocumentTemplate = {
   name: 'docket-paper',
   view: 'integrity/step/paper',
   draw: (_parts, db, stepId) => draw(db, stepId),

@@ -10,7 +10,7 @@ import {stepSubject} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {lockDocket, restand} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
-import {type ArchivedPaper, stepPaper} from './paper.ts'
+import {type ArchivedDocument, stepTemplate} from './paper.ts'
 import {follow} from './step.actions.ts'
 import {atWork, nextPlace} from './step-write.ts'
 
@@ -37,7 +37,7 @@ export const proposedStep: ApprovalKind = {
     const step = await stepById(db, id)
     if (!step?.paper) return null
     const {unitId, reference} = await docketById(db, step.docketId)
-    const {form, to, title, office, blocks, closing, ...paper} = JSON.parse(step.paper) as ArchivedPaper
+    const {form, to, title, office, blocks, closing, ...paper} = JSON.parse(step.paper) as ArchivedDocument
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     const document = paper.forSigner
@@ -46,7 +46,7 @@ export const proposedStep: ApprovalKind = {
     return {unitId, unitName: office, title: marked, amount: null, document}
   },
   secrecy: 'ลับ',
-  printed: stepPaper,
+  printed: stepTemplate,
   ended,
 }
 

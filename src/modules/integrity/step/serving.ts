@@ -7,12 +7,12 @@ import * as ask from './ask.ts'
 import type {Refuse} from './step.ts'
 
 /** `order`: any order, of appointment or of a penalty. */
-type Paper = keyof typeof deemed
+type ServedDocumentKind = keyof typeof deemed
 export type Served = {way: Service; knownOn: Day}
 
 /** `onDay` is the day of handing over or posting. */
-export const knownOn = (paper: Paper, way: Service, onDay: Day): Day =>
-  way === 'hand' || way === 'refused' ? onDay : addDays(onDay, deemed[paper].days[way])
+export const knownOn = (documentKind: ServedDocumentKind, way: Service, onDay: Day): Day =>
+  way === 'hand' || way === 'refused' ? onDay : addDays(onDay, deemed[documentKind].days[way])
 
 const labelled = (name: string) => ({label: `serving.${name}`, help: `serving.${name}Help`})
 
@@ -25,13 +25,13 @@ export const servingAsks = () => ({
 
 /** For `details`. A refusal to sign counts only before a witness. */
 export function served(
-  paper: Paper,
+  documentKind: ServedDocumentKind,
   input: {way: Service; onDay: Day; witness: string | null},
   refuse: Refuse,
 ): Served {
   const {way, onDay, witness} = input
   if (way === 'refused' && witness === null) refuse('witness', 'serving.noWitness')
-  return {way, knownOn: knownOn(paper, way, onDay)}
+  return {way, knownOn: knownOn(documentKind, way, onDay)}
 }
 
 /** For `says`. */

@@ -11,8 +11,8 @@ import {stepSubject} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
 import {restand} from '../docket/lock.ts'
-import {type ArchivedPaper, stepPaper} from './paper.ts'
-import type {At, Draft, StepPaper} from './step.ts'
+import {type ArchivedDocument, stepTemplate} from './paper.ts'
+import type {At, Draft, StepDocument} from './step.ts'
 
 export const atWork = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
   ...dossier,
@@ -28,7 +28,7 @@ export const nextPlace = ({steps}: Dossier): number => (steps.at(-1)?.place ?? 0
 export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'details'> &
   Partial<Pick<Draft, 'onDay' | 'letter' | 'words'>> & {
     said?: StepSummary
-    paper?: StepPaper | undefined
+    paper?: StepDocument | undefined
     uploads?: readonly Upload[]
     /** The form of a step that waits for a signature. */
     typed?: object
@@ -39,7 +39,7 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
   const {kind, onDay = tx.today, letter = null, words: text = null, said = [], paper, uploads = [], typed} = step
   const {deps, docket, who} = at
   const {unitId} = docket
-  const archived: ArchivedPaper | undefined = paper && {
+  const archived: ArchivedDocument | undefined = paper && {
     ...paper,
     office: (await officeNames(deps, tx.db, unitId)).office,
   }
@@ -59,7 +59,7 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
   }
   const id = await steps.add(tx, row, typed ? 'step-proposed' : 'step-recorded', {unitId})
   await attachAll(tx, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: deps.keys})
-  if (paper && !typed) await archiveIssued(tx, deps, stepPaper, id, {on: onDay})
+  if (paper && !typed) await archiveIssued(tx, deps, stepTemplate, id, {on: onDay})
   if (kind === 'added') await guard(tx, docket.id)
   return {id, dossier: await restand(tx, docket.id)}
 }

@@ -13,7 +13,7 @@ import {lockDocketFor, restand} from '../docket/lock.ts'
 import {ever} from '../docket/standing.ts'
 import {kindOf} from '../kinds.ts'
 import {orderNumberProblems, registerOrderNumber} from './order-number.ts'
-import {stepPaper} from './paper.ts'
+import {stepTemplate} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
 import {atWork, writeStep} from './step-write.ts'
@@ -57,8 +57,8 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
   const {draft, given: input, said, typed} = await readStep(kind, at, body, uploads)
-  const paper = await kind.paper?.(at, draft, input)
-  const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
+  const document = await kind.paper?.(at, draft, input)
+  const step = {...draft, said, paper: document, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
   const {id, dossier: after} = await writeStep(tx, atWork(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id), step)
   if (kind.isOrder && draft.letter) await registerOrderNumber(tx, at, id, draft.letter)
   if (kind.signed) await submit(tx, deps, kind, id, at)
@@ -133,5 +133,5 @@ export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: strin
     await registerOrderNumber(tx, at, id, letter)
   }
   await steps.change(tx, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
-  await archiveIssued(tx, deps, stepPaper, id, {on: tx.today})
+  await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today})
 }

@@ -11,7 +11,7 @@ import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {type Opened, openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
-import {stepPaper} from './paper.ts'
+import {stepTemplate} from './paper.ts'
 import {numberStep, takeStep, timesTaken, whenOf, whoOf, withdrawStep} from './step.actions.ts'
 import {stepName} from './step.page.ts'
 import type {StepKind} from './step.ts'
@@ -63,7 +63,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     },
     ...unlessShutOut(({kind}: Opened & {kind: StepKind}) => `docket.said.${kind.signed ? 'proposed' : 'recorded'}`),
   })
-  router.get(`${one}/paper`, (ctx) => showPaper(ctx, deps))
+  router.get(`${one}/paper`, (ctx) => showDocument(ctx, deps))
   for (const [name, fieldName, textField, act] of [
     ['withdrawal', 'reason', field.textarea(1000, {label: 'docket.field.withdrawnReason'}), withdrawStep],
     ['number', 'letter', field.text(120), numberStep],
@@ -103,7 +103,7 @@ async function leadToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
   ctx.redirect(`${docketPath(step.docketId)}#step-${step.id}`)
 }
 
-async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   if (await showOrderLeft(ctx, deps)) return
   const opened = await openDocket(ctx, deps)
   const step = await stepIn(deps, opened, ctx.params.step)
@@ -111,5 +111,5 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
   await recordSeen(deps, ctx.state.caller, async (tx) => steps.tell(tx, step, 'viewed', seen))
   const since = step.state === 'withdrawn' ? [{text: translatorFor(ctx)('docket.paperWithdrawn'), href: null}] : []
-  await showIssued(ctx, deps, stepPaper, step.id, {since})
+  await showIssued(ctx, deps, stepTemplate, step.id, {since})
 }

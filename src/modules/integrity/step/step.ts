@@ -18,7 +18,7 @@ export type At = Now & {deps: Deps; db: Reader; ability: Ability}
 export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
 
 /** Always in Thai. A `record` is a paper of a committee, which names its own `signers`. */
-export type StepPaper = DocumentBody & {
+export type StepDocument = DocumentBody & {
   form: 'order' | 'letter' | 'memo' | 'record'
   title: string
   to?: string
@@ -71,7 +71,7 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   problems?(at: At, draft: Draft<K>): Promise<Problem[]>
   /** What stands under the step, where it is more than the answers, or other. */
   says?(at: At, draft: Draft<K>, answers: StepSummary): StepSummary
-  paper?(at: At, draft: Draft<K>, input: Answers<A> & Shared): StepPaper | Promise<StepPaper>
+  paper?(at: At, draft: Draft<K>, input: Answers<A> & Shared): StepDocument | Promise<StepDocument>
   /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
   done?(tx: Tx, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>

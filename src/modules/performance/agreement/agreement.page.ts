@@ -8,7 +8,7 @@ import {changedSince, frameworkName, frameworkOf} from '../framework/framework.t
 import type {Draft} from '../indicator/draft.actions.ts'
 import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
 import {indicatorPath} from '../indicator/result.ts'
-import type {KnownPaper} from '../papers-open.store.ts'
+import type {KnownApprovalRequest} from '../papers-open.store.ts'
 import {progressIn, reportPath, scoreOfPeriod} from '../report/report.ts'
 import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
@@ -27,7 +27,7 @@ export type AgreementRead = {
   /** The names of the officials who answer for indicators, by id. */
   owners: ReadonlyMap<string, string>
   sides: readonly SignedSide[]
-  papers: readonly KnownPaper[]
+  papers: readonly KnownApprovalRequest[]
   files: object[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
@@ -74,12 +74,12 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
         ),
       })),
     facts: factsOf(read, reader),
-    papers: read.papers.map((paper) => ({
-      href: paper.opens ? decisionPath(paper.id) : null,
-      title: paper.title,
-      badge: paperBadge(paper.state, t),
-      proposedOn: paper.proposedOn,
-      closedOn: paper.closedOn,
+    papers: read.papers.map((approvalRequest) => ({
+      href: approvalRequest.opens ? decisionPath(approvalRequest.id) : null,
+      title: approvalRequest.title,
+      badge: paperBadge(approvalRequest.state, t),
+      proposedOn: approvalRequest.proposedOn,
+      closedOn: approvalRequest.closedOn,
     })),
     files: read.files,
     panels: read.panels,

@@ -24,7 +24,7 @@ import {agreementEnded} from './signing.actions.ts'
 
 const thai = translator('th')
 
-export const agreementPaper: ApprovalKind = {
+export const agreementApproval: ApprovalKind = {
   label: 'agreement.one',
   subject: agreementSubject,
   routes: signingRoutes,

@@ -11,7 +11,7 @@ import {frameworkName, frameworks, type Level, levels} from '../framework/framew
 import {draftOf} from '../indicator/draft.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
-import {papersOf} from '../papers-open.store.ts'
+import {approvalRequestsOf} from '../papers-open.store.ts'
 import {latestScores, reportsOf} from '../report/report.store.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
@@ -123,7 +123,7 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
     changes: await changesOf(db, row.id),
     owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
     sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),
-    papers: await papersOf(deps.db, reader.ability, agreementSubject, row.id),
+    papers: await approvalRequestsOf(deps.db, reader.ability, agreementSubject, row.id),
     files: await filesFor(deps, agreementSubject, row.id, reader.t),
     panels: await panelsOf(deps, caller, {subject: agreementSubject, id: row.id}, lang),
     history: await timelineFor(deps, caller, agreementSubject, row.id, lang),

@@ -15,7 +15,7 @@ const thai = {t: translator('th')}
 const empty = '-'
 
 /** Scores are left out for readers who may not see them yet. */
-export function appraisalPaper({form, shares, items, reviews, development, names}: FormContent, ability: Ability) {
+export function appraisalDocument({form, shares, items, reviews, development, names}: FormContent, ability: Ability) {
   const {t} = thai
   const sees = can(ability, 'read', resultSubject, form)
   const round = {...form, number: form.roundNumber}

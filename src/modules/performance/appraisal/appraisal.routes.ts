@@ -6,7 +6,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {reviewForm} from './appraisal.actions.ts'
 import {appraisalPage, type FormContent} from './appraisal.page.ts'
-import {appraisalPaper} from './appraisal.paper.ts'
+import {appraisalDocument} from './appraisal.paper.ts'
 import {developmentOf, grievancesOf, itemsOfShares, namesOf, reviewsOf, sharesOfForm} from './appraisal.store.ts'
 import {
   agreementPath,
@@ -48,8 +48,8 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
   })
   router.get(one, (ctx) => showForm(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const paper = appraisalPaper(await readWhole(ctx, deps), ctx.state.caller.ability)
-    await showDocument(ctx, deps, 'performance/appraisal/print', paper)
+    const document = appraisalDocument(await readWhole(ctx, deps), ctx.state.caller.ability)
+    await showDocument(ctx, deps, 'performance/appraisal/print', document)
   })
   appraisalFormRoutes(router, deps)
 }

@@ -11,7 +11,7 @@ import type {ScoredAgreement} from './standing.ts'
 
 const thai = translator('th')
 
-export function dashboardPaper({scored}: DashboardRead, chosen: ScoredAgreement, context: YearReader) {
+export function dashboardDocument({scored}: DashboardRead, chosen: ScoredAgreement, context: YearReader) {
   const reader: YearReader = {...context, t: thai, lang: 'th'}
   const {year, today, nameOf} = reader
   const {agreement, score, measured} = chosen

@@ -4,7 +4,7 @@ import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, queryOf, type Routes} from '#web'
 import {type DashboardRead, dashboardPage} from './dashboard.page.ts'
-import {dashboardPaper} from './dashboard.paper.ts'
+import {dashboardDocument} from './dashboard.paper.ts'
 import {dashboardSheet} from './dashboard-sheet.ts'
 import {dashboardPath, yearReader} from './reading.ts'
 import {scoredAgreements} from './standing.ts'
@@ -27,8 +27,8 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
   router.get(`${dashboardPath}/print`, async (ctx) => {
     const {read, reader} = await readDashboard(ctx, deps)
     if (!read.chosen) throw notFound()
-    const paper = dashboardPaper(read, read.chosen, reader)
-    await showDocument(ctx, deps, 'performance/dashboard/print', paper)
+    const document = dashboardDocument(read, read.chosen, reader)
+    await showDocument(ctx, deps, 'performance/dashboard/print', document)
   })
 }
 

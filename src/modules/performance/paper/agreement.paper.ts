@@ -30,13 +30,13 @@ export const agreementSheet: DocumentTemplate = {
     if (!found) return null
     const {officialId, unitId, makerName} = found.agreement
     const name = (await directoryOn(db, on)).get(unitId)?.label ?? makerName
-    const model = agreementPaper(found.agreement, found.indicators, officialId === null ? name : makerName)
+    const model = agreementDocument(found.agreement, found.indicators, officialId === null ? name : makerName)
     return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name}] : []}
   },
   unkept: unarchivedIn('performance-agreement', 'agreement', 'signedOn'),
 }
 
-function agreementPaper(agreement: AgreementTable, indicators: readonly IndicatorTable[], unit: string) {
+function agreementDocument(agreement: AgreementTable, indicators: readonly IndicatorTable[], unit: string) {
   const {fiscalYear, makerName, makerPost, receiverName, receiverPost, scale, edition} = agreement
   const maker = makerName === makerPost ? makerPost : `${makerName} ${makerPost}`
   const receiver = receiverName === receiverPost ? receiverPost : `${receiverName} ${receiverPost}`

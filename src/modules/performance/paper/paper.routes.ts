@@ -7,10 +7,10 @@ import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {agreementSheet} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
-import {reportPaper, reportSheet} from './report.paper.ts'
+import {reportDocument, reportSheet} from './report.paper.ts'
 
 /** An agreement and its reports as official papers to print. */
-export function agreementPaperRoutes(router: Routes, deps: Deps): void {
+export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
   const one = agreementPath(':id')
   router.get(`${one}/print`, async (ctx) => {
     const {agreement} = await paperOf(ctx, deps)
@@ -22,7 +22,7 @@ export function agreementPaperRoutes(router: Routes, deps: Deps): void {
     if (period === undefined) throw notFound()
     const payload = await periodOnPaper(deps.db, found.agreement.id, period)
     if (payload.report) await showIssued(ctx, deps, reportSheet, payload.report.id, {drafting: !payload.report.sentOn})
-    else await showDocument(ctx, deps, reportSheet.view, reportPaper({...found, ...payload, period}))
+    else await showDocument(ctx, deps, reportSheet.view, reportDocument({...found, ...payload, period}))
   })
 }
 

@@ -43,13 +43,13 @@ export const reportSheet: DocumentTemplate = {
     const {officialId, unitId, makerName} = found.agreement
     const unit = (officialId === null && (await directoryOn(db, on)).get(unitId)?.label) || makerName
     const {results} = await periodOnPaper(db, agreementId, period)
-    const model = reportPaper({...found, results, report, period, unit, ...asSent(report, found.agreement)})
+    const model = reportDocument({...found, results, report, period, unit, ...asSent(report, found.agreement)})
     return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name: unit}] : []}
   },
   unkept: unarchivedIn('agreement-report', 'agreementReport', 'sentOn'),
 }
 
-export function reportPaper({agreement, indicators, period, results, report, unit}: ReportPayload) {
+export function reportDocument({agreement, indicators, period, results, report, unit}: ReportPayload) {
   const resultOf = new Map(results.map((result) => [result.indicatorId, result]))
   const rows = indicators.map(({id, weight}) => ({weight, score: resultOf.get(id)?.score ?? null}))
   const {score, reported} = weightedScore(rows)

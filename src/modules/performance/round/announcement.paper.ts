@@ -18,19 +18,19 @@ export const announcement: DocumentTemplate = {
   async draw(deps, db, id) {
     const round = await roundById(db, id)
     const [latest] = await decisionsOf(db, roundSubject, id)
-    const paper =
+    const drawn =
       latest?.state === 'approved'
         ? {...latest, document: contentOf(latest)}
         : await (await approvalKinds(deps.modules)).get(roundMatter)?.draw(db, id)
-    if (!round || !paper) return null
+    if (!round || !drawn) return null
     const names = await officeNames(deps, db, round.unitId)
-    const [head = '', subject = ''] = paper.title.split(' เรื่อง ')
+    const [head = '', subject = ''] = drawn.title.split(' เรื่อง ')
     const model = {
-      title: paper.title,
+      title: drawn.title,
       crumbs: [],
       head,
       subject,
-      document: shownDocument(paper.document),
+      document: shownDocument(drawn.document),
       announcedOn: round.announcedOn,
       signer: postOf(round.unitKind === 'province' ? 'governor' : 'unit-head', names),
       back: roundPath(id),

@@ -16,7 +16,7 @@ import {roundEnded} from './round.actions.ts'
 import {type RoundRow, roundById} from './round.store.ts'
 import {bandsOf, competenciesIn, roundPath, roundSubject, schemeOf} from './round.ts'
 
-export const roundPaper: ApprovalKind = {
+export const roundApproval: ApprovalKind = {
   label: 'appraisalRound.announcement',
   subject: roundSubject,
   routes: [

@@ -13,12 +13,12 @@ import type {RoundState} from '../appraisal/tables.ts'
 import {formCounts, ownAppraisals, withoutAssessor} from '../appraisal/tasks.store.ts'
 import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
-import {papersOf} from '../papers-open.store.ts'
+import {approvalRequestsOf} from '../papers-open.store.ts'
 import {announcement} from './announcement.paper.ts'
 import {announceRound, keepsRound, makeRounds, proposeRound, removeRound, settleAnnouncement} from './round.actions.ts'
 import {announcementFields, announcementValues, bandRows, checkAnnouncement, publicationFields} from './round.fields.ts'
 import {roundPage} from './round.page.ts'
-import {roundPaper} from './round.paper.ts'
+import {roundApproval} from './round.paper.ts'
 import {type RoundRow, roundsOfYear, roundYears, unitsToAppraise, visibleRound} from './round.store.ts'
 import {appraisalsCrumb, appraisalsPath, bandsOf, roundName, roundPath, roundSubject, roundsPath} from './round.ts'
 import {roundsPage} from './rounds.page.ts'
@@ -87,7 +87,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   form('propose', {
     path: `${one}/proposal`,
     requireOpen: requireState('draft'),
-    ...proposalFor(roundPaper.routes, 'appraisalRound.field'),
+    ...proposalFor(roundApproval.routes, 'appraisalRound.field'),
     run: (tx, {id}, input) => proposeRound(tx, deps, id, input),
     flash: 'appraisalRound.said.proposed',
   })
@@ -147,7 +147,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const keeps = keepsRound(reader.ability, round)
   const without = keeps ? await withoutAssessor(deps.db, reader.ability, round.id) : []
-  const papers = keeps ? await papersOf(deps.db, reader.ability, roundSubject, round.id) : []
+  const approvalRequests = keeps ? await approvalRequestsOf(deps.db, reader.ability, roundSubject, round.id) : []
   const data = {
     round,
     forms: keeps
@@ -157,10 +157,10 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
           screened: await isScreened(deps.db, round.id),
         }
       : null,
-    papers: papers.map((paper) => ({
-      href: paper.opens ? decisionPath(paper.id) : null,
-      title: paper.title,
-      state: stateBadge(paper.state, reader.t),
+    papers: approvalRequests.map((approvalRequest) => ({
+      href: approvalRequest.opens ? decisionPath(approvalRequest.id) : null,
+      title: approvalRequest.title,
+      state: stateBadge(approvalRequest.state, reader.t),
     })),
     history: keeps ? await timelineFor(deps, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
   }

@@ -52,7 +52,7 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
 }
 
 /** The certificate as it was issued, even if the official's file has changed since. */
-export function certificatePaper(row: CertificateRow, back: string) {
+export function certificateDocument(row: CertificateRow, back: string) {
   const payload = JSON.parse(row.said ?? '{}') as CertificatePayload
   const number = numberOf(row) ?? ''
   return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}

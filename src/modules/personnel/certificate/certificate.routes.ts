@@ -16,7 +16,7 @@ import {
   settleCertificate,
 } from './certificate.actions.ts'
 import {answerFields, checkAnswer, requestFields} from './certificate.fields.ts'
-import {certificatePaper, certificatesPage} from './certificate.page.ts'
+import {certificateDocument, certificatesPage} from './certificate.page.ts'
 import {type CertificateRow, certificatesIn, visibleCertificate} from './certificate.store.ts'
 import {certificatePrint, certificatesPath} from './certificate.ts'
 
@@ -94,7 +94,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     if (row.state !== 'issued') throw notFound()
     const mine = row.officialId === ctx.state.caller.actor.officialId
     const back = mine ? `${officialPath(row.officialId)}/owner` : `${certificatesPath}?state=issued`
-    await showDocument(ctx, deps, 'personnel/certificate/print', certificatePaper(row, back))
+    await showDocument(ctx, deps, 'personnel/certificate/print', certificateDocument(row, back))
   })
 }
 

@@ -12,7 +12,7 @@ import {isDiscipline, orderPath} from './order.ts'
 import {orderForms, orderOf} from './order-forms.ts'
 import {orderShown} from './page/page.ts'
 import {orderForm, paysSeen} from './paper/paper.page.ts'
-import {orderPaper} from './paper/paper.proposal.ts'
+import {orderApproval} from './paper/paper.proposal.ts'
 
 const one = orderPath(':id')
 
@@ -36,7 +36,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/print`, (ctx) => printOrder(ctx, deps))
   form('propose', {
     path: `${one}/proposal`,
-    ...proposalFor(orderPaper.routes, 'order.propose'),
+    ...proposalFor(orderApproval.routes, 'order.propose'),
     run: (tx, {id}, input) => proposeOrder(tx, deps, id, input),
     flash: 'order.said.proposed',
   })

@@ -7,6 +7,6 @@ import type {OrderTable} from './tables.ts'
 /** Encrypts the scans of an order that has become secret, and those of the papers by which it was proposed. */
 export async function sealScans(tx: Tx, keys: Keys, {id, unitId}: OrderTable): Promise<void> {
   await sealFiles(tx, keys, {subject: 'Order', subjectId: id, unitId})
-  for (const paper of await decisionsOf(tx.db, 'Order', id))
-    await sealFiles(tx, keys, {subject: 'Decision', subjectId: paper.id, unitId: paper.unitId})
+  for (const approvalRequest of await decisionsOf(tx.db, 'Order', id))
+    await sealFiles(tx, keys, {subject: 'Decision', subjectId: approvalRequest.id, unitId: approvalRequest.unitId})
 }

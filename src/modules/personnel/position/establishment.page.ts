@@ -101,7 +101,7 @@ export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
   }
 }
 
-export function establishmentPaper(read: EstablishmentPageData, locale: Locale) {
+export function establishmentDocument(read: EstablishmentPageData, locale: Locale) {
   const {filter, directory} = read
   const {t} = locale
   const of = [directory.get(filter.unit)?.label, filter.kind].filter(Boolean).join(' ')

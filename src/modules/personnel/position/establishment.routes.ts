@@ -8,10 +8,10 @@ import {personnelTypes} from '../official/official.ts'
 import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
 import {
   type EstablishmentFilter,
+  establishmentDocument,
   establishmentFields,
   establishmentFilters,
   establishmentPage,
-  establishmentPaper,
   establishmentTable,
 } from './establishment.page.ts'
 import {establishmentRows} from './establishment.store.ts'
@@ -28,8 +28,8 @@ export function establishmentRoutes(router: Routes, deps: Deps): void {
     sheet: (ctx) => sheetOf(ctx, deps),
   })
   router.get(`${establishmentPath}/print`, async (ctx) => {
-    const paper = establishmentPaper(await readTable(ctx, deps), {lang: 'th', t: translator('th')})
-    await showDocument(ctx, deps, 'personnel/position/establishment-print', paper)
+    const document = establishmentDocument(await readTable(ctx, deps), {lang: 'th', t: translator('th')})
+    await showDocument(ctx, deps, 'personnel/position/establishment-print', document)
   })
 }
 

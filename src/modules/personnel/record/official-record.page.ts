@@ -28,7 +28,7 @@ export type RecordRead = {
 
 const day = (of: Day | null): string => (of === null ? t('official.paper.notKnown') : formatDay(of, 'th', 'long'))
 
-export function recordPaper({file, moment, today, orders, keeper}: RecordRead) {
+export function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
   const at = moment ?? {asOf: today, knownOn: null}
   const row = officialThen(file, at, today)
   const name = fullName(row)

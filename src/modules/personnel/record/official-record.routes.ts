@@ -11,7 +11,7 @@ import {readMoment} from '../official/moment/moment.page.ts'
 import {datedRowsOf, visibleOfficial} from '../official/official-file.store.ts'
 import {numbersByRow, ordersKnown} from '../order/list/list.official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {type RecordRead, recordPaper} from './official-record.page.ts'
+import {type RecordRead, recordDocument} from './official-record.page.ts'
 import {keeperOfPost} from './official-record.store.ts'
 import {mayPrintRecord} from './official-record.ts'
 
@@ -44,7 +44,7 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
     orders: numbersByRow(await ordersKnown(db, ability, row)),
     keeper: keeperOf(entries, moment ?? {asOf: today, knownOn: null}) ?? (await keeperOfPost(db, row.positionId)),
   }
-  await showDocument(ctx, deps, 'personnel/official/record', recordPaper(read))
+  await showDocument(ctx, deps, 'personnel/official/record', recordDocument(read))
 }
 
 /** Who keeps his register: what his own file says, or else what his post says. */

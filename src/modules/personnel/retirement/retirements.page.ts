@@ -159,7 +159,7 @@ function without(filter: RetirementFilter, years: readonly number[], names: read
 const rangeText = ({from, to}: RetirementFilter, t: Translate): string =>
   from === to ? t('personnel.retirement.oneYear', {year: from}) : t('personnel.retirement.range', {from, to})
 
-export function retirementsPaper(read: RetirementsRead, t: Translate) {
+export function retirementsDocument(read: RetirementsRead, t: Translate) {
   const {filter, years, directory, rows, count} = read
   const of = [directory.get(filter.unit)?.label, ...Object.values(filter.only)].filter(Boolean).join(' ')
   return {

@@ -10,7 +10,7 @@ import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearsFrom} from './retirement-filter.ts'
 import {noticePath, retirementNotice} from './retirement-notice.page.ts'
 import {retirementSheet} from './retirement-workbook.ts'
-import {retirementFilters, retirementsPage, retirementsPaper} from './retirements.page.ts'
+import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
 import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
 
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
@@ -26,15 +26,15 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
     sheet: (ctx) => sheetOf(ctx, deps),
   })
   router.get(`${retirementsPath}/print`, async (ctx) => {
-    const read = await readList(ctx, deps, onPaper)
-    const paper = retirementsPaper(read, translator('th'))
-    await showDocument(ctx, deps, 'personnel/official/retirements-print', paper)
+    const read = await readList(ctx, deps, mostPrinted)
+    const document = retirementsDocument(read, translator('th'))
+    await showDocument(ctx, deps, 'personnel/official/retirements-print', document)
   })
   router.get(noticePath, (ctx) => printNotice(ctx, deps))
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */
-const onPaper = 2000
+const mostPrinted = 2000
 
 async function readRequest(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller

@@ -6,7 +6,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {copiedColumns} from '../copy/copy.text.ts'
 import {ownProvince} from '../law.ts'
-import {paperOf, paperView} from '../paper.ts'
+import {documentOf, documentView} from '../paper.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {activityFields, saveProcessingActivity} from './activity.actions.ts'
 import {activitiesPath, activityPath, activityRows, activitySubject} from './activity.store.ts'
@@ -32,7 +32,7 @@ export const activityCard: CardFor = async (deps, _caller, lang) => {
 
 export function activityRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: activitiesPath, view: 'privacy/activities', page: (ctx) => loadList(ctx, deps)})
-  router.get(`${activitiesPath}/print`, (ctx) => showPaper(ctx, deps))
+  router.get(`${activitiesPath}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'processing',
     flashOf: () => 'privacy.saved',
@@ -120,9 +120,14 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translator('th')
   const blocks = recordBlocks(await allOf(deps, t), t)
   const sheet = {title: t('processing.many'), on: deps.clock.today(), back: activitiesPath, blocks}
-  await showDocument(ctx, deps, paperView, (await paperOf(deps, deps.db, await ownProvince(deps.db), sheet)).model)
+  await showDocument(
+    ctx,
+    deps,
+    documentView,
+    (await documentOf(deps, deps.db, await ownProvince(deps.db), sheet)).model,
+  )
 }

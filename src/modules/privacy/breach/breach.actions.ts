@@ -7,7 +7,7 @@ import {bangkokDay, type Day, formatDay} from '#thai'
 import type {Upload} from '#web'
 import {lawOf, ownProvince} from '../law.ts'
 import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
-import {noticePaper, tellingPaper} from './breach.papers.ts'
+import {noticeTemplate, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachSubject, hoursLater, instantOf, partsUnwritten, type StepName, steps} from './breach.ts'
 import {extractOf} from './extract.ts'
@@ -42,7 +42,7 @@ export async function changeFacts(tx: Tx, deps: Deps, id: string, input: Facts, 
 async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
   const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
-  await archiveIssued(tx, deps, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  await archiveIssued(tx, deps, noticeTemplate, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
 }
 
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: Notice, version: number) {
@@ -57,7 +57,7 @@ export async function sendSupplement(tx: Tx, deps: Deps, id: string, input: Supp
 
 export async function tellPersons(tx: Tx, deps: Deps, id: string, input: Telling, version: number) {
   await breaches.change(tx, await lockFor(tx, 'telling', id, version), input, 'told')
-  await archiveIssued(tx, deps, tellingPaper, id, {on: input.toldOn})
+  await archiveIssued(tx, deps, tellingTemplate, id, {on: input.toldOn})
 }
 
 const ownerOf = ({id, unitId}: BreachTable, {keys}: Deps) => ({

@@ -85,7 +85,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
   const kinds = (JSON.parse(row.kinds) as string[]).map((kind) => t(`dataBreach.kinds.${kind}`)).join(', ')
   // a supplement says nothing new until what was lacking is written
   const next: string[] = owed(row).map((it) => (it === 'supplement' && partsUnwritten(row).length > 0 ? 'facts' : it))
-  const paper = (name: string, label: string) => ({
+  const documentLink = (name: string, label: string) => ({
     label: t(`dataBreach.paper.${label}`),
     href: `${path}/papers/${name}`,
     next: false,
@@ -103,8 +103,8 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
           href: `${path}/${name}`,
           next: next.includes(name),
         })),
-      ...(row.risk === 'none' ? [] : [paper('notice', row.notifiedAt ? 'notice' : 'draft')]),
-      ...(row.toldOn ? [paper('telling', 'telling')] : []),
+      ...(row.risk === 'none' ? [] : [documentLink('notice', row.notifiedAt ? 'notice' : 'draft')]),
+      ...(row.toldOn ? [documentLink('telling', 'telling')] : []),
     ],
     cards: [
       card('what', {

@@ -2,7 +2,7 @@ import {translator} from '#core'
 import {type DocumentTemplate, lastEdition} from '#services/documents'
 import type {Block} from '#services/live-pages'
 import {formatInstant} from '#thai'
-import {paperOf, paperView} from '../paper.ts'
+import {documentOf, documentView} from '../paper.ts'
 import {breachById} from './breach.store.ts'
 import {type BreachTable, breachPath} from './breach.ts'
 
@@ -28,15 +28,15 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
   return `${nature ?? follows}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
 }
 
-export const noticePaper: DocumentTemplate = {
+export const noticeTemplate: DocumentTemplate = {
   name: 'breach-notice',
-  view: paperView,
+  view: documentView,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
     if (!row) return null
     const {contact, effects, measures, lateReason} = row
-    const sentBefore = (await lastEdition(db, noticePaper.name, id)) > 0 ? row.notifiedAt : null
-    return paperOf(deps, db, row.unitId, {
+    const sentBefore = (await lastEdition(db, noticeTemplate.name, id)) > 0 ? row.notifiedAt : null
+    return documentOf(deps, db, row.unitId, {
       title: `แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล${sentBefore ? ' (เพิ่มเติม)' : ''}`,
       on: row.lastSentOn ?? deps.clock.today(),
       to: 'เลขาธิการคณะกรรมการคุ้มครองข้อมูลส่วนบุคคล',
@@ -52,14 +52,14 @@ export const noticePaper: DocumentTemplate = {
   unkept: async () => [],
 }
 
-export const tellingPaper: DocumentTemplate = {
+export const tellingTemplate: DocumentTemplate = {
   name: 'breach-telling',
-  view: paperView,
+  view: documentView,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
     if (!row?.toldOn) return null
     const {nature, effects, measures, remedy, contact} = row
-    return paperOf(deps, db, row.unitId, {
+    return documentOf(deps, db, row.unitId, {
       title: 'แจ้งเหตุการละเมิดข้อมูลส่วนบุคคลและแนวทางการเยียวยา',
       on: row.toldOn,
       to: 'เจ้าของข้อมูลส่วนบุคคล',

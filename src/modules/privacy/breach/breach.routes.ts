@@ -9,7 +9,7 @@ import {formatInstant} from '#thai'
 import {type Ctx, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
 import {privacyCrumb} from '../privacy.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
-import {noticePaper, tellingPaper} from './breach.papers.ts'
+import {noticeTemplate, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {breachesPath, breachPath, breachSubject} from './breach.ts'
 import {breachFormRoutes} from './breach-form.routes.ts'
@@ -20,7 +20,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, breachList(deps))
   breachFormRoutes(router, deps)
   router.get(one, (ctx) => showBreach(ctx, deps))
-  for (const [name, paper] of Object.entries({notice: noticePaper, telling: tellingPaper}))
+  for (const [name, paper] of Object.entries({notice: noticeTemplate, telling: tellingTemplate}))
     router.get(`${one}/papers/${name}`, async (ctx) => {
       const {id, destroyedOn} = await loadById(deps, breaches, 'know')(ctx)
       if (destroyedOn) throw notFound()

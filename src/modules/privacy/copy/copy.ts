@@ -7,7 +7,7 @@ import {emptyLayout, readSheet, wordFile} from '#services/documents'
 import {fileContent, fileName, fileSize} from '#services/files'
 import type {Block} from '#services/live-pages'
 import {leftOut} from '../activity/activity.tables.ts'
-import {paperOf, paperView} from '../paper.ts'
+import {documentOf, documentView} from '../paper.ts'
 import {accountsOf, filesAbout, type Person, type Row, rowsAbout} from './copy.store.ts'
 import {namesFor, rowInWords, tableName} from './copy.text.ts'
 
@@ -45,7 +45,7 @@ export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant,
   blocks.push({heading: t('held.files'), ...(files.length > 0 ? {table: listed} : {text: t('file.none')})})
   blocks.push({heading: t('held.without'), text: t('held.never')})
   blocks.push(...leftOut.map((why, at) => ({text: `(${at + 1}) ${t(`held.leftOut.${why}`)}`})))
-  const {model} = await paperOf(deps, deps.db, unitId, {
+  const {model} = await documentOf(deps, deps.db, unitId, {
     title: t('held.title'),
     on: deps.clock.today(),
     back,
@@ -58,7 +58,7 @@ export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant,
 export async function zipOf(deps: Deps, {model, files}: Awaited<ReturnType<typeof copyOf>>): Promise<Readable> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
-  const sheet = readSheet(deps.render(paperView, {...model, ...emptyLayout}, 'th'))
+  const sheet = readSheet(deps.render(documentView, {...model, ...emptyLayout}, 'th'))
   zip.addBuffer(Buffer.from(await wordFile(sheet, model.title)), `${model.title}.docx`)
   for (const {id, name} of files) {
     const content = Readable.from(fileContent(deps, id)).on('error', (error) => pieces.destroy(error))

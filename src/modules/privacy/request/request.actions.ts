@@ -7,7 +7,7 @@ import {type Day, fullName, numberKey} from '#thai'
 import {problemAt} from '#web/fields'
 import {answerDeadline, ownProvince} from '../law.ts'
 import type {Answer, Letter} from './request.fields.ts'
-import {answerPaper} from './request.paper.ts'
+import {answerTemplate} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
 import {hasCopy, requestSubject} from './request.ts'
 
@@ -68,7 +68,7 @@ export async function answerRequest(tx: Tx, deps: Deps, id: string, {files, ...i
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
   await requests.change(tx, row, input, 'answered')
   await attachAll(tx, files, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
-  await archiveIssued(tx, deps, answerPaper, id, {on: input.answeredOn})
+  await archiveIssued(tx, deps, answerTemplate, id, {on: input.answeredOn})
 }
 
 /** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */

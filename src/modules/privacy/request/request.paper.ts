@@ -1,14 +1,14 @@
 import {translator} from '#core'
 import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
-import {paperOf, paperView} from '../paper.ts'
+import {documentOf, documentView} from '../paper.ts'
 import {requestById} from './request.store.ts'
 import {copyUntil, requestPath} from './request.ts'
 
 /** The letter with the answer. */
-export const answerPaper: DocumentTemplate = {
+export const answerTemplate: DocumentTemplate = {
   name: 'data-request-answer',
-  view: paperView,
+  view: documentView,
   async draw(deps, db, id) {
     const row = await requestById(db, id)
     if (!row?.answeredOn || row.destroyedOn) return null
@@ -23,7 +23,7 @@ export const answerPaper: DocumentTemplate = {
       until && `ท่านรับสำเนาข้อมูลได้${where} ภายในวันที่ ${formatDay(until, 'th', 'long')}`,
       'จึงเรียนมาเพื่อทราบ',
     ]
-    return paperOf(deps, db, row.unitId, {
+    return documentOf(deps, db, row.unitId, {
       title: `แจ้งผลการพิจารณาคำ${kindName}`,
       on: row.answeredOn,
       to: row.applicant,

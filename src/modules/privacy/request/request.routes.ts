@@ -8,12 +8,12 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
 import {copyOf, zipOf} from '../copy/copy.ts'
 import {ownProvince} from '../law.ts'
-import {paperView} from '../paper.ts'
+import {documentView} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
 import {answerRequest, askToSee, correctReceipt, noteCopy, officialMeant, recordRequest} from './request.actions.ts'
 import {answerFields, checkAnswer, letterFields, notAhead} from './request.fields.ts'
 import {requestPage, requestsPage} from './request.page.ts'
-import {answerPaper} from './request.paper.ts'
+import {answerTemplate} from './request.paper.ts'
 import {requests} from './request.store.ts'
 import {type RequestTable, requestPath, requestSubject, requestsPath} from './request.ts'
 
@@ -100,8 +100,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {id}) => requestPath(id),
   })
   router.get(one, (ctx) => showRequest(ctx, deps))
-  router.get(`${one}/letter`, async (ctx) => showIssued(ctx, deps, answerPaper, (await known(ctx)).id))
-  router.get(`${one}/copy`, async (ctx) => showDocument(ctx, deps, paperView, (await taken(ctx, deps)).model))
+  router.get(`${one}/letter`, async (ctx) => showIssued(ctx, deps, answerTemplate, (await known(ctx)).id))
+  router.get(`${one}/copy`, async (ctx) => showDocument(ctx, deps, documentView, (await taken(ctx, deps)).model))
   router.get(`${one}/copy/zip`, async (ctx) => {
     const copy = await taken(ctx, deps)
     ctx.body = await zipOf(deps, copy)

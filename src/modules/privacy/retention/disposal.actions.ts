@@ -13,7 +13,7 @@ import {
   destroyJob,
   directKinds,
   disposableOf,
-  disposalPaper,
+  disposalMatter,
   disposalPath,
   disposalSubject,
   isHeld,
@@ -94,7 +94,7 @@ export async function listForDisposal(
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
   await lines.addAll(tx, listed, 'listed', {unitId})
   const route = directKinds.includes(kind) ? 'direct' : null
-  await propose(tx, deps, {matter: disposalPaper, subjectId: disposalId, route, note: input.note})
+  await propose(tx, deps, {matter: disposalMatter, subjectId: disposalId, route, note: input.note})
   return disposalId
 }
 

@@ -4,7 +4,7 @@ import {lazy} from '#lib'
 import {approvedLists, disposals, holds, periods} from './retention.store.ts'
 import {
   destroyJob,
-  disposalPaper,
+  disposalMatter,
   disposalPath,
   disposalSubject,
   listNumber,
@@ -16,7 +16,7 @@ export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...periods.record, ...disposals.record, ...holds.record},
-  approvalKinds: {[disposalPaper]: async () => (await import('./disposal.paper.ts')).proposedList},
+  approvalKinds: {[disposalMatter]: async () => (await import('./disposal.paper.ts')).proposedList},
   jobs: {[destroyJob]: lazy(async () => (await import('./disposal.actions.ts')).destroyListed)},
   tiles: async (_parts, {ability}) =>
     canSome(ability, 'edit', disposalSubject) && !canSome(ability, 'edit', periodSubject)

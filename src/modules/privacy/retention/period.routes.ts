@@ -86,7 +86,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     change: null as string | null,
     list: way === 'list' && can(ability, 'edit', disposalSubject, {kind, unitId}) ? newDisposalPath(kind) : null,
   })
-  const papers = kinds.map(({kind, years}) => {
+  const kindRows = kinds.map(({kind, years}) => {
     if (years === null) return row(kind, 'never', t('retention.forEver'), t('retention.basis.practice'))
     const set = own.find((each) => each.kind === kind)
     const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${law.certainty}`)
@@ -101,6 +101,6 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'privacy/retention/periods', {
     ...placeOf('retention', t),
     law: leastInWords(t),
-    kinds: [...papers, ...copies],
+    kinds: [...kindRows, ...copies],
   })
 }

@@ -47,7 +47,7 @@ export const isLive = ({state}: DisposalTable): boolean => liveStates.some((live
 export const disposalSubject = 'Disposal'
 export const holdSubject = 'LegalHold'
 export const periodSubject = 'RetentionPeriod'
-export const disposalPaper = 'disposal-list'
+export const disposalMatter = 'disposal-list'
 export const destroyJob = 'retention.destroy'
 
 export const retentionPath = `${privacyPath}/retention`

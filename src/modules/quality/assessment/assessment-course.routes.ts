@@ -7,7 +7,7 @@ import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {edition} from '../standard/standard.ts'
 import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
 import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
-import {assessmentPaper, assessmentSheet} from './assessment.paper.ts'
+import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {assessmentPath, assessmentsPath, isCompleted, isHeard, isOfPast, isOpen} from './assessment.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
@@ -87,7 +87,7 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'concluded') throw conflict('assessment.problem.notConcluded')
     },
-    ...auditProposal(assessmentPaper.routes, nameOf),
+    ...auditProposal(assessmentApproval.routes, nameOf),
     run: (tx, {id}, input) => proposeAssessment(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
@@ -104,8 +104,8 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     flash: 'assessment.said.sent',
   })
   givingUpRoutes(router, deps)
-  router.get(`${one}/print`, (ctx) => showPaper(ctx, deps, 'print'))
-  router.get(`${one}/letter`, (ctx) => showPaper(ctx, deps, 'letter'))
+  router.get(`${one}/print`, (ctx) => showDocument(ctx, deps, 'print'))
+  router.get(`${one}/letter`, (ctx) => showDocument(ctx, deps, 'letter'))
 }
 
 /** It has no `load`: sent twice, it must lead to the list again, although the assessment is gone by then. */
@@ -129,7 +129,7 @@ function givingUpRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Shows the memorandum to the governor, or the letter that sends the results to the Department afterwards. */
-async function showPaper(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
+async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
   const {id} = await assessmentOf(ctx, deps)
   await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, id)
 }

@@ -76,7 +76,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
     addStep: steps && may('prepare') && !isCompleted(row) ? `${path}/steps/new` : null,
     actions: actions && actionRows(actions, reader),
     earlier: actionRows(earlier, reader),
-    papers: papers.map((paper) => ({...paper, badge: decisionBadge(paper.state, t)})),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
     panels,
     history: history.events,
     allHistory: history.all,

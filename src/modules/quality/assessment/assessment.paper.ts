@@ -16,7 +16,7 @@ export const assessmentSheet = memorandum({
   draw: async (db, id) => contentNow(db, await assessmentById(db, id)),
 })
 
-export const assessmentPaper: ApprovalKind = {
+export const assessmentApproval: ApprovalKind = {
   label: 'assessment.report.one',
   subject: assessmentSubject,
   routes: [toGovernor, throughDeputy],

@@ -111,7 +111,7 @@ export function editionPage(read: EditionRead, {form, state}: ShownForm, reader:
         : null,
     numbering: drafts && lacksLetter(edition, finding) ? `${path}/letter` : null,
     print: edition.state === 'issued' ? `${path}/print` : null,
-    papers: read.papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
+    papers: read.papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
   }
 }
 

@@ -22,7 +22,7 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
   ]
 }
 
-export const editionPaper: ApprovalKind = {
+export const editionApproval: ApprovalKind = {
   label: 'edition.one',
   subject: editionSubject,
   routes: [toGovernor, throughDeputy],

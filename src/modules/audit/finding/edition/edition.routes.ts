@@ -16,7 +16,7 @@ import * as act from './edition.actions.ts'
 import {amendmentFields, reasonField} from './edition.fields.ts'
 import {editionLetter} from './edition.letter.ts'
 import {editionName, editionPage} from './edition.page.ts'
-import {editionPaper} from './edition.paper.ts'
+import {editionApproval} from './edition.paper.ts'
 import {requestedEditionReview} from './edition.review.ts'
 import {editionById, editionsOf} from './edition.store.ts'
 import {
@@ -88,7 +88,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${one}/proposal`,
     ...openTo('propose', isProposed),
-    ...auditProposal(editionPaper.routes, ({edition}: Found, t) => editionName(edition, t)),
+    ...auditProposal(editionApproval.routes, ({edition}: Found, t) => editionName(edition, t)),
     run: (tx, {edition}, input) => act.sendEditionUp(tx, deps, edition.id, input),
     flash: 'edition.said.sentUp',
   })

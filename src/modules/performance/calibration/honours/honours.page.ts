@@ -10,7 +10,7 @@ import {knowsScores, type Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 import type {HonouredRow} from './honours.store.ts'
-import {honoursPaper, percentsOf, publicationPath, publishedGrades} from './honours.ts'
+import {honoursPrintPath, percentsOf, publicationPath, publishedGrades} from './honours.ts'
 
 export const pageSize = 50
 
@@ -66,7 +66,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     publish: keeps
       ? {href: publicationPath(round.id), label: t(`calibration.honours.${honours ? 'correct' : 'publish'}`)}
       : null,
-    print: honours ? honoursPaper(round.id) : null,
+    print: honours ? honoursPrintPath(round.id) : null,
     percents: honours
       ? percentsOf(honours).map((each) => ({
           label: each.grade,

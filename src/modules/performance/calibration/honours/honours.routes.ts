@@ -13,7 +13,7 @@ import {honoursFields, percentRows} from './honours.fields.ts'
 import {honoursPage, pageSize} from './honours.page.ts'
 import {honoursList} from './honours.paper.ts'
 import {honouredCounts, honouredNames, honoursOf, placeOfName} from './honours.store.ts'
-import {honoursPaper, percentsOf, publicationPath, publishedGrades} from './honours.ts'
+import {honoursPrintPath, percentsOf, publicationPath, publishedGrades} from './honours.ts'
 
 /** The published names. Register these routes before those of the rounds, which would take their addresses. */
 export function honoursRoutes(router: Routes, deps: Deps): void {
@@ -22,7 +22,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     view: 'performance/calibration/honours',
     page: (ctx) => loadHonours(ctx, deps),
   })
-  router.get(honoursPaper(':id'), (ctx) => printHonours(ctx, deps))
+  router.get(honoursPrintPath(':id'), (ctx) => printHonours(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'calibration',
     async load(ctx) {

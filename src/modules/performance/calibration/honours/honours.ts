@@ -6,7 +6,7 @@ import type {AppraisalHonoursTable} from '../tables.ts'
 export const publishedGrades = ['ดีเด่น', 'ดีมาก'] as const
 
 export const publicationPath = (roundId: string): string => `${roundPath(roundId)}/honours`
-export const honoursPaper = (roundId: string): string => `${publicationPath(roundId)}/print`
+export const honoursPrintPath = (roundId: string): string => `${publicationPath(roundId)}/print`
 
 export const percentsOf = ({percents}: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] =>
   JSON.parse(percents)

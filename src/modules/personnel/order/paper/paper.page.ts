@@ -122,7 +122,7 @@ async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
   const named = (kind: string, names: Map<string, string>): Named[] =>
     [...names].map(([id, name]) => ({kind, id, name}))
-  return {model: paperOf(order, items, original), named: [...named('Official', people), ...named('Unit', units)]}
+  return {model: documentOf(order, items, original), named: [...named('Official', people), ...named('Unit', units)]}
 }
 
 type Item = {
@@ -134,7 +134,7 @@ type Item = {
   nextPay: string
 }
 
-function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefined) {
+function documentOf(order: OrderTable, items: Item[], original: OrderTable | undefined) {
   const {issuer, number, numberYear, subject, effectiveOn, orderedOn, cites, resolutionCited} = order
   const grounds = [
     ...(cites === null ? [] : [`อาศัยอำนาจตาม ${cites}`]),

@@ -24,7 +24,7 @@ import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
 import {joined, newPost, onEveOf} from './paper.page.ts'
 
-export const orderPaper: ApprovalKind = {
+export const orderApproval: ApprovalKind = {
   label: 'order.one',
   subject: 'Order',
   isSecret: async (db, id) => (await orderById(db, id))?.secret === 1,
