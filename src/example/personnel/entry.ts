@@ -2,10 +2,10 @@
 import {type Caller, type Deps, transact} from '#core'
 import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
 import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
-import {officialsToKeep} from '#modules/personnel/official/official-records.store.ts'
+import {officialsToEdit} from '#modules/personnel/official/official-records.store.ts'
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
 
-type Person = Awaited<ReturnType<typeof officialsToKeep>>[number]
+type Person = Awaited<ReturnType<typeof officialsToEdit>>[number]
 
 const kind = (name: string) => entryKind(name) as EntryKind
 const degrees = ['รัฐศาสตรบัณฑิต', 'บริหารธุรกิจบัณฑิต', 'นิติศาสตรบัณฑิต', 'บัญชีบัณฑิต', 'ศิลปศาสตรบัณฑิต']
@@ -80,7 +80,7 @@ function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
 /** Writes all entries at once, as the first workbook from HR would. */
 export async function entriesDemo(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
-  const people = (await officialsToKeep(deps.db, caller.ability)).filter(({id}) => id !== caller.actor.officialId)
+  const people = (await officialsToEdit(deps.db, caller.ability)).filter(({id}) => id !== caller.actor.officialId)
   const entries = people.flatMap((person, at) => entriesFor(person, at, today))
   await transact(deps, caller, (tx) => recordEntries(tx, entries))
 }

@@ -56,7 +56,7 @@ export type Check = Law & {
 export type Judged = {subject: string; rules: readonly string[]; stretch: Stretch}
 
 /** Writes what was found and returns how many results changed. */
-export type Keep = (tx: Tx, of: Judged, found: Found[]) => Promise<number>
+export type SaveResults = (tx: Tx, of: Judged, found: Found[]) => Promise<number>
 
 /** What one step did. */
 type Stepped = {changed: number; records: number; judged: number}
@@ -75,7 +75,12 @@ const countedFor = (check: Check, {secret}: RuleSubject): Check =>
   secret ? {...check, done: {...check.done}, options: {}} : check
 
 /** Goes through all records of a subject, in order of id, part by part. */
-export async function walk(check: Check, ruleSubject: RuleSubject, rules: Rule[], keep: Keep): Promise<void> {
+export async function walk(
+  check: Check,
+  ruleSubject: RuleSubject,
+  rules: Rule[],
+  saveResults: SaveResults,
+): Promise<void> {
   const limit = stretchFor(rules)
   let after: string | null = null
   while (!stopped(check)) {
@@ -84,7 +89,7 @@ export async function walk(check: Check, ruleSubject: RuleSubject, rules: Rule[]
       const records = await factsFor(check, tx, ruleSubject, {after: from, limit})
       const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
       const found = await judgedOf(check, ruleSubject, rules, records)
-      const changed = await keep(tx, judgedBy(ruleSubject, rules, {after: from, through}), found)
+      const changed = await saveResults(tx, judgedBy(ruleSubject, rules, {after: from, through}), found)
       return {through, changed, records: records.length, judged: records.length * rules.length}
     })
     if (through === null) return
@@ -93,14 +98,20 @@ export async function walk(check: Check, ruleSubject: RuleSubject, rules: Rule[]
 }
 
 /** Goes through some records of a subject. */
-export async function walkAmong(check: Check, ruleSubject: RuleSubject, rules: Rule[], ids: string[], keep: Keep) {
+export async function walkAmong(
+  check: Check,
+  ruleSubject: RuleSubject,
+  rules: Rule[],
+  ids: string[],
+  saveResults: SaveResults,
+) {
   const limit = stretchFor(rules)
   for (let from = 0; from < ids.length && !stopped(check); from += limit) {
     const some = ids.slice(from, from + limit)
     await step(countedFor(check, ruleSubject), async (tx) => {
       const records = await factsFor(check, tx, ruleSubject, {ids: some})
       const found = await judgedOf(check, ruleSubject, rules, records)
-      const changed = await keep(tx, judgedBy(ruleSubject, rules, {ids: some}), found)
+      const changed = await saveResults(tx, judgedBy(ruleSubject, rules, {ids: some}), found)
       return {changed, records: records.length, judged: records.length * rules.length}
     })
   }

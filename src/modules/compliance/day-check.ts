@@ -5,10 +5,10 @@ import {takeTurn} from './check.store.ts'
 import {
   type Check,
   type CheckReport,
-  type Keep,
   recordRun,
   reportOf,
   requestedRules,
+  type SaveResults,
   stopped,
   walk,
 } from './check-steps.ts'
@@ -31,7 +31,7 @@ export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
 }
 
 const saveResultsOfDay =
-  (day: Day): Keep =>
+  (day: Day): SaveResults =>
   async ({db}, of, found) => {
     const difference = differenceOf(await storedOfDay(db, day, of), found)
     await setImmediate()

@@ -7,11 +7,11 @@ import {forgetPending, pendingOf, saveCheckState, takeTurn} from './check.store.
 import {
   type Check,
   type CheckReport,
-  type Keep,
   recordRun,
   reportOf,
   requestedRules,
   resultsInOne,
+  type SaveResults,
   step,
   stopped,
   walk,
@@ -68,7 +68,7 @@ async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], pen
 
 /** Makes the new results the current ones. */
 const saveCurrentResults =
-  ({asOf}: Check): Keep =>
+  ({asOf}: Check): SaveResults =>
   async ({db, now}, {subject, rules, stretch}, found) => {
     const difference = differenceOf(await storedResults(db, subject, stretch, rules), found)
     await setImmediate()

@@ -12,7 +12,7 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
   const own = his.where('restedOn', 'is', null).where((where) => where.not(isOver(db, day)))
   const ownDesks = desks.filter((desk) => grants.some(({role}) => role === desk))
   const tie = (name: string) => sql.lit(name).as('tie')
-  const keeps = (where: ExpressionBuilder<Database, 'docket'>) =>
+  const isKeeper = (where: ExpressionBuilder<Database, 'docket'>) =>
     where.or([
       ...ownDesks.map((desk) => where(sql`coalesce(docket.desk, '')`, '=', desk)),
       where('docket.id', 'in', own.select('docketId').where('duty', '=', 'officer')),
@@ -25,7 +25,7 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
   const steps = db.selectFrom('docketStep').innerJoin('docket', 'docket.id', 'docketStep.docketId')
   const ownDecisions = steps
     .innerJoin('decision', 'decision.id', 'docketStep.decisionId')
-    .where(keeps)
+    .where(isKeeper)
     .where('docket.id', 'not in', bars)
     .select([tie('kept'), 'decision.id'])
   // whoever recorded a signature, or came second, is shown how the paper ended
@@ -43,7 +43,7 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
     .union(
       approvalRequests
         .where('decision.proposedBy', '=', accountId)
-        .where((where) => where.not(where.or([keeps(where), where('docket.id', 'in', own.select('docketId'))]))),
+        .where((where) => where.not(where.or([isKeeper(where), where('docket.id', 'in', own.select('docketId'))]))),
     )
     .union(own.select([tie('duties'), sql<string>`duty`.as('id')]))
     .union(his.where(isOver(db, day)).select([tie('lapsed'), 'id']))

@@ -69,7 +69,7 @@ export const performance: Module = {
     {hears: Object.keys(appraisalRecords), listen: forgetCounts},
     {
       hears: [agreementSubject],
-      listen: lazy(async () => (await import('./paper/agreement-archive.ts')).keepSigned(deps)),
+      listen: lazy(async () => (await import('./paper/agreement-archive.ts')).archiveSigned(deps)),
     },
   ],
   nav: [

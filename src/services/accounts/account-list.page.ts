@@ -54,7 +54,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
 
 function listTools(search: AccountSearch, t: Translate) {
   const {q, state, role} = search
-  const keep = (...names: ('q' | 'state' | 'role')[]) =>
+  const hiddenFields = (...names: ('q' | 'state' | 'role')[]) =>
     names.flatMap((name) => (search[name] ? [{name, value: search[name]}] : []))
   const chips = [
     ...(q ? [{label: `“${q}”`, href: listPath({...search, q: null, after: null})}] : []),
@@ -96,9 +96,9 @@ function listTools(search: AccountSearch, t: Translate) {
       q: q ?? '',
       label: t('identity.account.searchLabel'),
       placeholder: t('identity.account.searchHint'),
-      keep: keep('state', 'role'),
+      keep: hiddenFields('state', 'role'),
     },
-    filters: {action: '/accounts', count: (state ? 1 : 0) + (role ? 1 : 0), keep: keep('q'), fields},
+    filters: {action: '/accounts', count: (state ? 1 : 0) + (role ? 1 : 0), keep: hiddenFields('q'), fields},
     chips,
     clear: '/accounts',
     empty: {

@@ -6,11 +6,11 @@ import {
   field,
   formGroup,
   formModel,
-  keepLang,
   optionsOf,
   panelsOf,
   type Routes,
   type SignedIn,
+  setLangCookie,
   show,
   translatorFor,
 } from '#web'
@@ -38,7 +38,7 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
     async handle({id}, {lang}, {ctx}) {
       await transact(deps, callerOf(ctx), (tx) => chooseLanguage(tx, id, lang).then(() => '/account'))
       ctx.state.lang = lang
-      keepLang(ctx, null)
+      setLangCookie(ctx, null)
     },
     flash: 'identity.account.languageKept',
   })

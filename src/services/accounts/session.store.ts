@@ -128,9 +128,9 @@ export async function endSession(db: Writer, accountId: string, id: string): Pro
 }
 
 /** Ends all sessions of an account except the one to keep. */
-export async function endSessions(db: Writer, accountId: string, keep: string | null = null): Promise<void> {
+export async function endSessions(db: Writer, accountId: string, exceptId: string | null = null): Promise<void> {
   let query = db.deleteFrom('session').where('accountId', '=', accountId)
-  if (keep !== null) query = query.where('id', '!=', keep)
+  if (exceptId !== null) query = query.where('id', '!=', exceptId)
   await query.execute()
 }
 

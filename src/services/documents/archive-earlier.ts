@@ -17,12 +17,12 @@ export const archiveEarlier: JobRunner = async (deps, run) => {
       if (signal.aborted) return null
       const sent = await form.unkept(deps.db, after, atOnce)
       for (const {id, on} of sent) {
-        const keep = transact(deps, caller, async (tx) => {
+        const archiving = transact(deps, caller, async (tx) => {
           await archiveIssued(tx, deps, form, id, {on, afterwards: true})
           const after = {paper: form.name, day: on}
           tx.record({type: 'documents.paper.kept', subject: 'Job', subjectId: run.id, unitId: null, after})
         })
-        await keep.then(
+        await archiving.then(
           () => archived++,
           (error: unknown) => deps.log.warn({err: error, paper: form.name, id}, 'a paper could not be kept'),
         )

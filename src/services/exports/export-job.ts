@@ -3,7 +3,7 @@
 
 import {transact} from '#core'
 import type {Message} from '#lib'
-import {growFile, keepFile} from '#services/files'
+import {completeFile, growFile} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from '#services/lists'
 import {readSetting} from '#services/settings'
@@ -34,7 +34,7 @@ export const exportJob =
     return transact(deps, caller, async (tx) => {
       const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
       const until = new Date(Date.parse(tx.now) + days * 86_400_000).toISOString()
-      await keepFile(tx, file, until)
+      await completeFile(tx, file, until)
       tx.record(sheet.eventOf(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
       const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, said: message, rows: count}

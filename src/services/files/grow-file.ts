@@ -79,7 +79,7 @@ async function* ofSize(pieces: AsyncIterable<Uint8Array>, size: number): AsyncGe
 }
 
 /** Marks the file as complete and sets how long it is kept. */
-export async function keepFile(tx: Tx, file: FileTable, expiresAt: string): Promise<void> {
+export async function completeFile(tx: Tx, file: FileTable, expiresAt: string): Promise<void> {
   const {id, size, sha256, chunks, subject, subjectId, unitId} = file
   await finishFile(tx.db, id, {size, sha256, chunks, expiresAt})
   tx.record({type: 'files.file.attached', subject, subjectId, unitId, after: fileEventPayload(file)})

@@ -12,7 +12,7 @@ export {fileContent, fileName, type NewFile, removeFile, storeFile, wholeFile} f
 export {fileSize, filesFor, filesForMany, type ShownFile} from './file.page.ts'
 export {deleteFiles, fileById, filesOfRecord, filesOfRecords} from './file.store.ts'
 export {sayFileLimit} from './file-limit.ts'
-export {growFile, keepFile} from './grow-file.ts'
+export {completeFile, growFile} from './grow-file.ts'
 export {sealFiles} from './seal-files.ts'
 export {sendFile} from './send-file.ts'
 export type {FileTable} from './tables.ts'

@@ -9,10 +9,10 @@ export {answeredBy, type QuestionView, questionViews} from './question-views.ts'
 export {refusedWorkbook} from './refused-workbook.ts'
 export {
   dropTable,
-  keepReading,
   receiveTable,
   refuseUnread,
   retainedUntil,
+  saveImportReading,
   storedTable,
   tableIn,
 } from './sent/sent.actions.ts'

@@ -4,7 +4,7 @@ import {lazy} from '#lib'
 import type {Tile} from '#services/tasks'
 import {addressesOf} from './address.store.ts'
 import {mailCheck} from './check.ts'
-import {keepSending} from './keep-sending.ts'
+import {startMailSender} from './keep-sending.ts'
 import {hasMail} from './mail.ts'
 import {forgetOldMail} from './outbox.store.ts'
 
@@ -49,7 +49,7 @@ export const mail: Module = {
       : [],
   jobs: {'mail.forget': ({db, clock}) => forgetOldMail(db, clock.now())},
   async start(deps) {
-    if (hasMail(deps)) stops.set(deps, keepSending(deps))
+    if (hasMail(deps)) stops.set(deps, startMailSender(deps))
   },
   stop: async (deps) => stops.get(deps)?.(),
 }

@@ -10,7 +10,7 @@ export const sendDue = lazy(async () => (await import('./send.ts')).sendDue)
 export const apartMs = 48
 
 /** Returns a function that stops the loop. */
-export function keepSending(deps: Deps, pollMs = 1000): () => Promise<void> {
+export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> {
   const stop = new AbortController()
   const closing = stop.signal
   const wait = (ms: number) => pause(ms, true, {signal: closing}).catch(() => false)

@@ -74,7 +74,7 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
     },
 
     /** Counts a submission, and runs `keep` to store it when its turn comes. @throws Refusal too-many */
-    pass<T>(ctx: Ctx, keep: () => Promise<T>): Promise<T> {
+    pass<T>(ctx: Ctx, save: () => Promise<T>): Promise<T> {
       const {now, ticket, lane, wait} = standing(ctx)
       refuseFor(ctx, ticket && lane === hasty ? Math.min(wait, writingMs / 1000) : wait)
       lane.take(ctx.state.address, now)
@@ -83,7 +83,7 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
         spent.delete(id)
       }
       if (ticket) spent.set(ticket.id, now + validMs)
-      return inTurn(keep)
+      return inTurn(save)
     },
   }
 }

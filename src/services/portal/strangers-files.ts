@@ -31,7 +31,7 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
    * Reads the files of a request into `state.uploads`, and counts their memory until `keep` has stored them.
    * @throws Refusal invalid: too large; too-many; bad-request: the connection broke
    */
-  return async function take<T>(ctx: Ctx, sender: string, megabytes: number, keep: () => Promise<T>): Promise<T> {
+  return async function take<T>(ctx: Ctx, sender: string, megabytes: number, save: () => Promise<T>): Promise<T> {
     const size = ctx.request.length / megabyte
     if (!(size > 0) || !ctx.is('multipart')) throw new Refusal('bad-request', {key: 'refusal.bodyMultipart'})
     if (size > mostAtOnce(megabytes) + 1)
@@ -47,7 +47,7 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
       ctx.req.setTimeout(0)
       if (ctx.state.unread) throw new Refusal('invalid', ctx.state.unread.reason, ctx.state.unread.problems)
       quota.take(ctx.state.address, Date.parse(clock.now()), size)
-      return await keep()
+      return await save()
     } finally {
       travelling.delete(ctx)
     }

@@ -7,7 +7,7 @@ import {registerPath} from './register.ts'
 export {
   freeOutsideNumber,
   type Holder,
-  keepOutsideNumber,
+  recordOutsideNumber,
   takeNumber,
   type WantedNumber,
 } from './number.actions.ts'
@@ -24,7 +24,7 @@ export {
   registerYear,
   writtenNumber,
 } from './register.ts'
-export {keepTypedOrderNumber, typedNumberProblem} from './typed-number.ts'
+export {recordTypedOrderNumber, typedNumberProblem} from './typed-number.ts'
 
 export const registers: Module = {
   name: 'registers',

@@ -131,7 +131,7 @@ async function usedBy(
  * Stores a number of another office's register, as typed from its document.
  * @throws Refusal invalid at `number`: a document with that number is here already
  */
-export async function keepOutsideNumber(
+export async function recordOutsideNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   from: {provinceId: string; issuer: string; year: number; number: string},

@@ -123,4 +123,4 @@ async function registerFor(tx: Tx, id: string): Promise<RegisterTable> {
   return register
 }
 
-export const mayKeep = (ability: Ability, unitId: string): boolean => can(ability, 'edit', 'Register', {unitId})
+export const mayEdit = (ability: Ability, unitId: string): boolean => can(ability, 'edit', 'Register', {unitId})

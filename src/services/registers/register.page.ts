@@ -2,7 +2,7 @@ import {type Ability, canSome, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatNumber, type Lang} from '#thai'
 import {type Column, confirmButton, listPage, pagerOf, withQuery} from '#web'
-import {mayKeep} from './register.actions.ts'
+import {mayEdit} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
 import {registerPath, registersPath} from './register.ts'
 import type {NumberState, RegisterNumberTable} from './tables.ts'
@@ -73,7 +73,7 @@ type Shown = {
 
 export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Translate) {
   const {row, numbers, state, below, more, hrefs, history} = shown
-  const keeps = mayKeep(ability, row.unitId)
+  const canEdit = mayEdit(ability, row.unitId)
   const path = registerPath(row.id)
   const title = registerTitle(row, lang)
   const next = more ? withQuery(path, {state, below: numbers.at(-1)?.number ?? 0}) : null
@@ -84,8 +84,8 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
       {label: title, href: null},
     ],
     lead: t('register.standing', {last: row.lastNumber, next: row.lastNumber + 1}),
-    enter: keeps ? `${path}/entries/new` : null,
-    menu: keeps
+    enter: canEdit ? `${path}/entries/new` : null,
+    menu: canEdit
       ? [
           {label: t('register.reserve.title'), href: `${path}/reservations/new`, icon: 'flag'},
           {label: t('register.late.title'), href: `${path}/late-entries/new`, icon: 'history'},
@@ -111,7 +111,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
       by: each.recordedByName,
       reason: each.subject !== null && !hrefs.has(each.id) ? null : each.reason,
       release:
-        keeps && each.state === 'reserved'
+        canEdit && each.state === 'reserved'
           ? confirmButton(
               {
                 action: `${path}/reservations/${each.number}/removal`,

@@ -8,7 +8,7 @@ import {
   addKind,
   beginYear,
   enterOutsideDocument,
-  mayKeep,
+  mayEdit,
   releaseNumber,
   reserveNumbers,
   settleStanding,
@@ -68,7 +68,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
     keyOf: (name) => `register.${name}`,
     async load(ctx) {
       const row = await registerOf(ctx, deps)
-      if (!mayKeep(ctx.state.caller.ability, row.unitId)) throw forbidden()
+      if (!mayEdit(ctx.state.caller.ability, row.unitId)) throw forbidden()
       return {...row, title: registerTitle(row, ctx.state.lang)}
     },
     above: ({id, title}, t) => [listCrumb(t), {label: title, href: registerPath(id)}],

@@ -2,7 +2,7 @@
 import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {type Holder, keepOutsideNumber, type Which} from './number.actions.ts'
+import {type Holder, recordOutsideNumber, type Which} from './number.actions.ts'
 import {outsideDocumentsIn} from './outside.store.ts'
 import {numberIn, provinceName, registerOf} from './register.store.ts'
 import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
@@ -36,7 +36,7 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
  * Records a typed order number, so that the register of orders continues after it.
  * @throws Refusal invalid: another document took it meanwhile
  */
-export async function keepTypedOrderNumber(
+export async function recordTypedOrderNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   {provinceId, text}: {provinceId: string; text: string},
@@ -45,5 +45,5 @@ export async function keepTypedOrderNumber(
   const running = runningNumber({text, on: holder.on})
   if (!running) return
   const issuer = await provinceName(tx.db, provinceId)
-  await keepOutsideNumber(tx, deps, {provinceId, issuer, year: running.year, number: String(running.number)}, holder)
+  await recordOutsideNumber(tx, deps, {provinceId, issuer, year: running.year, number: String(running.number)}, holder)
 }

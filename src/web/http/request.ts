@@ -19,7 +19,7 @@ export function chosenLang(ctx: Pick<ParameterizedContext, 'get' | 'querystring'
 }
 
 /** A language chosen on a page holds until the browser is closed or the account's own language is changed. */
-export function keepLang(ctx: ParameterizedContext<State>, lang: Lang | null): void {
+export function setLangCookie(ctx: ParameterizedContext<State>, lang: Lang | null): void {
   ctx.cookies.set(langCookie, lang, {httpOnly: true, sameSite: 'lax', path: '/'})
 }
 
@@ -38,7 +38,7 @@ export const begin = (config: Config): Middleware<State> =>
       caller: {actor: nobody, ability: nobodys, address, requestId},
       dispatch: answerLocation,
     }
-    if (ctx.querystring.includes('lang=') && ctx.accepts('html') === 'html') keepLang(ctx, langIn(ctx.query.lang))
+    if (ctx.querystring.includes('lang=') && ctx.accepts('html') === 'html') setLangCookie(ctx, langIn(ctx.query.lang))
     ctx.set('X-Request-Id', requestId)
     ctx.set('Cache-Control', 'no-store')
     ctx.set('Vary', 'Accept, HX-Request, Cookie')

@@ -10,7 +10,7 @@ import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {planJob, runJobs} from '#services/jobs'
 import {forgetMailAbout, type Mail, mailAbout, queueMail, sendDue} from '#services/mail'
-import {keepSending} from '#services/mail/keep-sending.ts'
+import {startMailSender} from '#services/mail/keep-sending.ts'
 import {dueMail, holdMail} from '#services/mail/outbox.store.ts'
 import {depsOn, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
@@ -210,7 +210,7 @@ once(
 
 once('the program sends by itself until it is stopped', async (t) => {
   const {deps, queue, fates} = await office(t)
-  const stop = keepSending(deps, 10)
+  const stop = startMailSender(deps, 10)
   await queue({})
   while ((await fates())[0] === 'waiting null') await pause(10)
   await stop()

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {Refusal} from '#lib'
-import {keepOutsideNumber, takeNumber, type WantedNumber} from '#services/registers'
+import {recordOutsideNumber, takeNumber, type WantedNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -83,7 +83,7 @@ test("another's number is kept as it stands on his paper, once", async (t) => {
   const holder = {subject: null, subjectId: null, label: 'ย้ายข้าราชการ', on: '2027-01-04'}
   const keep = (more: object = {}) =>
     transact(deps, hr.caller, async (tx) => {
-      await keepOutsideNumber(tx, deps, {...from, ...more}, holder)
+      await recordOutsideNumber(tx, deps, {...from, ...more}, holder)
       tx.record({type: 'test.paper.kept', subject: 'Unit', subjectId: provinceId})
     })
   await keep()

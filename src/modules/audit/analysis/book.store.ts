@@ -51,9 +51,9 @@ export async function readBook(
   const all = selections(shapeOf(ledger))
   const selected = [...new Set(reads.map((column) => all[column]))].sort().join(', ')
   const text = `select ${selected} from ledger_row where ledger_id = ? and line >= ? and line < ? order by line`
-  const keep = keeper(book, reads)
+  const addRows = keeper(book, reads)
   for (let first = 1; first <= book.count; first += linesATime) {
-    keep(await rawQuery<Row>(db, text, [ledger.id, first, first + linesATime]), first)
+    addRows(await rawQuery<Row>(db, text, [ledger.id, first, first + linesATime]), first)
     step(first / book.count)
     await yieldToEventLoop()
   }

@@ -4,7 +4,7 @@ import {type Deps, transact} from '#core'
 import {notFound, Refusal} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
 import {type CellProblem, openQuestions} from '#lib/tables'
-import {keepReading, storedTable} from '#services/imports'
+import {saveImportReading, storedTable} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {deleteSomeRows, insertRows, ledgers} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
@@ -75,7 +75,7 @@ async function conclude(
   const result = {location: ledgerPath(ledger)}
   await transact(deps, run.caller, async (tx) => {
     if (figures) await ledgers.change(tx, await ledgers.locked(tx, ledger.id, ledger.version), figures, 'read')
-    await keepReading(tx, deps.keys, ledger.id, how)
+    await saveImportReading(tx, deps.keys, ledger.id, how)
     await run.conclude(tx, result)
   })
   return result

@@ -20,7 +20,7 @@ async function assertNew(tx: Tx, {engagementId}: WorkingPaperTable, sha256: stri
 }
 
 /** Keeps a file of the paper, as the next edition of another one where it replaces that. */
-async function keep(
+async function saveEvidence(
   tx: Tx,
   paper: WorkingPaperTable,
   {name, bytes}: Upload,
@@ -49,7 +49,7 @@ async function keep(
 /** @throws Refusal invalid at `file`: not an accepted type, too large, or already in the engagement */
 export async function addEvidence(tx: Tx, engagementId: string, paperId: string, upload: Upload): Promise<void> {
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
-  await keep(tx, paper, upload, null)
+  await saveEvidence(tx, paper, upload, null)
 }
 
 /**
@@ -83,7 +83,7 @@ export async function replaceEvidence(
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const old = await evidence.locked(tx, evidenceId, null, {paperId})
   if (old.replacedById !== null) throw conflict('paper.problem.replacedAlready')
-  await keep(tx, paper, upload, old)
+  await saveEvidence(tx, paper, upload, old)
 }
 
 /** Removes a file that no signature covers. If it had replaced another, that one is current again. */

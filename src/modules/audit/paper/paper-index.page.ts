@@ -78,9 +78,9 @@ const cachedFields = cacheFor<Translate, ReturnType<typeof makeFields>>(50)
 
 function filtersOf(action: string, filter: PaperFilter, t: Translate) {
   const {procedure, ...chosen} = filter
-  const keep = procedure ? [{name: 'procedure', value: procedure}] : []
+  const hiddenFields = procedure ? [{name: 'procedure', value: procedure}] : []
   const fields = cachedFields(t, Object.entries(chosen).join(), () => makeFields(chosen, t))
-  return {action, count: Object.keys(filter).length, keep, fields}
+  return {action, count: Object.keys(filter).length, keep: hiddenFields, fields}
 }
 
 const makeFields = (chosen: Omit<PaperFilter, 'procedure'>, t: Translate) =>

@@ -92,11 +92,11 @@ export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: Pag
     sentence: t(filter.withdrawn ? 'programme.library.countWithdrawn' : 'programme.library.count', {count: total}),
     ...tools(libraryPath, found, true, t),
     items: shown.map((row) => {
-      const keeps = can(ability, 'edit', 'ProcedureTemplate', row)
+      const canEdit = can(ability, 'edit', 'ProcedureTemplate', row)
       return {
         ...shownOf(row),
-        edit: keeps ? `${templatePath(row.id)}/edit` : null,
-        turn: keeps ? turn(row, t) : null,
+        edit: canEdit ? `${templatePath(row.id)}/edit` : null,
+        turn: canEdit ? turn(row, t) : null,
       }
     }),
     next,

@@ -64,7 +64,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     can(ability, 'review', 'Engagement', engagement) &&
     reviewMethodOf(params, actor.accountId) !== null
   const writes = works && whyNotWritten(engagement) === null
-  const keeps = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
+  const canEditTemplates = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
     title,
     crumbs: [...above(engagement, t), {label: title, href: null}],
@@ -91,7 +91,9 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     ways: state === 'submitted' ? reviewMethods(params).map((found) => methodRow(found, t)) : [],
     own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
     signatures: signaturesOf(file, t),
-    items: file.procedures.map((row, at) => procedureOf(row, at, {file, edits, keeps, writes}, reader)),
+    items: file.procedures.map((row, at) =>
+      procedureOf(row, at, {file, edits, keeps: canEditTemplates, writes}, reader),
+    ),
     next: null,
     total: file.procedures.length,
     empty: {

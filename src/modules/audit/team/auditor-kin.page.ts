@@ -14,7 +14,7 @@ export const auditorCrumbs = (auditor: AuditorRow, t: Translate) => [
 /** The relatives of an auditor who work at agencies. */
 export function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: PageReader) {
   const path = kinPath(auditor.id)
-  const keeps = can(ability, 'edit', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
+  const canEdit = can(ability, 'edit', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
   return {
     title: t('team.kinPage.title'),
     crumbs: [...auditorCrumbs(auditor, t), {label: t('team.kinPage.title'), href: null}],
@@ -26,11 +26,11 @@ export function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, 
       agency: agencyName,
       post,
       endedOn,
-      end: keeps && endedOn === null ? `${path}/${id}/end` : null,
+      end: canEdit && endedOn === null ? `${path}/${id}/end` : null,
     })),
     next: null,
     total: rows.length,
-    add: keeps ? `${path}/new` : null,
+    add: canEdit ? `${path}/new` : null,
     empty: {why: t('team.kinPage.none'), todo: t('team.kinPage.noneTodo'), action: null},
   }
 }

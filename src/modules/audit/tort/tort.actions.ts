@@ -45,7 +45,7 @@ async function open(tx: Tx, finding: FindingTable): Promise<TortCaseTable> {
 }
 
 /** Closing a finding does not end the liability for its damage: whoever closes it is in charge, unless somebody is. */
-export async function keepInSight(tx: Tx, finding: FindingTable): Promise<void> {
+export async function ensureTortCase(tx: Tx, finding: FindingTable): Promise<void> {
   if (!hasDamage(finding) || (await caseOf(tx.db, tx.ability, finding.id))) return
   await cases.add(tx, null, {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId}, 'opened')
 }

@@ -2,7 +2,7 @@ import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {confirmButton, type Panel, type PersonalReader} from '#web'
 import {isOver, meetingPath} from '../meeting/meeting.ts'
-import {mayKeep, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {mayEdit, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
 import {type DecisionRead, decisionOf} from '../resolution/decision.page.ts'
 import type {ItemPartyTable} from '../tables.ts'
@@ -31,8 +31,8 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
   const {sitting, item, papers, from, panels, history} = read
   const {t} = reader
   const {row} = sitting
-  const keeps = mayKeep(row, reader)
-  const prepares = keeps && !isOver(row) && item.state === 'waiting'
+  const canEdit = mayEdit(row, reader)
+  const prepares = canEdit && !isOver(row) && item.state === 'waiting'
   const path = itemPath(item)
   return {
     title: item.title,
@@ -46,15 +46,15 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     from: from ? {href: from.href, label: t('agenda.from', {number: from.number, year: from.year})} : null,
     edit: prepares ? `${path}/edit` : null,
     menu: prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : [],
-    room: keeps && (row.state === 'open' || row.state === 'called') ? `${meetingPath(row.id)}/room` : null,
+    room: canEdit && (row.state === 'open' || row.state === 'called') ? `${meetingPath(row.id)}/room` : null,
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,
     background: item.background,
     proposal: item.proposal,
     note: {text: read.note, edit: `${path}/note`},
     papers,
-    addPapers: keeps && !isOver(row) ? `${path}/papers` : null,
+    addPapers: canEdit && !isOver(row) ? `${path}/papers` : null,
     removals:
-      keeps && !isOver(row)
+      canEdit && !isOver(row)
         ? papers.map((attachment) =>
             confirmButton(
               {
@@ -67,9 +67,9 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
             ),
           )
         : [],
-    copies: keeps ? copiesCard({row, item}, read.copies) : null,
-    concerned: keeps ? concernedOf(read, reader) : null,
-    decision: decisionOf(read, keeps, reader),
+    copies: canEdit ? copiesCard({row, item}, read.copies) : null,
+    concerned: canEdit ? concernedOf(read, reader) : null,
+    decision: decisionOf(read, canEdit, reader),
     brought: read.brought,
     panels,
     history: history.events,

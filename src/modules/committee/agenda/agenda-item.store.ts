@@ -19,8 +19,8 @@ export const items = entity('agendaItem', {
     table: 'agenda_item',
     confidential: true,
     fields: (ability, {subjectId, unitId}) => {
-      const keeps = can(ability, 'edit', itemSubject, {id: subjectId, unitId})
-      return (field) => keeps || !forKeepers.has(field)
+      const canEdit = can(ability, 'edit', itemSubject, {id: subjectId, unitId})
+      return (field) => canEdit || !forKeepers.has(field)
     },
   },
   unlogged: [

@@ -11,11 +11,11 @@ import {withheldIn} from './withheld-item.ts'
 export function agendaOf(
   file: MeetingFile,
   unconfirmed: readonly MinutesTable[],
-  keeps: boolean,
+  canEdit: boolean,
   reader: PersonalReader,
 ) {
   const {row} = file
-  const changes = keeps && !isOver(row)
+  const changes = canEdit && !isOver(row)
   return parts.map((part) => ({
     part,
     name: reader.t(`agenda.part.${part}`),
@@ -23,11 +23,11 @@ export function agendaOf(
     withheld: withheldIn(file.withheld, reader.t, Number(part)),
     items: file.items
       .filter((item) => item.part === Number(part) && (item.state !== 'withdrawn' || item.toldOn !== null))
-      .map((item) => ({...lineOf(file, item, keeps, reader), confirm: confirmationOf(file, item, unconfirmed)})),
+      .map((item) => ({...lineOf(file, item, canEdit, reader), confirm: confirmationOf(file, item, unconfirmed)})),
   }))
 }
 
-function lineOf(file: MeetingFile, item: AgendaItemTable, keeps: boolean, {t}: PersonalReader) {
+function lineOf(file: MeetingFile, item: AgendaItemTable, canEdit: boolean, {t}: PersonalReader) {
   const path = itemPath(item)
   const parties = file.recusals.filter(
     ({itemId, liftedAt, kept}) => itemId === item.id && liftedAt === null && kept === 0,
@@ -42,8 +42,8 @@ function lineOf(file: MeetingFile, item: AgendaItemTable, keeps: boolean, {t}: P
     badge: item.state === 'waiting' ? null : itemBadge(item.state, t),
     outcome: outcomeOf(file, item.id, t),
     papers: file.files.get(item.id) ?? [],
-    out: keeps && parties.length > 0 ? t('agenda.out', {count: parties.length}) : null,
-    moves: (keeps && file.row.state === 'draft' ? moveDirections(file, item) : []).map((to) =>
+    out: canEdit && parties.length > 0 ? t('agenda.out', {count: parties.length}) : null,
+    moves: (canEdit && file.row.state === 'draft' ? moveDirections(file, item) : []).map((to) =>
       press({action: `${path}/place`, label: t(`agenda.move.${to}`), hidden: {to}}, t),
     ),
   }

@@ -17,9 +17,9 @@ export async function tiedMembers(
 ) {
   const {accountId} = actor
   if (item.state !== 'waiting' && item.state !== 'open') return null
-  const keeps = can(ability, 'edit', itemSubject, item)
+  const canEdit = can(ability, 'edit', itemSubject, item)
   const seats = sitting.seats
-    .filter((seat) => keeps || seat.accountId === accountId)
+    .filter((seat) => canEdit || seat.accountId === accountId)
     .filter(
       ({id}) => !sitting.recusals.some((each) => each.itemId === item.id && each.memberId === id && !each.liftedAt),
     )

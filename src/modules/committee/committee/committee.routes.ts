@@ -26,7 +26,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'committee'})('new', {
     path: `${committeesPath}/new`,
     postTo: committeesPath,
-    load: (ctx) => officesToKeep(ctx, deps),
+    load: (ctx) => editableOffices(ctx, deps),
     fields: newCommitteeFields,
     widgets: (offices, _, {state}) => ({
       kind: {options: committeeKinds.map((value) => ({value, label: kindName(value, state.lang)}))},
@@ -42,7 +42,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showCommittee(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'committee',
-    load: (ctx) => committeeToKeep(ctx, deps),
+    load: (ctx) => loadEditableCommittee(ctx, deps),
     above: committeeCrumbs,
   })
   form('change', {
@@ -93,7 +93,7 @@ export async function committeeOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable>
 }
 
 /** The same, but only for readers who may change it. */
-export async function committeeToKeep(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
+export async function loadEditableCommittee(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   const row = await committeeOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'edit', 'Committee', row)) throw forbidden()
   return row
@@ -124,7 +124,7 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** The offices whose committees the reader keeps. */
-async function officesToKeep(ctx: Ctx, {db}: Deps) {
+async function editableOffices(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'edit', 'Committee')) throw forbidden()
   return [...(await directoryFor(db, ability)).values()]

@@ -12,14 +12,14 @@ const pathOf = ({kind, closed, text}: CommitteeFilter): string =>
 export function committeesPage(read: readonly CommitteeRead[], filter: CommitteeFilter, reader: PageReader) {
   const {ability, lang, t} = reader
   const title = t('committee.many')
-  const keeps = canSome(ability, 'edit', 'Committee')
+  const canEdit = canSome(ability, 'edit', 'Committee')
   const {kind, closed, text} = filter
   const isNarrowed = kind !== null || text !== ''
   return {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(closed ? 'committee.list.closedLead' : 'committee.list.lead', {count: read.length}),
-    add: keeps ? `${committeesPath}/new` : null,
+    add: canEdit ? `${committeesPath}/new` : null,
     search: {
       action: committeesPath,
       q: text,
@@ -46,7 +46,7 @@ export function committeesPage(read: readonly CommitteeRead[], filter: Committee
     total: read.length,
     empty: {
       why: t(isNarrowed ? 'committee.list.notFound' : closed ? 'committee.list.noneClosed' : 'committee.list.none'),
-      todo: keeps && !isNarrowed && !closed ? t('committee.list.noneTodo') : null,
+      todo: canEdit && !isNarrowed && !closed ? t('committee.list.noneTodo') : null,
       action: null,
     },
   }

@@ -44,10 +44,11 @@ export function namingHead({committee, q, replacesId}: Naming, {way, capacity}: 
     {name: 'capacity', value: capacity},
   ]
   const label = t(`committee.seek.${way === 'post' ? 'post' : 'official'}`)
-  const keep = [...seating, {name: 'replacesId', value: replacesId}]
+  const hiddenFields = [...seating, {name: 'replacesId', value: replacesId}]
   return {
     lead: t('committee.form.member.as', {capacity: t(`committee.capacity.${capacity}`)}),
     hidden: [...seating, {name: 'q', value: q}],
-    search: way === 'person' ? null : {action: newMemberPath(committee), q, label, placeholder: label, keep},
+    search:
+      way === 'person' ? null : {action: newMemberPath(committee), q, label, placeholder: label, keep: hiddenFields},
   }
 }

@@ -4,7 +4,7 @@ import {postsFound} from '#modules/personnel'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {committeeToKeep, searchText} from './committee.routes.ts'
+import {loadEditableCommittee, searchText} from './committee.routes.ts'
 import {committeeCrumbs, committeesPath} from './committee.ts'
 import {kindOn} from './committee-kind.ts'
 import {changeMember, endMember, nameMember, renewMember} from './member.actions.ts'
@@ -58,7 +58,7 @@ export function memberRoutes(router: Routes, deps: Deps): void {
 
   const ofSeat = (name: string, path = name, grave = false) => ({
     path: `${members}/:member/${path}`,
-    load: (ctx: Ctx) => seatToKeep(ctx, deps),
+    load: (ctx: Ctx) => loadEditableSeat(ctx, deps),
     widgets: () => ({version: null}),
     version: ({seat}: {seat: CommitteeMemberTable}) => seat.version,
     page: ({seat}: {seat: CommitteeMemberTable}, t: Translate) => ({
@@ -96,8 +96,8 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function seatToKeep(ctx: Ctx, deps: Deps) {
-  const committee = await committeeToKeep(ctx, deps)
+async function loadEditableSeat(ctx: Ctx, deps: Deps) {
+  const committee = await loadEditableCommittee(ctx, deps)
   const seat = (await seatsOf(deps.db, [committee.id])).find(({id}) => id === ctx.params.member)
   if (!seat) throw notFound()
   return {committee, seat}
@@ -105,7 +105,7 @@ async function seatToKeep(ctx: Ctx, deps: Deps) {
 
 /** `seating` is null at the first step. `search` runs only when the form is shown. */
 async function naming(ctx: Ctx, deps: Deps) {
-  const committee = await committeeToKeep(ctx, deps)
+  const committee = await loadEditableCommittee(ctx, deps)
   const kind = kindOn(committee.kind, deps.clock.today())
   const params = ctx.method === 'POST' ? ctx.state.body : ctx.query
   const seating = seatingIn(params, kind)

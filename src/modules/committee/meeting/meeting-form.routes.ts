@@ -17,7 +17,7 @@ import {
   meetingsPath,
   meetingYearOf,
 } from './meeting.ts'
-import {editableMeetingOf, idIn, mayKeep, meetingCrumbs, meetingOf} from './meeting-reading.ts'
+import {editableMeetingOf, idIn, mayEdit, meetingCrumbs, meetingOf} from './meeting-reading.ts'
 import {postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
 import {seatsOn} from './seat.store.ts'
 
@@ -94,7 +94,7 @@ export function meetingFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/members/:member/reply`,
     load: (ctx) => meetingWithSeat(ctx, deps),
     requireOpen(row, {state}) {
-      if (row.state !== 'called' && !(row.state === 'ended' && mayKeep(row, state.caller)))
+      if (row.state !== 'called' && !(row.state === 'ended' && mayEdit(row, state.caller)))
         throw conflict('meeting.problem.notAnswered')
     },
     fields: replyFields,
@@ -142,6 +142,6 @@ async function meetingWithSeat(ctx: Ctx, deps: Deps) {
   const seat = (await seatsOn(deps.db, row.committeeId, row.heldOn)).find(({id}) => id === ctx.params.member)
   if (!seat) throw notFound()
   const isOwn = seat.accountId !== null && seat.accountId === caller.actor.accountId
-  if (!isOwn && !mayKeep(row, caller)) throw forbidden()
+  if (!isOwn && !mayEdit(row, caller)) throw forbidden()
   return {...row, seat, isOwn}
 }

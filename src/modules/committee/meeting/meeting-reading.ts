@@ -13,13 +13,13 @@ export async function meetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
   return row
 }
 
-export const mayKeep = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>
+export const mayEdit = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>
   can(ability, 'edit', meetingSubject, row)
 
 /** The same, but only for whoever keeps the meeting. */
 export async function editableMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
   const row = await meetingOf(ctx, deps)
-  if (!mayKeep(row, ctx.state.caller)) throw forbidden()
+  if (!mayEdit(row, ctx.state.caller)) throw forbidden()
   return row
 }
 

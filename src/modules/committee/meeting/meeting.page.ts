@@ -9,7 +9,7 @@ import {minutesPath} from '../minutes/minutes.ts'
 import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
 import {lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
-import {mayKeep, meetingCrumbs, meetingName} from './meeting-reading.ts'
+import {mayEdit, meetingCrumbs, meetingName} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 import {nowOf} from './now.page.ts'
 import {press} from './press.ts'
@@ -36,15 +36,15 @@ export function meetingPage(
   const {row, seats, replies, changes} = file
   const {t} = reader
   const {accountId} = reader.actor
-  const keeps = mayKeep(row, reader)
+  const canEdit = mayEdit(row, reader)
   const path = meetingPath(row.id)
   const own = seats.find((seat) => accountId !== null && seat.accountId === accountId)
   const isCalled = row.state === 'called'
   const came = new Set(file.stays.map(({memberId}) => memberId))
   // after the meeting only the reasons for absence are still recorded
-  const asksFor = ({id, counts}: Seat) => keeps && counts && (isCalled || (row.state === 'ended' && !came.has(id)))
+  const asksFor = ({id, counts}: Seat) => canEdit && counts && (isCalled || (row.state === 'ended' && !came.has(id)))
   const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
-  const begins = keeps && row.state === 'ended' && minutes === null
+  const begins = canEdit && row.state === 'ended' && minutes === null
   const crumbs = meetingCrumbs(row, t)
   return {
     title: meetingName(row, t),
@@ -52,17 +52,17 @@ export function meetingPage(
     badge: meetingBadge(row, t),
     lead: t('meeting.when', {day: row.heldOn, hour: row.startsAt, place: row.place ?? t('meeting.online')}),
     notices: [
-      ...noticesOf(file, keeps, reader),
+      ...noticesOf(file, canEdit, reader),
       ...(begins ? [{tone: 'info', title: t('minutes.begin.what'), text: null, items: []}] : []),
       ...(out.length > 0 ? [copiesNotice(out, t)] : []),
     ],
     main: minutes
       ? {href: minutesPath(row.id), label: t('minutes.link'), icon: 'file'}
-      : keeps
+      : canEdit
         ? mainAction(row.state, path, row.id, t)
         : null,
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: menuOf(row, path, keeps, row.state === 'ended' && minutes?.state !== 'confirmed', t),
+    menu: menuOf(row, path, canEdit, row.state === 'ended' && minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
     changes: changes.map((change) => ({
@@ -75,7 +75,7 @@ export function meetingPage(
       ),
       at: change.recordedAt,
     })),
-    agenda: agendaOf(file, unconfirmed, keeps, reader),
+    agenda: agendaOf(file, unconfirmed, canEdit, reader),
     facts: factsOf(file, reader),
     members: seats.map((seat) => memberOf(seat, replies, asksFor(seat) ? asks : null, t)),
     panels,
@@ -96,10 +96,10 @@ function factsOf({row}: MeetingFile, {t}: PersonalReader) {
   ]
 }
 
-function noticesOf({row}: MeetingFile, keeps: boolean, {today, t}: PersonalReader) {
+function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalReader) {
   const law = kindOn(row.committeeKind, row.heldOn)
   const notice = (tone: string, title: string, text: string | null) => ({tone, title, text, items: []})
-  if (row.state === 'draft' && keeps) {
+  if (row.state === 'draft' && canEdit) {
     const last = lastNoticeDay(row.heldOn, law)
     const late = today > last
     return [
@@ -136,21 +136,21 @@ function mainAction(state: string, path: string, id: string, t: PersonalReader['
 function menuOf(
   {state, heldOn}: MeetingFile['row'],
   path: string,
-  keeps: boolean,
+  canEdit: boolean,
   corrects: boolean,
   t: PersonalReader['t'],
 ) {
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
   return [
-    ...(keeps && state !== 'cancelled' ? [entry('meeting.printInvitation', `${path}/invitation`, 'printer')] : []),
+    ...(canEdit && state !== 'cancelled' ? [entry('meeting.printInvitation', `${path}/invitation`, 'printer')] : []),
     entry('meeting.print', `${path}/print`, 'printer'),
-    ...(keeps && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
-    ...(keeps && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
-    ...(keeps && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
-    ...(keeps && corrects ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
-    ...(keeps && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),
-    ...(keeps && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),
-    ...(keeps && (state === 'draft' || state === 'called')
+    ...(canEdit && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
+    ...(canEdit && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
+    ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
+    ...(canEdit && corrects ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
+    ...(canEdit && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),
+    ...(canEdit && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),
+    ...(canEdit && (state === 'draft' || state === 'called')
       ? [entry('meeting.cancel.title', `${path}/cancellation`, 'close')]
       : []),
   ]

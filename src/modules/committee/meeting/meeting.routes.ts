@@ -15,7 +15,7 @@ import {committeesFor, meetingsAtOnce, meetingYears, nextMeetings, repliesOf, vi
 import {isOver, meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 import {readMeeting, readSitting} from './meeting-file.ts'
 import {meetingFormRoutes, newMeetingRoutes} from './meeting-form.routes.ts'
-import {editableMeetingOf, idIn, mayKeep, meetingOf} from './meeting-reading.ts'
+import {editableMeetingOf, idIn, mayEdit, meetingOf} from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
 import {nowPage} from './now.page.ts'
 import {seatsOn} from './seat.store.ts'
@@ -74,7 +74,7 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
     file,
     unconfirmed: await minutesToConfirm(deps.db, reader.ability, file.items),
     minutes: row.state === 'ended' ? ((await visibleMinutes(deps.db, reader.ability, row.id)) ?? null) : null,
-    out: isOver(row) && mayKeep(row, reader) ? await copiesOut(deps.db, reader.ability, row.id) : [],
+    out: isOver(row) && mayEdit(row, reader) ? await copiesOut(deps.db, reader.ability, row.id) : [],
     panels: await panelsOf(deps, caller, {subject: meetingSubject, id: row.id}, lang),
     history: await timelineFor(deps, caller, meetingSubject, row.id, lang, 5),
   }

@@ -1,7 +1,7 @@
 import {canSome, type Module} from '#core'
 import {nextMeetings, repliesOf} from './meeting.store.ts'
 import {isInquiry, meetingPath, meetingSubject, roomPath} from './meeting.ts'
-import {mayKeep} from './meeting-reading.ts'
+import {mayEdit} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
 const looksAt = 5
@@ -22,7 +22,7 @@ export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
     const [seats = [], replies = []] = found[at] ?? []
     const values = {committee: row.committeeName, day: row.heldOn}
     const unlisted = isInquiry(row)
-    if (row.heldOn === today && mayKeep(row, {ability}))
+    if (row.heldOn === today && mayEdit(row, {ability}))
       tiles.push({
         label: {key: 'meeting.tile.today', values},
         count: null,

@@ -106,10 +106,10 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, input:
   const seat = (await seatsOn(tx.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
   if (!seat) throw notFound()
   const own = seat.accountId !== null && seat.accountId === tx.actor.accountId
-  const keeps = can(tx.ability, 'edit', meetingSubject, row)
-  if (!keeps && !(own && can(tx.ability, 'answer', meetingSubject, row))) throw forbidden()
+  const canEdit = can(tx.ability, 'edit', meetingSubject, row)
+  if (!canEdit && !(own && can(tx.ability, 'answer', meetingSubject, row))) throw forbidden()
   // the reason for an absence is often known only afterwards
-  if (row.state !== 'called' && !(keeps && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
+  if (row.state !== 'called' && !(canEdit && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
   const {substitutes} = kindOn(seen.committeeKind, row.heldOn)
   const problems: Problem[] = []
   if (input.answer === 'cannot' && input.reason === null)

@@ -4,7 +4,7 @@ import {formatDay} from '#thai'
 import {confirmButton, type PersonalReader} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
-import {mayKeep, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
+import {mayEdit, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
 import {press} from '../meeting/press.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {Comment} from './minutes.store.ts'
@@ -26,7 +26,7 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
   const {meeting, minutes, document, comments, history} = read
   const {t, ability} = reader
   const path = minutesPath(meeting.id)
-  const keeps = mayKeep(meeting, reader) && minutes.state !== 'confirmed'
+  const canEdit = mayEdit(meeting, reader) && minutes.state !== 'confirmed'
   const confirmed = minutes.state === 'confirmed'
   const remarks = can(ability, 'comment', minutesSubject, minutes)
   return {
@@ -35,19 +35,19 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
     lead: meetingName(meeting, t),
     badge: {tone: minutesTones[minutes.state], label: t(`minutes.state.${minutes.state}`)},
     print: `${path}/print`,
-    edit: keeps ? `${path}/edit` : null,
+    edit: canEdit ? `${path}/edit` : null,
     send:
-      keeps && minutes.state === 'draft'
+      canEdit && minutes.state === 'draft'
         ? confirmButton({action: `${path}/sending`, label: t('minutes.send.title'), what: t('minutes.send.what')}, t)
         : null,
-    confirm: keeps && minutes.state === 'sent' && read.confirmable ? `${path}/confirmation` : null,
+    confirm: canEdit && minutes.state === 'sent' && read.confirmable ? `${path}/confirmation` : null,
     remark: remarks ? `${path}/remarks` : null,
     agree:
       remarks && !comments.some(({accountId}) => accountId === reader.actor.accountId)
         ? press({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
         : null,
-    notices: keeps ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)] : [],
-    document: {...document, parts: document.parts.map((part) => partOf(part, keeps ? path : null, t))},
+    notices: canEdit ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)] : [],
+    document: {...document, parts: document.parts.map((part) => partOf(part, canEdit ? path : null, t))},
     remarks: comments.map((comment) => ({
       by: comment.memberName,
       about: itemsOf(document).find(({itemId}) => itemId === comment.itemId)?.title ?? null,
@@ -55,7 +55,7 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
       at: comment.recordedAt,
       answer: comment.answer,
       reply:
-        keeps && comment.answer === null && comment.text !== nothingToCorrect
+        canEdit && comment.answer === null && comment.text !== nothingToCorrect
           ? `${path}/remarks/${comment.id}/answer`
           : null,
     })),

@@ -33,10 +33,10 @@ export async function peopleReached({db, today}: {db: Reader; today: Day}, {offe
   const seats = (await Promise.all(days.map((day) => seatsOn(db, offer.committeeId, day)))).flat()
   const recusals = await recusalsOf(db, [items.at(-1)?.id ?? ''])
   const members = new Map(seats.map((seat) => [`${seat.id} ${seat.name}`, seat])).values()
-  const reached = (person: Person, keeps: boolean): Reached => {
+  const reached = (person: Person, isKeeper: boolean): Reached => {
     const own = recusals.filter(({personId}) => [person.officialId, person.accountId, person.id].includes(personId))
     const back = own.filter(({liftedAt}) => liftedAt !== null).map(({recordedAt}) => recordedAt)
-    return {...person, keeps, out: own.find(isOut)?.recordedAt ?? null, back}
+    return {...person, keeps: isKeeper, out: own.find(isOut)?.recordedAt ?? null, back}
   }
   const secretaries = await secretariesOn(db, today)
   return [...[...members].map((seat) => reached(seat, false)), ...secretaries.map((each) => reached(each, true))]

@@ -10,7 +10,7 @@ export function addresseeName(addressee: Addressee, {agency}: {agency: string}, 
 }
 
 /** A letter as the project's page shows it. */
-export function letterShown(row: OversightLetterTable, project: OversightProjectTable, keeps: boolean, t: Translate) {
+export function letterShown(row: OversightLetterTable, project: OversightProjectTable, canEdit: boolean, t: Translate) {
   const path = `${projectPath(project.id)}/letters/${row.id}`
   return {
     id: row.id,
@@ -20,8 +20,8 @@ export function letterShown(row: OversightLetterTable, project: OversightProject
     sentOn: row.sentOn,
     text: row.text,
     answer: row.answeredOn === null ? null : {on: row.answeredOn, letter: row.answerLetter, text: row.answer},
-    edit: keeps ? path : null,
-    reply: keeps
+    edit: canEdit ? path : null,
+    reply: canEdit
       ? {href: `${path}/answer`, label: t(`oversight.answer.${row.answeredOn ? 'correct' : 'title'}`)}
       : null,
   }
@@ -33,7 +33,7 @@ export function letterShown(row: OversightLetterTable, project: OversightProject
 export function dutyOf(
   visit: OversightVisitTable,
   {project, letters}: {project: OversightProjectTable; letters: readonly OversightLetterTable[]},
-  keeps: boolean,
+  canEdit: boolean,
   t: Translate,
 ) {
   if (visit.found === 'nothing') return null
@@ -45,6 +45,6 @@ export function dutyOf(
     sentence: `${t(`oversight.found.${visit.found}`)} ${sent ? t('oversight.duty.done', sent) : t('oversight.duty.due')}`,
     citation: t('oversight.duty.citation'),
     certainty: null,
-    fix: keeps && !notice ? {label: t('oversight.notice.title'), href} : null,
+    fix: canEdit && !notice ? {label: t('oversight.notice.title'), href} : null,
   }
 }

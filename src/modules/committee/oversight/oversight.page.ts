@@ -10,12 +10,12 @@ import {namesIn, planPath, projectPath, projectSubject, yearPath} from './oversi
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Whether this reader keeps the records of the committee's work. */
-export const keepsWork = ({id, unitId}: CommitteeTable, {ability}: Pick<PageReader, 'ability'>): boolean =>
+export const mayEditOversight = ({id, unitId}: CommitteeTable, {ability}: Pick<PageReader, 'ability'>): boolean =>
   can(ability, 'edit', projectSubject, {committeeId: id, unitId})
 
 /** The same, but only while the committee is open. */
 const writesNow = (committee: CommitteeTable, reader: PageReader): boolean =>
-  committee.closedOn === null && keepsWork(committee, reader)
+  committee.closedOn === null && mayEditOversight(committee, reader)
 
 export type Plan = {
   committee: CommitteeTable
@@ -107,7 +107,7 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
   const {committee, project, visits, letters, pictures, history} = read
   const {t} = reader
   const path = projectPath(project.id)
-  const keeps = writesNow(committee, reader)
+  const canEdit = writesNow(committee, reader)
   const fact = (name: string, value: string | null) => ({
     label: t(`oversight.field.${name}`),
     value,
@@ -122,8 +122,8 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       {label: project.name, href: null},
     ],
     lead: project.agency,
-    addVisit: keeps ? `${path}/visits/new` : null,
-    menu: keeps
+    addVisit: canEdit ? `${path}/visits/new` : null,
+    menu: canEdit
       ? [
           {label: t('oversight.advice.title'), href: `${path}/advice`, icon: 'mail'},
           {label: t('oversight.change.title'), href: `${path}/edit`, icon: 'pencil'},
@@ -138,13 +138,13 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       visitors: namesIn(visit.visitors).join(', '),
       observations: visit.observations,
       pictures: pictures.get(visit.id) ?? [],
-      removals: keeps
+      removals: canEdit
         ? (pictures.get(visit.id) ?? []).map(({id, name}) => pictureRemoval(`${path}/visits/${visit.id}`, id, name, t))
         : [],
-      duty: dutyOf(visit, read, keeps, t),
-      edit: keeps ? `${path}/visits/${visit.id}` : null,
+      duty: dutyOf(visit, read, canEdit, t),
+      edit: canEdit ? `${path}/visits/${visit.id}` : null,
     })),
-    letters: letters.map((letter) => letterShown(letter, project, keeps, t)),
+    letters: letters.map((letter) => letterShown(letter, project, canEdit, t)),
     reason: project.reason,
     facts: [
       fact('fiscalYear', String(project.fiscalYear)),

@@ -16,7 +16,7 @@ import {type Half, halfYearSheet} from './half-year.paper.ts'
 import {lettersOf} from './letter.store.ts'
 import {changeProject, changeVisit, chooseProject, recordVisit} from './oversight.actions.ts'
 import {checkVisit, membersField, projectFields, visitFields} from './oversight.fields.ts'
-import {keepsWork, planPage, projectPage} from './oversight.page.ts'
+import {mayEditOversight, planPage, projectPage} from './oversight.page.ts'
 import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
 import {namesIn, oversees, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
 
@@ -146,7 +146,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function editablePlanOf(ctx: Ctx, deps: Deps) {
   const committee = await overseerOf(ctx, deps)
-  if (!keepsWork(committee, ctx.state.caller)) throw forbidden()
+  if (!mayEditOversight(committee, ctx.state.caller)) throw forbidden()
   return {committee, year: requestedYear(ctx, deps)}
 }
 
@@ -163,7 +163,7 @@ async function projectWithCommittee(ctx: Ctx, deps: Deps) {
 /** The same, for the forms of whoever keeps it. */
 export async function editableProjectOf(ctx: Ctx, deps: Deps) {
   const {project, committee} = await projectWithCommittee(ctx, deps)
-  if (!keepsWork(committee, ctx.state.caller)) throw forbidden()
+  if (!mayEditOversight(committee, ctx.state.caller)) throw forbidden()
   return {project, committee}
 }
 

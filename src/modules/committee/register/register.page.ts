@@ -25,7 +25,7 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
   const last = rows.at(-1)
   const next =
     more && last ? withQuery(resolutionsPath, {q, committee, kind, after: `${last.resolvedOn} ${last.id}`}) : null
-  const keep = Object.entries({committee, kind}).filter(([, value]) => value !== '')
+  const hiddenFields = Object.entries({committee, kind}).filter(([, value]) => value !== '')
   return {
     title,
     crumbs: [{label: title, href: null}],
@@ -38,7 +38,7 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
       placeholder: t(
         canSome(ability, 'edit', resolutionSubject) ? 'resolutions.searchPeopleHelp' : 'resolutions.searchHelp',
       ),
-      keep: keep.map(([name, value]) => ({name, value})),
+      keep: hiddenFields.map(([name, value]) => ({name, value})),
     },
     committees: committees.map(({id, name}) => ({
       label: name,

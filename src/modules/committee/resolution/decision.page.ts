@@ -17,14 +17,14 @@ export type DecisionRead = {
 
 export function decisionOf(
   {sitting, item, ballots, tasks, confirmed}: DecisionRead,
-  keeps: boolean,
+  canEdit: boolean,
   {t}: PersonalReader,
 ) {
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   if (!resolution) return null
   const nameOf = (member: string) => sitting.seats.find((seat) => seat.id === member)?.name ?? ''
   const path = itemPath(item)
-  const names = keeps && !confirmed
+  const names = canEdit && !confirmed
   return {
     text: decidedIn(resolution, t),
     how: outcomeOf(sitting, item.id, t),
@@ -53,6 +53,6 @@ export function decisionOf(
     tasks: tasks.map(({what, who, dueOn}) => ({what, who, dueOn})),
     correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,
     dissent: names && resolution.votesAgainst > 0 ? `${path}/dissents` : null,
-    task: keeps ? `${path}/tasks` : null,
+    task: canEdit ? `${path}/tasks` : null,
   }
 }

@@ -54,7 +54,7 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
     members: sitting.seats.map((seat) => memberOf(sitting, replies, seat, open, running, reader)),
     begin: row.state === 'called' ? beginOf(row.id, quorum.holds, t) : null,
     add: running ? `${meetingPath(row.id)}/items/new?part=5&from=room` : null,
-    current: open && keepsItem(open, reader) ? currentOf(sitting, open, reader) : null,
+    current: open && mayEditItem(open, reader) ? currentOf(sitting, open, reader) : null,
     withheld: withheldIn(sitting.withheld, t),
     items: items
       .filter(({state}) => state !== 'withdrawn')
@@ -66,7 +66,7 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
         outcome: outcomeOf(sitting, item.id, t),
         confirm: confirmationOf(sitting, item, unconfirmed),
         open:
-          row.state === 'open' && !open && item.state === 'waiting' && keepsItem(item, reader)
+          row.state === 'open' && !open && item.state === 'waiting' && mayEditItem(item, reader)
             ? press({action: `${itemPath(item)}/opening`, label: t('room.openItem')}, t)
             : null,
       })),
@@ -75,7 +75,7 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
 }
 
 /** A chair who stands in for the secretary keeps only the item that concerns the secretary. */
-const keepsItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ability, 'edit', itemSubject, item)
+const mayEditItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ability, 'edit', itemSubject, item)
 
 const chooseOf = (id: string, {id: memberId, name}: Seat, t: PersonalReader['t']) =>
   press({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)

@@ -12,9 +12,9 @@ const tones = {high: 'attention', medium: 'info', low: 'neutral'}
 
 export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}: PageReader): View {
   const {id, state, fiscalYear, approvedOn, reportedOn} = plan
-  const keeps = can(ability, 'edit', planSubject, plan)
-  const drafts = keeps && state === 'draft'
-  const revises = keeps && state === 'approved'
+  const canEdit = can(ability, 'edit', planSubject, plan)
+  const drafts = canEdit && state === 'draft'
+  const revises = canEdit && state === 'approved'
   const follows = revises && hasBegun(plan, today)
   const link = (name: string, path: string) => stepLink(name, `${planPath(id)}/${path}`, t)
   const short = (day: string | null) => day && formatDay(day, lang, 'short')

@@ -52,7 +52,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     reviewOf(deps.db, id),
     lastDays(deps),
   ])
-  const keeps = can(ability, 'edit', reportSubject, report)
+  const canEdit = can(ability, 'edit', reportSubject, report)
   const isAuditor = can(ability, 'write', reviewSubject, report)
   const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
   const merged = state === 'collecting' ? null : mergedOf(report)
@@ -64,7 +64,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
   const missing = merged?.missing.length ?? 0
   const verdict = t(`control.verdict.${verdictOf(merged)}`)
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportPath(id)}/print/${form}`})
-  const merge = keeps && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
+  const merge = canEdit && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
   const write = isAuditor && open && merged && link('review', 'review')
   const signs = state === 'merged' && review && can(ability, 'sign', reviewSubject, report)
   return {
@@ -94,15 +94,15 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
       state === 'collecting' && merge,
       state === 'merged' && write,
       signs && link('sign', 'review/signature'),
-      keeps && state === 'reviewed' && isOver && link('propose', 'proposal'),
-      keeps && state === 'signed' && link('send', 'sending'),
+      canEdit && state === 'reviewed' && isOver && link('propose', 'proposal'),
+      canEdit && state === 'signed' && link('send', 'sending'),
     ],
     sections: [
       {
         ...agencies(report, called, reader),
         ways: [
-          keeps && open && link('changeCall', 'call'),
-          keeps && isUntouched(report, called) && link('withdraw', 'withdrawal'),
+          canEdit && open && link('changeCall', 'call'),
+          canEdit && isUntouched(report, called) && link('withdraw', 'withdrawal'),
         ],
       },
       {
@@ -114,7 +114,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
         facts: merged ? factsOf({addressee, verdict, ...eachComponent((name) => report[name])}, t) : [],
         ways: [
           merged && merge,
-          keeps && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},
+          canEdit && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},
         ],
       },
       {...reviewSection(review, isAuditor, reader), ways: [state === 'reviewed' && write]},

@@ -22,13 +22,13 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
   const {counts, first} = await waiting(deps.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
   const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
-  const keeps = canSome(ability, 'edit', matterSubject)
+  const canEdit = canSome(ability, 'edit', matterSubject)
   show(ctx, deps, 'damrongtham/desk/index', {
     title: t('desk.title'),
     crumbs: [{label: t('desk.title'), href: null}],
     lead: t('desk.lead', {count: sum('count')}),
-    add: keeps ? entryPath : null,
-    outbox: keeps ? {entry: entryPath, follow: await followAt(ctx, deps)} : null,
+    add: canEdit ? entryPath : null,
+    outbox: canEdit ? {entry: entryPath, follow: await followAt(ctx, deps)} : null,
     tabs: centreTabs(ability, deskPath, t),
     tiles: openStates.map((state) => ({
       state,
@@ -40,7 +40,9 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
     })),
     unplaced: sum('unplaced') > 0 ? {count: sum('unplaced'), href: listPath({state: 'open', district: nowhere})} : null,
     unasked:
-      keeps && sum('unasked') > 0 ? {count: sum('unasked'), href: listPath({state: 'open', concern: 'unasked'})} : null,
+      canEdit && sum('unasked') > 0
+        ? {count: sum('unasked'), href: listPath({state: 'open', concern: 'unasked'})}
+        : null,
     groups: first
       .filter(({rows}) => rows.length > 0)
       .map(({state, rows}) => ({

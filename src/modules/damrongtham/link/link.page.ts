@@ -25,15 +25,15 @@ export function actionsOf(
     href,
     next,
   })
-  const keeps = can(ability, 'edit', linkSubject, link)
+  const canEdit = can(ability, 'edit', linkSubject, link)
   const signs = approvalRequest && can(ability, 'decide', 'DecisionStep', approvalRequest)
-  const records = approvalRequest && keeps && approvalRequest.proposedBy !== accountId
+  const records = approvalRequest && canEdit && approvalRequest.proposedBy !== accountId
   const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
   return [
     ...(signs ? [linkTo('sign', true, decisionPath(approvalRequest.id))] : []),
     ...(records ? [linkTo('pen', false, `${decisionPath(approvalRequest.id)}/paper`)] : []),
-    ...(keeps && isDraft(link) ? [linkTo('correct', link.state === 'returned')] : []),
-    ...(keeps && link.state === 'not-ours' ? [linkTo('on', true)] : []),
+    ...(canEdit && isDraft(link) ? [linkTo('correct', link.state === 'returned')] : []),
+    ...(canEdit && link.state === 'not-ours' ? [linkTo('on', true)] : []),
     ...actNames
       .filter((name) => mayEnter(ability, acts[name], link) && acts[name].when(link, origin))
       .map((name) => {

@@ -41,10 +41,10 @@ export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {abil
     Number(count) > 0
       ? [{label: {key: `link.tile.${bucket}`}, count: Number(count), href: `${linksPath}?show=${bucket}`, tone}]
       : []
-  const keeps = canSome(ability, 'edit', linkSubject)
+  const canEdit = canSome(ability, 'edit', linkSubject)
   return [
-    ...tile('overdue', sent?.overdue, keeps ? 'breached' : 'info'),
-    ...(keeps ? [...tile('reminded', sent?.reminded, 'due'), ...tile('proposed', proposed?.links, 'info')] : []),
+    ...tile('overdue', sent?.overdue, canEdit ? 'breached' : 'info'),
+    ...(canEdit ? [...tile('reminded', sent?.reminded, 'due'), ...tile('proposed', proposed?.links, 'info')] : []),
     ...tile('sent', sent?.links, 'info'),
   ]
 }

@@ -32,8 +32,8 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   const {caller} = ctx.state
   const t = translatorFor(ctx)
   const today = deps.clock.today()
-  const keeps = canSome(caller.ability, 'edit', matterSubject)
-  if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : keeps)) throw notFound()
+  const canEdit = canSome(caller.ability, 'edit', matterSubject)
+  if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : canEdit)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const params = person === null ? parseQuery(queryOf(ctx)) : {}
   const [rows, lists] = await Promise.all([
@@ -44,5 +44,5 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   ])
   const page = mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t)
   const tabs = centreTabs(caller.ability, mattersPath, t)
-  return {...page, tabs, add: keeps ? entryPath : null}
+  return {...page, tabs, add: canEdit ? entryPath : null}
 }

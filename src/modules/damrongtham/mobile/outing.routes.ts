@@ -61,8 +61,8 @@ async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {
   const {ability} = ctx.state.caller
   const taken = await mattersTaken(deps.db, ability, [outing.id])
   const files = await filesFor(deps, outingSubject, outing.id, translatorFor(ctx))
-  const keeps = can(ability, 'edit', outingSubject, outing)
-  return outingPage(outing, taken, files, {today: deps.clock.today(), lang, keeps})
+  const canEdit = can(ability, 'edit', outingSubject, outing)
+  return outingPage(outing, taken, files, {today: deps.clock.today(), lang, keeps: canEdit})
 }
 
 async function showOuting(ctx: Ctx, deps: Deps): Promise<void> {

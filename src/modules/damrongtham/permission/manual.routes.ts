@@ -116,8 +116,8 @@ async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
   const manual = await loadById(deps, manuals, 'read')(ctx)
   const t = translatorFor(ctx)
   const path = manualPath(manual.id)
-  const keeps = can(ctx.state.caller.ability, 'edit', manualSubject, manual)
-  const takes = keeps && manual.state === 'current'
+  const canEdit = can(ctx.state.caller.ability, 'edit', manualSubject, manual)
+  const takes = canEdit && manual.state === 'current'
   const withdrawal = {action: `${path}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
   const editions = await editionsOf(deps.db, manual.firstId ?? manual.id)
   show(ctx, deps, 'damrongtham/permission/manual', {
@@ -126,7 +126,7 @@ async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above(t), {label: manual.title, href: null}],
     badge: badgeOf(manual, t),
     receive: takes ? `${path}/request` : null,
-    revise: keeps && manual.state !== 'replaced' ? `${path}/edition` : null,
+    revise: canEdit && manual.state !== 'replaced' ? `${path}/edition` : null,
     withdraw: takes ? confirmButton(withdrawal, t) : null,
     everybody: publicManualsPath,
     editions: editions.map(({id, edition, publishedOn, recordedByName}) => ({

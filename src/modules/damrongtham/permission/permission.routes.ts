@@ -146,8 +146,13 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
     panelsOf(deps, caller, {subject: requestSubject, id: request.id}, lang),
     timelineFor(deps, caller, requestSubject, request.id, lang, 20),
   ])
-  const keeps = can(caller.ability, 'edit', requestSubject, request)
-  const page = requestPage(it, {keys: caller.actor.token ? null : deps.keys, keeps, lang, t: translatorFor(ctx)})
+  const canEdit = can(caller.ability, 'edit', requestSubject, request)
+  const page = requestPage(it, {
+    keys: caller.actor.token ? null : deps.keys,
+    keeps: canEdit,
+    lang,
+    t: translatorFor(ctx),
+  })
   show(ctx, deps, 'damrongtham/permission/show', {...page, panels, history: history.events})
 }
 

@@ -15,15 +15,15 @@ export function yearPeriod(year: number, today: Day): Period {
   return {year, month: null, from: fiscalYearStart(year), until: last < today ? last : today}
 }
 
-const yearsKept = 50
+const mostYearsBack = 50
 
 /** What cannot be read, or has not begun, is replaced by the present month. */
 export function periodOf({year, month}: {year?: string; month?: string}, today: Day): Period {
-  const isKept = (it: number) =>
-    Number.isInteger(it) && it <= fiscalYearOf(today) && it > fiscalYearOf(today) - yearsKept
-  if (!month && isKept(Number(year))) return yearPeriod(Number(year), today)
+  const isYearInRange = (it: number) =>
+    Number.isInteger(it) && it <= fiscalYearOf(today) && it > fiscalYearOf(today) - mostYearsBack
+  if (!month && isYearInRange(Number(year))) return yearPeriod(Number(year), today)
   const typed = `${month}-01`
-  const from = isDay(typed) && typed <= today && isKept(fiscalYearOf(typed)) ? typed : `${today.slice(0, 7)}-01`
+  const from = isDay(typed) && typed <= today && isYearInRange(fiscalYearOf(typed)) ? typed : `${today.slice(0, 7)}-01`
   const last = addDays(addMonths(from, 1), -1)
   return {year: fiscalYearOf(from), month: from.slice(0, 7), from, until: last < today ? last : today}
 }

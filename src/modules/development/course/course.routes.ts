@@ -43,7 +43,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const {caller, lang} = ctx.state
   const {ability} = caller
-  const keeps = can(ability, 'edit', courseSubject, course)
+  const canEdit = can(ability, 'edit', courseSubject, course)
   const [all, people, closed, history] = await Promise.all([
     participantsOf(deps.db, course.id),
     participantsFor(deps.db, ability, 'read', course.id),
@@ -62,12 +62,12 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
     ...link(
       'results',
       'check',
-      keeps && stands && course.endsOn <= today && all.length > 0,
+      canEdit && stands && course.endsOn <= today && all.length > 0,
       isJudged ? 'mendResults' : 'results',
     ),
     ...link('participants', 'plus', isOpen && free > 0 && canSome(ability, 'name', participantSubject)),
-    ...link('edit', 'pencil', keeps && isOpen),
-    ...link('cancellation', 'close', keeps && isOpen && course.state === 'planned'),
+    ...link('edit', 'pencil', canEdit && isOpen),
+    ...link('cancellation', 'close', canEdit && isOpen && course.state === 'planned'),
   ]
   const rows = people.map((person) => {
     const name = fullName(person)

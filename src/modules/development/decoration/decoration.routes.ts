@@ -92,7 +92,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     current: each === view,
   }))
   const total = rows.filter((row) => mayActOn(caller, row)).length
-  const keep = Object.entries({year, view}).map(([name, value]) => ({name, value}))
+  const hiddenFields = Object.entries({year, view}).map(([name, value]) => ({name, value}))
   const filter = {...unitFilter(directory), kind: 'select', blank: 'list.all', optional: true} as const
   const {list: fields} = formModel({fields: [filter], submission: null}, {unit}, [], t)
   const place = {
@@ -107,7 +107,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     heads,
     none: t('decoration.none'),
     act: view === 'announced' ? null : {verb: t(`decoration.verb.${view}`), total},
-    filters: {action: decorationsPath, count: unit ? 1 : 0, keep, fields},
+    filters: {action: decorationsPath, count: unit ? 1 : 0, keep: hiddenFields, fields},
     export: rows.length > 0 ? {href: address({}, '/export.xlsx'), count: rows.length} : null,
     certainty: terms && certaintyOf(lang, t),
     table: terms && tableOf(terms, t),

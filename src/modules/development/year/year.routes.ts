@@ -84,14 +84,14 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {unitId, fiscalYear} = year
   const t = translatorFor(ctx)
   const today = deps.clock.today()
-  const keeps = can(caller.ability, 'edit', yearSubject, year)
+  const canEdit = can(caller.ability, 'edit', yearSubject, year)
   const [figures, duty, needs] = await Promise.all([
     figuresOf(db, year, today),
     dutyOfYear(db, unitId, 'development', fiscalYear),
-    keeps ? needsOf(db, caller.ability, year, today) : null,
+    canEdit ? needsOf(db, caller.ability, year, today) : null,
   ])
   const {plan, courses} = figures
-  const may = keeps && !duty?.closedOn
+  const may = canEdit && !duty?.closedOn
   const add = yearPath(fiscalYear, '/courses/new')
   const title = t('development.title', {year: fiscalYear})
   const printed = (name: string) => ({
@@ -139,6 +139,6 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
       budget: it.budget,
       badge: courseBadge(it, today, t),
     })),
-    history: plan && keeps ? (await timelineFor(deps, caller, yearSubject, plan.id, lang)).events : null,
+    history: plan && canEdit ? (await timelineFor(deps, caller, yearSubject, plan.id, lang)).events : null,
   })
 }

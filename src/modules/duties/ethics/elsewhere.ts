@@ -9,10 +9,10 @@ export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang)
   if (!canSome(ability, 'read', breachSubject)) return []
   const rows = await breaches.all(db, ability).where('officialId', '=', id).orderBy('orderedOn', 'desc').execute()
   const t = translator(lang)
-  const keeps = canSome(ability, 'edit', breachSubject) && actor.officialId !== id
-  if (rows.length === 0 && !keeps) return []
+  const canEdit = canSome(ability, 'edit', breachSubject) && actor.officialId !== id
+  if (rows.length === 0 && !canEdit) return []
   const model = {
-    add: keeps ? `${breachesPath}/of/${id}` : null,
+    add: canEdit ? `${breachesPath}/of/${id}` : null,
     breaches: rows.map((row) => ({
       ...{standard: row.standard, what: row.what, result: row.result, reason: row.reason},
       measure: t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),

@@ -21,7 +21,7 @@ export function itemRoutes(router: Routes, deps: Deps): void {
 function linksOf({item, may, t, deps}: OpenedItem, shown: readonly EvidenceTable[], own: boolean) {
   const {id, state} = item
   const answers = may.answer && state !== 'dropped'
-  const keeps = may.keep && state !== 'dropped'
+  const canEdit = may.keep && state !== 'dropped'
   const offered = livePagesOf(deps).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
   const first = state === 'open' && shown.length === 0 && !own
   const link = (shows: boolean, name: string, next = false) =>
@@ -31,8 +31,8 @@ function linksOf({item, may, t, deps}: OpenedItem, shown: readonly EvidenceTable
     ...link(answers, 'file', first && !offered),
     ...link(answers, 'link', first && !offered),
     ...link(answers && !own, 'answer', state === 'open' && !first),
-    ...link(keeps, 'edit', state === 'open' && item.ownerId === null),
-    ...link(keeps && state === 'open', 'waiver'),
+    ...link(canEdit, 'edit', state === 'open' && item.ownerId === null),
+    ...link(canEdit && state === 'open', 'waiver'),
     ...link(answers && state === 'waived', 'reopening'),
   ]
 }

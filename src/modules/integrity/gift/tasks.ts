@@ -45,10 +45,10 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
         dueOn,
         cameOn: effectiveOn,
       })
-    const keeps = can(ability, 'notify', postChangeSubject, change)
+    const canNotify = can(ability, 'notify', postChangeSubject, change)
     const isOwn = change.officialId === actor.officialId
-    if (keeps && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
-    if ((keeps || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
+    if (canNotify && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
+    if ((canNotify || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
     if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))
       add('giveUp', law.dueOn('giveUp', facts))
   }

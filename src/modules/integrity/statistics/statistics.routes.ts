@@ -34,7 +34,7 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
 }
 
 const yearsOffered = 5
-const yearsKept = 100
+const mostYearsBack = 100
 
 /** What cannot be read, or is not open to him, is replaced by the usual choice. @throws Refusal not-found */
 function readRequest(ctx: Ctx, {clock}: Deps) {
@@ -45,7 +45,7 @@ function readRequest(ctx: Ctx, {clock}: Deps) {
   const edition = editions.find((each) => each === query.edition) ?? editions[0]
   if (!edition) throw notFound()
   const typed = Number(query.year)
-  const isYear = Number.isInteger(typed) && typed <= now && typed > now - yearsKept
+  const isYear = Number.isInteger(typed) && typed <= now && typed > now - mostYearsBack
   const year = isYear ? typed : edition === 'own' ? now : now - 1
   const params: StatisticsParams = {year, edition, report: reports.find((each) => each === query.report) ?? 'committee'}
   const years = new Set([...Array.from({length: yearsOffered}, (_, back) => now - back), year])

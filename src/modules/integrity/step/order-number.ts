@@ -2,7 +2,7 @@
 
 import type {Tx} from '#core'
 import type {Problem} from '#lib'
-import {keepTypedOrderNumber, orderRegister, typedNumberProblem} from '#services/registers'
+import {orderRegister, recordTypedOrderNumber, typedNumberProblem} from '#services/registers'
 import {stepSubject} from '../docket/docket.ts'
 import type {At} from './step.ts'
 
@@ -15,5 +15,5 @@ export async function orderNumberProblems({db, docket, today}: Where, text: stri
 
 export function registerOrderNumber(tx: Tx, {deps, docket, today}: Where, stepId: string, text: string) {
   const holder = {subject: stepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
-  return keepTypedOrderNumber(tx, deps, {provinceId: docket.unitId, text}, holder)
+  return recordTypedOrderNumber(tx, deps, {provinceId: docket.unitId, text}, holder)
 }

@@ -41,7 +41,7 @@ export function agreementsPage(
   const next = more ? pathOf(filter, rows.at(-1)?.id) : null
   const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsPath}/new?year=${fiscalYear}` : null
   const isNarrowed = framework !== null || state !== null || text !== ''
-  const keep = (names: Record<string, string>) =>
+  const hiddenFields = (names: Record<string, string>) =>
     Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
   return {
     title,
@@ -59,12 +59,12 @@ export function agreementsPage(
       q: text,
       label: t('agreement.list.search'),
       placeholder: t('agreement.list.search'),
-      keep: keep({framework: framework ?? '', state: state ?? ''}),
+      keep: hiddenFields({framework: framework ?? '', state: state ?? ''}),
     },
     filters: {
       action: agreementsPath,
       count: [framework, state].filter(Boolean).length,
-      keep: keep({q: text}),
+      keep: hiddenFields({q: text}),
       fields: filterFields(filter, reader),
     },
     chips: [

@@ -8,7 +8,7 @@ import {agreementSheet} from './agreement.paper.ts'
 
 const signed = ['performance.agreement.signed', 'performance.agreement.change-signed']
 
-export const keepSigned =
+export const archiveSigned =
   (deps: Deps) =>
   async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
     const ids = events.flatMap(({type, subjectId}) => (signed.includes(type) ? [subjectId] : []))

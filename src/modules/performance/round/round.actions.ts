@@ -164,5 +164,5 @@ export async function requireOwnNumber(
   if (problem) throw invalidField(field, problem.key, problem.values)
 }
 
-export const keepsRound = (ability: Tx['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
+export const mayEditRound = (ability: Tx['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
   can(ability, 'edit', roundSubject, round)

@@ -60,10 +60,10 @@ export function roundPage(read: RoundRead, reader: PageReader) {
   const {ability, lang, t} = reader
   const path = roundPath(round.id)
   const {state} = round
-  const keeps = can(ability, 'edit', roundSubject, round)
+  const canEdit = can(ability, 'edit', roundSubject, round)
   const name = roundName(round, reader)
   const link = (form: string, action: string, ...states: string[]) =>
-    keeps && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${path}/${action}`} : null
+    canEdit && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${path}/${action}`} : null
   const bands = bandsOf(round)
   const {forAll, byType} = competenciesIn(round)
   return {
@@ -78,14 +78,14 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     settle: link('settle', 'edit', 'draft'),
     propose: link('propose', 'proposal', 'draft'),
     publish: link('publish', 'announcement', 'approved'),
-    make: keeps ? makeButton(round, path, reader) : null,
+    make: canEdit ? makeButton(round, path, reader) : null,
     makeIsNext: state === 'announced',
-    tell: keeps && forms ? tellButton(round, forms, path, reader) : null,
+    tell: canEdit && forms ? tellButton(round, forms, path, reader) : null,
     print: `${path}/print`,
-    remove: keeps && state === 'draft' ? removeButton(round, path, reader) : null,
+    remove: canEdit && state === 'draft' ? removeButton(round, path, reader) : null,
     follow: [
       ...(state === 'open' || state === 'told' ? followMenu(round.id, reader) : []),
-      ...(keeps && round.toldOn !== null
+      ...(canEdit && round.toldOn !== null
         ? [{label: t('calibration.salaryAnnex.title'), href: salaryAnnexPath(round.id), icon: 'download'}]
         : []),
     ],

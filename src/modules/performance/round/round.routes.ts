@@ -15,7 +15,14 @@ import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {announcement} from './announcement.paper.ts'
-import {announceRound, keepsRound, makeRounds, proposeRound, removeRound, settleAnnouncement} from './round.actions.ts'
+import {
+  announceRound,
+  makeRounds,
+  mayEditRound,
+  proposeRound,
+  removeRound,
+  settleAnnouncement,
+} from './round.actions.ts'
 import {announcementFields, announcementValues, bandRows, checkAnnouncement, publicationFields} from './round.fields.ts'
 import {roundPage} from './round.page.ts'
 import {roundApproval} from './round.paper.ts'
@@ -68,7 +75,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     ...messages,
     async load(ctx) {
       const round = await roundOf(ctx, deps)
-      if (!keepsRound(ctx.state.caller.ability, round)) throw forbidden()
+      if (!mayEditRound(ctx.state.caller.ability, round)) throw forbidden()
       return round
     },
     above: (round, t) => [appraisalsCrumb(t), {label: roundName(round, {t}), href: roundPath(round.id)}],
@@ -145,12 +152,12 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
     const above = [appraisalsCrumb(reader.t)]
     return showDestroyed(ctx, deps, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
   }
-  const keeps = keepsRound(reader.ability, round)
-  const without = keeps ? await withoutAssessor(deps.db, reader.ability, round.id) : []
-  const approvalRequests = keeps ? await approvalRequestsOf(deps.db, reader.ability, roundSubject, round.id) : []
+  const canEdit = mayEditRound(reader.ability, round)
+  const without = canEdit ? await withoutAssessor(deps.db, reader.ability, round.id) : []
+  const approvalRequests = canEdit ? await approvalRequestsOf(deps.db, reader.ability, roundSubject, round.id) : []
   const data = {
     round,
-    forms: keeps
+    forms: canEdit
       ? {
           counts: await formCounts(deps.db, reader.ability, round.id),
           without: without.map((form) => ({id: form.id, name: fullName(form), unit: form.unitName})),
@@ -162,7 +169,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
       title: approvalRequest.title,
       state: stateBadge(approvalRequest.state, reader.t),
     })),
-    history: keeps ? await timelineFor(deps, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
+    history: canEdit ? await timelineFor(deps, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
   }
   show(ctx, deps, 'performance/round/show', roundPage(data, reader))
 }

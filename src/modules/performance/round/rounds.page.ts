@@ -20,7 +20,7 @@ export type RoundsRead = {
 export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageReader) {
   const {ability, t} = reader
   const title = t('appraisalRound.many')
-  const keeps = canSome(ability, 'edit', roundSubject)
+  const canEdit = canSome(ability, 'edit', roundSubject)
   const menu = [
     {
       shown: canSome(ability, 'assess', 'AppraisalShare'),
@@ -40,7 +40,7 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     title,
     crumbs: [{label: title, href: null}],
     lead: t(own === null ? 'appraisalRound.listLead' : 'appraisalRound.ownLead'),
-    add: keeps ? `${roundsPath}/new` : null,
+    add: canEdit ? `${roundsPath}/new` : null,
     menu: menu.filter(({shown}) => shown).map(({label, href, icon}) => ({label: t(label), href, icon})),
     own: (own ?? []).map((form) => ({
       id: form.id,
@@ -69,8 +69,8 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     total: rounds.length,
     empty: {
       why: t('appraisalRound.none', {year}),
-      todo: keeps ? t('appraisalRound.noneTodo') : null,
-      action: keeps ? {label: t('appraisalRound.make.title'), href: `${roundsPath}/new`} : null,
+      todo: canEdit ? t('appraisalRound.noneTodo') : null,
+      action: canEdit ? {label: t('appraisalRound.make.title'), href: `${roundsPath}/new`} : null,
     },
   }
 }

@@ -26,7 +26,7 @@ type Reasoned = {version: number; reason: string}
  * Whether somebody may write entries of this kind for an official. Whoever may correct the file may write all but the
  * confidential kinds.
  */
-export const mayKeep = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
+export const mayEdit = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
   kind.narrow ? can(ability, 'edit', 'OfficialFamily', row) : can(ability, 'correct', 'Official', row)
 
 export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
@@ -36,13 +36,13 @@ export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): b
 async function editableOfficial(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
   const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
   if (!row) throw notFound()
-  requireKeep(tx, kind, row)
+  requireEdit(tx, kind, row)
   return row
 }
 
 /** @throws Refusal forbidden; not-found when the actor may not even see this kind */
-export function requireKeep({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
-  if (mayKeep(ability, kind, row)) return
+export function requireEdit({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
+  if (mayEdit(ability, kind, row)) return
   if (!mayRead(ability, kind, row)) throw notFound()
   throw row.id === actor.officialId ? forbidden('official.file.ownFile') : forbidden()
 }

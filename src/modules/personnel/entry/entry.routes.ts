@@ -12,7 +12,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {answerOf, asksOf} from '../owner/asks-answered.ts'
 import {answerByCorrection} from '../owner/owner.actions.ts'
 import {copyEvidence} from '../owner/request-files.ts'
-import {correctEntry, endEntry, mayKeep, mayRead, recordEntry, removeEntry, requireKeep} from './entry.actions.ts'
+import {correctEntry, endEntry, mayEdit, mayRead, recordEntry, removeEntry, requireEdit} from './entry.actions.ts'
 import {documentField, type EntryFormInput, entryFields, fieldsOfKind, reasonField} from './entry.fields.ts'
 import {above, entriesPage, storedValues} from './entry.page.ts'
 import {entriesOf, entryHolding, orderedEntryIds} from './entry.store.ts'
@@ -42,7 +42,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   })
   async function editable(ctx: Ctx): Promise<Loaded> {
     const {row, kind} = await placeOf(ctx, deps)
-    requireKeep(ctx.state.caller, kind, row)
+    requireEdit(ctx.state.caller, kind, row)
     return {row, kind, asks: await asksOf(ctx, deps, row.id)}
   }
   const place = ({row, kind}: Loaded) => ({officialId: row.id, kind})
@@ -173,9 +173,9 @@ async function loadKind(ctx: Ctx, deps: Deps) {
   const entries = await entriesOf(deps.db, row.id, [kind.name])
   const ids = [...new Set(entries.map(({entryId}) => entryId))]
   const files = await filesForMany(deps, subjectOf(kind), ids, translatorFor(ctx))
-  const keeps = mayKeep(caller.ability, kind, row)
+  const canEdit = mayEdit(caller.ability, kind, row)
   const ordered = {ids: await orderedEntryIds(deps.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
-  const listed = {row, kind, entries, files, keeps, ordered, today: deps.clock.today()}
+  const listed = {row, kind, entries, files, keeps: canEdit, ordered, today: deps.clock.today()}
   return entriesPage(listed, readerOf(ctx, deps))
 }
 

@@ -8,7 +8,7 @@ import type {PlannedRow} from './import-plan.ts'
 type Row = PlannedRow<OfficialRow>
 
 /** Takes one query, and none if no row changes an education. */
-export async function keepDegrees(db: Reader, planned: Row[]): Promise<Row[]> {
+export async function retainDegrees(db: Reader, planned: Row[]): Promise<Row[]> {
   const ids = planned.flatMap((row) =>
     row.outcome === 'changed' && row.values.education !== row.stored.education ? [row.stored.id] : [],
   )

@@ -37,26 +37,29 @@ export function draftOf(planned: Planned, context: DraftContext): ImportRowTable
   const warnings = [...(context.warnings.get(row) ?? []), ...planned.warnings]
   const more = warnings.length > 0 ? {warnings} : {}
   if (planned.outcome === 'refused')
-    return keep(planned, {name: planned.name, nationalId, problems: planned.problems, ...more}, context)
+    return toImportRow(planned, {name: planned.name, nationalId, problems: planned.problems, ...more}, context)
   if (planned.outcome === 'created') {
     const {official} = planned
     const waiting = context.atOnce ? {} : {official}
-    return keep(planned, {name: nameOf(official), nationalId, ...waiting, ...more}, context, {id: newId(), version: 0})
+    return toImportRow(planned, {name: nameOf(official), nationalId, ...waiting, ...more}, context, {
+      id: newId(),
+      version: 0,
+    })
   }
   const {stored} = planned
   const name = nameOf(stored)
-  if (planned.outcome === 'unchanged') return keep(planned, {name, nationalId, ...more}, context, stored)
+  if (planned.outcome === 'unchanged') return toImportRow(planned, {name, nationalId, ...more}, context, stored)
   const {retiresOn} = stored
   const isOther = derivedAnew(stored, planned.values).retiresOn !== retiresOn
   const content = {name, nationalId, changes: planned.changes, ...(isOther ? {retiresOn} : {}), ...more}
-  return keep(planned, content, context, stored)
+  return toImportRow(planned, content, context, stored)
 }
 
 /** A row that could not be read. Its cells stay in the file. */
 export const draftOfRefused = ({row, name, nationalId, problems}: RefusedRow, context: DraftContext): ImportRowTable =>
-  keep({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
+  toImportRow({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
 
-function keep(
+function toImportRow(
   {row, outcome}: Pick<Planned, 'row' | 'outcome'>,
   content: RowContent,
   {keys, importId, namesOf}: DraftContext,

@@ -8,7 +8,7 @@ import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {unusualValues} from '../official/unusual.ts'
 import {headingOf} from '../workbook/columns.ts'
 import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
-import {keepDegrees} from './import-degrees.ts'
+import {retainDegrees} from './import-degrees.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import {refuseOrdered} from './import-ordered.ts'
 import {type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
@@ -45,7 +45,7 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
     const compared = piece.map((read, at) =>
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
-    const allowed = await refuseOrdered(db, await keepDegrees(db, compared), directory.namesOf)
+    const allowed = await refuseOrdered(db, await retainDegrees(db, compared), directory.namesOf)
     const planned = allowed.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
     yield planned

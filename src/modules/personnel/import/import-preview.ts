@@ -3,7 +3,7 @@
 import {type Deps, transact} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
 import type {CellProblem, Remark} from '#lib/tables'
-import {keepReading, storedTable} from '#services/imports'
+import {saveImportReading, storedTable} from '#services/imports'
 import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
@@ -110,7 +110,7 @@ async function conclude(
       readAt: tx.now,
     } as const
     await imports.change(tx, row, read, state, {after: {created, changed, unchanged, refused}})
-    await keepReading(tx, deps.keys, row.id, reading.table)
+    await saveImportReading(tx, deps.keys, row.id, reading.table)
     await run.conclude(tx, result)
   })
   return result

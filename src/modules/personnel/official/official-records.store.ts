@@ -43,7 +43,7 @@ export async function visibleOfficials(db: Reader, ability: Ability, ids: string
 }
 
 /** The officials that an ability may correct, in name order, with the ministry of their unit. */
-export const officialsToKeep = (db: Reader, ability: Ability) =>
+export const officialsToEdit = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')

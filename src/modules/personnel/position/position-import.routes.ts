@@ -17,14 +17,14 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'positionImport'})
   form('send', {
     path: positionImportsPath,
-    load: requireKeep,
+    load: requireEdit,
     fields: {file: listFile},
     view: 'personnel/listed/send',
     model: (_, shown, ctx) => sendPositionsPage(shown.form, translatorFor(ctx)),
     ...receiving(deps, 'positions'),
   })
   router.get(`${positionImportsPath}/example.xlsx`, async (ctx) => {
-    requireKeep(ctx)
+    requireEdit(ctx)
     const t = translatorFor(ctx)
     sendWorkbook(ctx, t('positionImport.exampleName'), await positionsExample(t))
   })
@@ -41,7 +41,7 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function requireKeep(ctx: Ctx): void {
+function requireEdit(ctx: Ctx): void {
   if (!canSome(ctx.state.caller.ability, 'edit', 'Position')) throw forbidden()
 }
 

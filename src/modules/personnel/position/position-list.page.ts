@@ -123,14 +123,14 @@ export function positionFilters(filter: PositionFilter, directory: Directory, mi
   const units = [...directory.values()]
     .filter(({id, closedOn}) => closedOn === null || id === filter.unit)
     .map(({id, label}) => ({value: id, label}))
-  const keep = fieldsOf(filter).filter(([name]) => name === 'q' || name === 'order')
+  const hiddenFields = fieldsOf(filter).filter(([name]) => name === 'q' || name === 'order')
   const states = choices.state.map((value) => ({value, label: t(`position.state.${value}`)}))
   return {
     list: t('position.many'),
     back: withQuery(positionsPath, fieldsOf(filter)),
     chosen: Object.fromEntries(fieldsOf(filter)),
     count: chipsOf(filter, directory, t).length,
-    keep: keep.map(([name, value]) => ({name, value})),
+    keep: hiddenFields.map(([name, value]) => ({name, value})),
     filters: [
       {name: 'unit', label: 'position.field.unitId', options: units},
       {name: 'state', label: 'position.stateLabel', options: states},

@@ -29,7 +29,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
   const {row, holders, holdings, directory, states, history} = read
   const title = `${row.number} ${row.title}`
   const path = positionPath(row.id)
-  const keeps = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
+  const canEdit = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
   const since = vacantSince(holdings, today)
   const link = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${path}/${verb}`, icon})
   return {
@@ -44,8 +44,8 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
         ? stateBadge(occupancyOf({row, holders}), t)
         : {tone: 'neutral', label: t('position.abolished')},
     lead: [row.kind, row.positionType, levelsName(row), directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
-    change: keeps ? `${path}/change` : null,
-    menu: keeps ? [link(row.frozen === 1 ? 'release' : 'freeze', 'lock'), link('abolition', 'trash')] : [],
+    change: canEdit ? `${path}/change` : null,
+    menu: canEdit ? [link(row.frozen === 1 ? 'release' : 'freeze', 'lock'), link('abolition', 'trash')] : [],
     holders: holders.map(({official, unitId}) => ({
       name: official ? fullName(official) : t('position.holderUnseen'),
       href: official ? officialPath(official.id) : null,

@@ -123,8 +123,12 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const from = readPlace(query.after)
   const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
   const total = await countPositions(deps.db, ability, asks)
-  const keeps = canSome(ability, 'edit', 'Position')
-  return positionsPage({shown, filter, directory, total, onFirst: from === null, keeps}, lang, translatorFor(ctx))
+  const canEdit = canSome(ability, 'edit', 'Position')
+  return positionsPage(
+    {shown, filter, directory, total, onFirst: from === null, keeps: canEdit},
+    lang,
+    translatorFor(ctx),
+  )
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {

@@ -12,7 +12,7 @@ import {activityFields, saveProcessingActivity} from './activity.actions.ts'
 import {activitiesPath, activityPath, activityRows, activitySubject} from './activity.store.ts'
 import {type Activity, activitiesOf, factsOf, recordBlocks} from './activity.ts'
 
-const keeps = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', activitySubject)
+const canEdit = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', activitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesPath}]
 const allOf = async ({db}: Deps, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
 
@@ -41,7 +41,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
   form('new', {
     path: `${activitiesPath}/new`,
     async load(ctx) {
-      if (!keeps(ctx)) throw forbidden()
+      if (!canEdit(ctx)) throw forbidden()
     },
     fields: activityFields,
     adapt: () => ({ended: null}),
@@ -54,7 +54,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
   form('edit', {
     path: `${activityPath(':key')}/edit`,
     load(ctx) {
-      if (!keeps(ctx)) throw forbidden()
+      if (!canEdit(ctx)) throw forbidden()
       return opened(ctx, deps)
     },
     fields: activityFields,
@@ -94,7 +94,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   return {
     title: t('processing.many'),
     crumbs: [privacyCrumb(t), {label: t('processing.many'), href: null}],
-    add: keeps(ctx) ? `${activitiesPath}/new` : null,
+    add: canEdit(ctx) ? `${activitiesPath}/new` : null,
     print: `${activitiesPath}/print`,
     rows,
   }
@@ -109,7 +109,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above(t), {label: it.name, href: null}],
     badge: badgeOf(it, t),
     callout: null,
-    ways: keeps(ctx) ? [{label: t('processing.edit'), href: `${activityPath(it.key)}/edit`, next: !it.row}] : [],
+    ways: canEdit(ctx) ? [{label: t('processing.edit'), href: `${activityPath(it.key)}/edit`, next: !it.row}] : [],
     cards: [
       {title: t('processing.one'), facts: factsOf(it, t)},
       {title: t('processing.columns'), facts: await copiedColumns(deps, it.key, lang)},

@@ -123,8 +123,8 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     disposableOf(deps, list.kind),
   ])
   const path = disposalPath(list.id)
-  const keeps = can(caller.ability, 'edit', disposalSubject, list)
-  const hrefOf = keeps ? deps.modules.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
+  const canEdit = can(caller.ability, 'edit', disposalSubject, list)
+  const hrefOf = canEdit ? deps.modules.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
   const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const facts = {
@@ -142,11 +142,13 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...crumbsTo('disposal', t), {label: listNumber(list), href: null}],
     badge: listBadge(list, t),
     lead: t(`disposal.next.${list.state}`),
-    destroy: keeps && list.state === 'approved' ? `${path}/destroy` : null,
+    destroy: canEdit && list.state === 'approved' ? `${path}/destroy` : null,
     menu: [
       {label: t('disposal.print'), href: `${path}/print`, icon: 'printer'},
       ...(isKnown ? [{label: t('disposal.paper'), href: decisionPath(paper.id), icon: 'file'}] : []),
-      ...(keeps && isLive(list) ? [{label: t('disposal.give-up.title'), href: `${path}/give-up`, icon: 'close'}] : []),
+      ...(canEdit && isLive(list)
+        ? [{label: t('disposal.give-up.title'), href: `${path}/give-up`, icon: 'close'}]
+        : []),
     ],
     facts: Object.entries(facts).map(([name, value]) => ({
       label: t(`disposal.field.${name}`),

@@ -4,7 +4,7 @@ import {canSome, type Module} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {lazy} from '#lib'
 import {daysBetween} from '#thai'
-import {keepWriting, writeTraffic} from './recorder.ts'
+import {startTrafficWriter, writeTraffic} from './recorder.ts'
 import {logs, theLog, wholeSince} from './traffic.store.ts'
 import {dayNow, logSubject, trafficPath} from './traffic.ts'
 
@@ -50,6 +50,6 @@ export const traffic: Module = {
     canSome(ability, 'take', logSubject)
       ? [{label: {key: 'traffic.one'}, count: null, href: trafficPath, tone: 'neutral', icon: 'download'}]
       : [],
-  start: async (deps) => keepWriting(deps),
+  start: async (deps) => startTrafficWriter(deps),
   stop: writeTraffic,
 }

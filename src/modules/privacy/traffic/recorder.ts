@@ -60,6 +60,6 @@ export function writeTraffic(deps: Deps): Promise<void> {
   return its.writing
 }
 
-export function keepWriting(deps: Deps): void {
-  setTimeout(() => void writeTraffic(deps).then(() => keepWriting(deps)), everyMs).unref()
+export function startTrafficWriter(deps: Deps): void {
+  setTimeout(() => void writeTraffic(deps).then(() => startTrafficWriter(deps)), everyMs).unref()
 }

@@ -14,8 +14,8 @@ type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): rea
 
 /** `/audit/quality/assessors` */
 export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
-  const keeps = canSome(ability, 'edit', assessorSubject)
-  const add = keeps ? `${assessorsPath}/new` : null
+  const canEdit = canSome(ability, 'edit', assessorSubject)
+  const add = canEdit ? `${assessorsPath}/new` : null
   return {
     title: t('assessor.many'),
     lead: t('assessor.lead', {count: rows.length}),
@@ -34,7 +34,7 @@ export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader
     total: rows.length,
     empty: {
       why: t('assessor.none'),
-      todo: keeps ? t('assessor.noneTodo') : null,
+      todo: canEdit ? t('assessor.noneTodo') : null,
       action: add === null ? null : {label: t('assessor.form.new.title'), href: add},
     },
   }

@@ -16,13 +16,13 @@ type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly C
 export function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const path = teamPath(assessment.id)
-  const keeps = can(ability, 'edit', assessmentSubject, assessment)
+  const canEdit = can(ability, 'edit', assessmentSubject, assessment)
   return {
     title: t('assessor.team'),
     crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.team'), href: null}],
     lead: t('assessor.teamLead', {assessment: assessmentName(assessment, lang, t)}),
-    add: keeps && !isCompleted(assessment) ? `${path}/new` : null,
-    notices: tiedInMidCourse({assessment, chosen}, keeps, reader),
+    add: canEdit && !isCompleted(assessment) ? `${path}/new` : null,
+    notices: tiedInMidCourse({assessment, chosen}, canEdit, reader),
     members: chosen.map(({part, assessor, ties}) => {
       const state = stateOf(part, today)
       return {
@@ -39,7 +39,7 @@ export function teamPage({assessment, chosen}: SelectionPageData, reader: PageRe
         standing: state === 'ended' ? null : standingBadge(ties, t),
         account: part.accountId === null ? t('assessor.onPaper') : null,
         endReason: part.endReason,
-        end: keeps && state !== 'ended' ? `${path}/${part.id}/end` : null,
+        end: canEdit && state !== 'ended' ? `${path}/${part.id}/end` : null,
       }
     }),
     register: assessorsPath,
@@ -50,14 +50,14 @@ export function teamPage({assessment, chosen}: SelectionPageData, reader: PageRe
 }
 
 /** What was found about assessors who turned out to have ties after they were chosen, and what to do about it. */
-function tiedInMidCourse({assessment, chosen}: SelectionPageData, keeps: boolean, {today, t}: PageReader) {
+function tiedInMidCourse({assessment, chosen}: SelectionPageData, canEdit: boolean, {today, t}: PageReader) {
   return chosen
     .filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
     .map(({part, assessor, ties}) => ({
       tone: 'attention',
       title: t('assessor.tiedNow', {name: assessor.name}),
       text: [...ties.map(({message}) => t(message.key, message.values)), t('assessor.tiedTodo')].join(' '),
-      items: keeps
+      items: canEdit
         ? [
             {text: t('assessor.form.end.title'), href: `${teamPath(assessment.id)}/${part.id}/end`},
             {text: t('assessor.tiedCheck'), href: assessorPath(assessor.id)},

@@ -153,7 +153,7 @@ export async function tableIn<F extends string>(
 }
 
 /** Stores how a job read the file. */
-export async function keepReading(tx: Tx, keys: Keys, id: string, reading: Reading): Promise<void> {
+export async function saveImportReading(tx: Tx, keys: Keys, id: string, reading: Reading): Promise<void> {
   const sent = await sentOf({db: tx.db, keys}, id)
   if (sent) await sentTables.update(tx, sent, {contentSealed: sealContent(keys, {...sent, reading})})
 }

@@ -26,7 +26,7 @@ export function sentRoutes(router: Routes, deps: Deps): void {
   })
   form('draft', {
     postTo: `${sentPath(':id')}/draft`,
-    handle: (sent, _, {ctx}) => keepDraft(ctx, deps, sent),
+    handle: (sent, _, {ctx}) => saveDraft(ctx, deps, sent),
     respond(_result, _sent, ctx) {
       ctx.status = 204
     },
@@ -95,7 +95,7 @@ function answeredIn({state: {body}}: Ctx, {reading, version}: Sent): Question[] 
 }
 
 /** Saves the page's choices as a draft; they take effect when the form is sent. */
-async function keepDraft(ctx: Ctx, deps: Deps, sent: Sent): Promise<void> {
+async function saveDraft(ctx: Ctx, deps: Deps, sent: Sent): Promise<void> {
   const draft = JSON.stringify(Object.fromEntries(answeredIn(ctx, sent).map((each) => [fieldName(each), each.answer])))
   await transact(deps, ctx.state.caller, ({db}) =>
     db.updateTable('sentTable').set({draft}).where('id', '=', sent.id).where('version', '=', sent.version).execute(),

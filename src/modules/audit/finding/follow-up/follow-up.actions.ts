@@ -4,7 +4,7 @@ import {type Attached, attachAll} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {engagements} from '../../engagement/engagement.store.ts'
-import {keepInSight} from '../../tort/tort.actions.ts'
+import {ensureTortCase} from '../../tort/tort.actions.ts'
 import {barsOf, requireUnbarred} from '../bars.ts'
 import {editionsOf} from '../edition/edition.store.ts'
 import {isWaiting} from '../edition/edition.ts'
@@ -180,7 +180,7 @@ export async function closeFinding(tx: Tx, id: string, {words: text, version}: F
     extensionAskedOn: null,
   }
   await saveFollowUp(tx, finding, 'closed', {onDay: tx.today, words: text}, closed)
-  await keepInSight(tx, finding)
+  await ensureTortCase(tx, finding)
 }
 
 /**

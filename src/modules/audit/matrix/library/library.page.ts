@@ -15,12 +15,12 @@ export function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: str
   const {inUse, withdrawn} = library
   const bySubject = Map.groupBy([...inUse, ...withdrawn], ({subject}) => subject)
   const subject = wanted !== undefined && bySubject.has(wanted) ? wanted : (inUse[0]?.subject ?? '')
-  const keeps = canSome(ability, 'edit', 'MatrixTemplate')
+  const canEdit = canSome(ability, 'edit', 'MatrixTemplate')
   return {
     title: t('matrix.library.title'),
     ...workTabs('matrixLibrary', ability, t),
     lead: t('matrix.library.lead', {count: inUse.length}),
-    add: keeps ? withSubject(`${libraryPath}/new`, subject) : null,
+    add: canEdit ? withSubject(`${libraryPath}/new`, subject) : null,
     subject,
     subjects: [...bySubject].map(([name, some]) => ({
       label: name,
@@ -28,21 +28,21 @@ export function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: str
       href: subjectPath(name),
       current: name === subject,
     })),
-    items: (bySubject.get(subject) ?? []).map((row) => itemOf(row, keeps, reader)),
+    items: (bySubject.get(subject) ?? []).map((row) => itemOf(row, canEdit, reader)),
     total: inUse.length,
   }
 }
 
-function itemOf(row: LibraryRow, keepsAny: boolean, {ability, t}: PageReader) {
+function itemOf(row: LibraryRow, canEditAny: boolean, {ability, t}: PageReader) {
   const {id, own} = row
-  const keeps = own ? can(ability, 'edit', 'MatrixTemplate', own) : keepsAny
+  const canEdit = own ? can(ability, 'edit', 'MatrixTemplate', own) : canEditAny
   const origin = own ? (own.withdrawn === 1 ? 'withdrawn' : 'own') : 'starting'
   return {
     id,
     ...wordsShown(row, t),
     origin: {label: t(`matrix.library.${origin}`), tone: origin === 'own' ? 'info' : 'neutral'},
-    edit: keeps ? (own ? `${templatePath(id)}/edit` : `${libraryPath}/new?like=${id}`) : null,
-    turn: keeps && own ? turn(own, t) : null,
+    edit: canEdit ? (own ? `${templatePath(id)}/edit` : `${libraryPath}/new?like=${id}`) : null,
+    turn: canEdit && own ? turn(own, t) : null,
   }
 }
 

@@ -121,8 +121,8 @@ async function measureIn(ctx: Ctx, {db}: Deps): Promise<Measure> {
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {unitId, year} = await readRequest(ctx, deps, 'read')
   const [rows, result] = await Promise.all([measuresOf(deps.db, unitId, year), resultOf(deps.db, unitId, year - 1)])
-  const mayKeep = can(ctx.state.caller.ability, 'edit', measureSubject, {unitId})
-  const page = measuresPage({year, rows, result, mayKeep, today: deps.clock.today()}, translatorFor(ctx))
+  const canEdit = can(ctx.state.caller.ability, 'edit', measureSubject, {unitId})
+  const page = measuresPage({year, rows, result, mayKeep: canEdit, today: deps.clock.today()}, translatorFor(ctx))
   show(ctx, deps, 'duties/openness/measures', page)
 }
 

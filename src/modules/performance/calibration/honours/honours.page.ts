@@ -36,7 +36,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
   const {asked: params, reader, rounds} = reading
   const {ability, t} = reader
   const title = t('calibration.honours.title')
-  const keeps = can(ability, 'edit', roundSubject, round) && round.toldOn !== null
+  const canEdit = can(ability, 'edit', roundSubject, round) && round.toldOn !== null
   const shown = rows.slice(0, pageSize)
   const next =
     rows.length > pageSize ? withQuery(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null}) : null
@@ -59,11 +59,11 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
           number: honours.number,
           day: honours.publishedOn,
         })
-      : t(keeps ? 'calibration.honours.toPublish' : 'calibration.honours.notYet', {
+      : t(canEdit ? 'calibration.honours.toPublish' : 'calibration.honours.notYet', {
           round: roundName(round, reader),
           count: [...counts.values()].reduce((sum, count) => sum + count, 0),
         }),
-    publish: keeps
+    publish: canEdit
       ? {href: publicationPath(round.id), label: t(`calibration.honours.${honours ? 'correct' : 'publish'}`)}
       : null,
     print: honours ? honoursPrintPath(round.id) : null,

@@ -66,13 +66,13 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
   if (!round) return {view: 'performance/calibration/none', model: noRoundPage('honours', reading.reader)}
   const honours = (await honoursOf(db, round.id)) ?? null
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
-  const keeps = can(ability, 'edit', roundSubject, round)
+  const canEdit = can(ability, 'edit', roundSubject, round)
   const after = params.after === null ? null : await placeOfName(db, round.id, params.after)
   const data = {
     round,
     honours,
     grade,
-    counts: honours || keeps ? await honouredCounts(db, round.id) : new Map<string, number>(),
+    counts: honours || canEdit ? await honouredCounts(db, round.id) : new Map<string, number>(),
     rows: honours ? await honouredNames(db, {roundId: round.id, grade, after: after ?? null, limit: pageSize + 1}) : [],
     directory: await directoryFor(db, ability),
   }

@@ -29,10 +29,10 @@ export function screeningShown(
   reader: PageReader,
 ) {
   const {ability, t} = reader
-  const keeps = can(ability, 'edit', roundSubject, round)
+  const canEdit = can(ability, 'edit', roundSubject, round)
   return {
     committee,
-    name: keeps && round.state === 'open' && opinions.length === 0 ? screeningPath(round.id) : null,
+    name: canEdit && round.state === 'open' && opinions.length === 0 ? screeningPath(round.id) : null,
     opine:
       round.state === 'open' && screening && can(ability, 'opine', screeningSubject, screening)
         ? opinionsPath(round.id)
@@ -53,7 +53,7 @@ export function screeningShown(
               day: row.answeredOn ?? '',
               reason: row.answerReason ?? '',
             }),
-      answer: keeps && row.agrees === 0 && row.answer === null ? answerPath(round.id, row.id) : null,
+      answer: canEdit && row.agrees === 0 && row.answer === null ? answerPath(round.id, row.id) : null,
     })),
   }
 }

@@ -17,7 +17,7 @@ export const documentWidget = {
 
 export function documentsOf(
   {row, documents}: OfficialFile,
-  keeps: boolean,
+  canEdit: boolean,
   formState: FormState | undefined,
   t: Translate,
 ) {
@@ -26,10 +26,10 @@ export function documentsOf(
   return {
     files: documents.map((file) => ({
       ...file,
-      removal: keeps ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
+      removal: canEdit ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
     })),
     action,
-    form: keeps
+    form: canEdit
       ? formModel(
           {fields: [{name: 'document', ...documentWidget}], submission: newId()},
           {},

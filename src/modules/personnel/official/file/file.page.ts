@@ -1,7 +1,7 @@
 import {type Caller, can, type Translate, translator} from '#core'
 import {type Day, formatBaht, fullName, type Lang} from '#thai'
 import {confirmButton, type FormState, withQuery} from '#web'
-import {mayKeep, mayRead} from '../../entry/entry.actions.ts'
+import {mayEdit, mayRead} from '../../entry/entry.actions.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
 import {entryCards, entryMenu} from '../../entry/entry-cards.page.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
@@ -58,7 +58,7 @@ function sharedOf(
     entries: file.entries,
     moment,
     past: then !== null,
-    mayKeep: (kind: EntryKind) => mayKeep(caller.ability, kind, file.row),
+    mayKeep: (kind: EntryKind) => mayEdit(caller.ability, kind, file.row),
     mayRead: (kind: EntryKind) => mayRead(caller.ability, kind, file.row),
   }
   const story = timelineOf(storyOf(at, may, {moment: then, today}, t), locale)

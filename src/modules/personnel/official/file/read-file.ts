@@ -77,7 +77,7 @@ export async function readOfficialFile(
   lang: Lang,
 ): Promise<OfficialFile> {
   const {ability} = caller
-  const keeps = can(ability, 'correct', 'Official', row)
+  const canCorrect = can(ability, 'correct', 'Official', row)
   const payload = await readOfficialSummary(deps, caller, row)
   const {may} = payload
   const unitName = (id: string) => payload.directory.get(id)?.label ?? ''
@@ -99,7 +99,7 @@ export async function readOfficialFile(
       ...certificatesPanel(payload.certificates, caller, row, lang),
       ...(await panelsOf(deps, caller, {subject: 'Official', id: row.id}, lang)),
     ],
-    postShared: keeps && (await isPostShared(deps.db, row)),
+    postShared: canCorrect && (await isPostShared(deps.db, row)),
     maskedId: may('nationalId') ? maskedIdOf(deps, row) : null,
   }
 }

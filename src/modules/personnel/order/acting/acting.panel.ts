@@ -21,11 +21,11 @@ export async function actingPanel(
   const rows = await mandatesOf(db, of)
   const ids = rows.flatMap(({orderId}) => orderId ?? [])
   const secret = ids.length > 0 ? await secretOrders(db, ids) : new Set<string>()
-  const keeps = canSome(ability, 'draft', 'Order')
+  const canDraft = canSome(ability, 'draft', 'Order')
   const belongs = actor.officialId !== null
   const known = rows
     .map((row) => ({row, readable: can(ability, 'read', 'Mandate', row), state: mandateState(row, clock.today())}))
-    .filter(({row, readable}) => readable || keeps || (belongs && !secret.has(row.orderId ?? '')))
+    .filter(({row, readable}) => readable || canDraft || (belongs && !secret.has(row.orderId ?? '')))
     // a power that nobody confirmed never took effect
     .filter(({row, state}) => state !== 'waiting' && (row.awaitsSecond === 0 || row.confirmedAt !== null))
   const t = translator(lang)

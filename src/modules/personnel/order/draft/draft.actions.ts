@@ -3,7 +3,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {withdrawReturned} from '#services/approvals'
-import {freeOutsideNumber, keepOutsideNumber} from '#services/registers'
+import {freeOutsideNumber, recordOutsideNumber} from '#services/registers'
 import {storedAnswer} from '../line/line.ts'
 import {draftOf, isAboutOneself} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
@@ -27,7 +27,7 @@ export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, input:
   const {issuer, number, numberYear: year, subject: label, orderedOn: on} = input
   const from: From = {origin: 'recorded', issuer, orderedBy: input.orderedBy ?? null}
   const id = await begin(tx, provinceId, from, input)
-  await keepOutsideNumber(tx, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
+  await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
   return id
 }
 
@@ -115,7 +115,7 @@ export async function renumber(tx: Tx, deps: Deps, order: OrderTable, next: Orde
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
   await freeOutsideNumber(tx, 'Order', order.id)
-  await keepOutsideNumber(tx, deps, {provinceId, issuer, year, number}, holderOf(next, tx.today))
+  await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, holderOf(next, tx.today))
 }
 
 /**
