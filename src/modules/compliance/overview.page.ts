@@ -2,7 +2,7 @@ import {type Outcome, type Rule, severities} from '#core/rules'
 import {withQuery} from '#web'
 import {paths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
-import {doubtOf, lineOf, type Reading} from './reading.ts'
+import {doubtOf, type Reading, resultItem} from './reading.ts'
 import {byUrgency, pressing} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
@@ -61,10 +61,10 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
         ? null
         : {tone: 'good', title: t('compliance.overview.calm'), text: t('compliance.overview.calmWhy'), items: []},
     units: unitsOf(reading, counts, units),
-    breaches: breaches.map((row) => lineOf(reading, row)),
+    breaches: breaches.map((row) => resultItem(reading, row)),
     breachesHref: withQuery(paths.results, filterOf('breached')),
     coming: coming
-      .map((row) => lineOf(reading, row))
+      .map((row) => resultItem(reading, row))
       .flatMap((row) => {
         const day = row.outcome === 'due' ? row.dueOn : row.nextOn
         return day === null ? [] : [{...row, on: day}]

@@ -2,7 +2,7 @@ import type {Ability} from '#core'
 import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
 import {awaitsCheck} from './check.store.ts'
-import {lineOf, type Reading, readingOf} from './reading.ts'
+import {type Reading, readingOf, resultItem} from './reading.ts'
 import {citationOf, mendOf} from './result.page.ts'
 import {pressing} from './result.ts'
 import {type Knowable, mostOfRecords, type OfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
@@ -35,7 +35,7 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, queries))
   if (rows.length === 0 && !awaited) return []
   const reading = readingOf(deps, ability, lang)
-  const items = rows.map((row) => panelLine(reading, row, own))
+  const items = rows.map((row) => panelItem(reading, row, own))
   // on another record's page, only results that need action
   const pageless = ruleSubjects.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
   const concerned = items.filter(({outcome, of: whom, record}) =>
@@ -61,8 +61,8 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
  * Results that need action show their source and where to correct the record; what is in order is summed up in one
  * sentence.
  */
-function panelLine(reading: Reading, row: ResultRow, own: readonly string[]) {
-  const item = lineOf(reading, row)
+function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
+  const item = resultItem(reading, row)
   const rule = reading.catalogue.rules.get(row.ruleId)
   const open = rule !== undefined && pressing.includes(row.outcome)
   const {instrument, clause} = rule && open ? citationOf(rule, reading) : {instrument: null, clause: null}

@@ -52,7 +52,7 @@ export const outcomeOf = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed
 })
 
 /** One result as lists show it. */
-export function lineOf(reading: Reading, row: ResultRow) {
+export function resultItem(reading: Reading, row: ResultRow) {
   const {catalogue, lang, t, judged, records} = reading
   const rule = catalogue.rules.get(row.ruleId)
   if (!rule) throw new Error(`no such rule: ${row.ruleId}`)

@@ -2,7 +2,7 @@ import {outcomes, severities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {type FormModel, formModel, pagerOf, withQuery} from '#web'
 import {paths} from './addresses.ts'
-import {lineOf, type Reading} from './reading.ts'
+import {type Reading, resultItem} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {authorityOf, cursorOf, type Filter, fieldsOf, missedAnswers, mostCounted, pageSize} from './result-list.ts'
 
@@ -41,7 +41,7 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
     filters: filtersOf(reading, filter),
     chips: chipsOf(reading, filter, unitName),
     clear: withQuery(paths.results, filter.text ? [['q', filter.text]] : []),
-    items: shown.map((row) => lineOf(reading, row)),
+    items: shown.map((row) => resultItem(reading, row)),
     next,
     total,
     pager: pagerOf(onFirst ? null : withQuery(paths.results, fields), next),

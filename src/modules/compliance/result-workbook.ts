@@ -1,5 +1,5 @@
 import type {WrittenCell} from '#lib/sheets'
-import {lineOf, type Reading} from './reading.ts'
+import {type Reading, resultItem} from './reading.ts'
 import type {Place, ResultRow} from './result-list.store.ts'
 
 const columns = ['label', 'unit', 'outcome', 'rule', 'severity', 'found', 'dueOn', 'since', 'doubt'] as const
@@ -28,7 +28,7 @@ export async function* workbookRows(
 
 function cellsOf(reading: Reading, row: ResultRow): WrittenCell[] {
   const {t} = reading
-  const item = lineOf(reading, row)
+  const item = resultItem(reading, row)
   return [
     item.record.label,
     item.unit?.name ?? null,

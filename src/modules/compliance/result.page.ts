@@ -11,7 +11,7 @@ import {
   type Version,
 } from '#core/rules'
 import {paths} from './addresses.ts'
-import {evaluationOf, lineOf, outcomeOf, type Reading, seesValues} from './reading.ts'
+import {evaluationOf, outcomeOf, type Reading, resultItem, seesValues} from './reading.ts'
 import {pressing} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import type {RuleResultPastTable} from './tables.ts'
@@ -21,7 +21,7 @@ import {parameterLabel, reasonDemand} from './text.ts'
 export function resultPage(reading: Reading, row: ResultRow, past: readonly RuleResultPastTable[]) {
   const {catalogue, lang, t} = reading
   const rule = catalogue.rules.get(row.ruleId) as Rule
-  const item = lineOf(reading, row)
+  const item = resultItem(reading, row)
   const evaluation = seesValues(reading, rule, row) ? evaluationOf(row) : null
   const asksForDeed = pressing.includes(row.outcome)
   return {

@@ -16,7 +16,7 @@ type Changes = {counts: readonly YearCount[]; rows: readonly YearRow[]}
 export type YearRead = {counts: readonly YearCount[]; breaches: readonly YearRow[]; begun: Changes; mended: Changes}
 
 /** The number of lines in each list. */
-export const yearLines = 10
+export const changesShown = 10
 
 /** How well the office complied with the rules in a fiscal year, as far as it is known and this reader may know. */
 export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, breaches, begun, mended}: YearRead) {
@@ -114,12 +114,12 @@ function rulesOf(
 function changesOf(reading: Reading, begun: Changes, mended: Changes) {
   const {t} = reading
   return [
-    linesOf(reading, 'begun', begun, {
+    changeList(reading, 'begun', begun, {
       title: t('compliance.year.begun'),
       none: t('compliance.year.noneBegun'),
       when: ({on}) => on && t('compliance.year.begunOn', {day: on}),
     }),
-    linesOf(reading, 'mended', mended, {
+    changeList(reading, 'mended', mended, {
       title: t('compliance.year.mended'),
       none: t('compliance.year.noneMended'),
       when: ({on, became}) => on && t('compliance.year.mendedOn', {outcome: t(`outcome.${became}`), day: on}),
@@ -131,7 +131,7 @@ function changesOf(reading: Reading, begun: Changes, mended: Changes) {
 function breachesOf(reading: Reading, day: Day, counts: readonly YearCount[], rows: readonly YearRow[]) {
   const {t} = reading
   const of = {counts: counts.filter(({outcome, missed}) => outcomeName(outcome, missed) === 'breached'), rows}
-  return linesOf(reading, 'breaches', of, {
+  return changeList(reading, 'breaches', of, {
     title: t('compliance.year.breaches', {day}),
     none: t('compliance.year.noBreach'),
     when: ({on}) => on && t('compliance.result.sinceDay', {day: on}),
@@ -141,9 +141,14 @@ function breachesOf(reading: Reading, day: Day, counts: readonly YearCount[], ro
 type YearLabels = {title: string; none: string; when(row: YearRow): string | null}
 
 /** A card with lines: those shown, their total, and the text when there are none. */
-function linesOf(reading: Reading, id: 'begun' | 'mended' | 'breaches', {counts, rows}: Changes, labels: YearLabels) {
+function changeList(
+  reading: Reading,
+  id: 'begun' | 'mended' | 'breaches',
+  {counts, rows}: Changes,
+  labels: YearLabels,
+) {
   const {catalogue, lang, t} = reading
-  const lines = rows.flatMap((row) => {
+  const items = rows.flatMap((row) => {
     const rule = catalogue.rules.get(row.ruleId)
     if (!rule) return []
     const {label, on, became, resultId} = row
@@ -152,7 +157,7 @@ function linesOf(reading: Reading, id: 'begun' | 'mended' | 'breaches', {counts,
     return {label, href, rule: {id: rule.id, title: rule.title[lang]}, on, became, note}
   })
   const count = sum(counts)
-  const more = count - lines.length
+  const more = count - items.length
   return {
     id,
     title: labels.title,
@@ -160,7 +165,7 @@ function linesOf(reading: Reading, id: 'begun' | 'mended' | 'breaches', {counts,
     tone: id === 'mended' ? 'good' : 'danger',
     icon: id === 'mended' ? 'circle-check' : 'alert-triangle',
     count,
-    lines,
+    lines: items,
     more: more > 0 ? t('compliance.year.more', {count: more}) : null,
   }
 }

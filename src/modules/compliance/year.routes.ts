@@ -7,7 +7,7 @@ import {checkedDays} from './day-result.store.ts'
 import {readingOf} from './reading.ts'
 import {cachedWhileUnchanged, knownCounts} from './result-counts.store.ts'
 import {visibleResults} from './visible-results.store.ts'
-import {type YearRead, yearLines, yearPage} from './year.page.ts'
+import {changesShown, type YearRead, yearPage} from './year.page.ts'
 import {begun, breachesOn, countsOn, mended} from './year.store.ts'
 import {readYear, type Year, yearFrom} from './year.ts'
 
@@ -46,14 +46,14 @@ async function readOf(ctx: Ctx, deps: Deps, {year, asOf, source}: Year): Promise
       return {
         ...nothing,
         counts: await countsOn(db, visible, asOf, source),
-        breaches: await breachesOn(db, visible, asOf, source, yearLines),
+        breaches: await breachesOn(db, visible, asOf, source, changesShown),
       }
     const days: [string, string] = [fiscalYearStart(year), asOf]
     return {
       counts: source === 'kept' ? await countsOn(db, visible, asOf, source) : await knownCounts(db, deps, ability),
-      breaches: source === 'kept' ? await breachesOn(db, visible, asOf, source, yearLines) : [],
-      begun: await begun(db, visible, days, yearLines),
-      mended: await mended(db, visible, days, yearLines),
+      breaches: source === 'kept' ? await breachesOn(db, visible, asOf, source, changesShown) : [],
+      begun: await begun(db, visible, days, changesShown),
+      mended: await mended(db, visible, days, changesShown),
     }
   })
 }

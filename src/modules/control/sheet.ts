@@ -67,9 +67,9 @@ export const formFour = (name: string, input: Components & {fiscalYear: number})
 })
 
 /** In the province's form a row names its agency. */
-export type Line = Omit<RowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
+export type SheetRow = Omit<RowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
 
-export function formFive(name: string, fiscalYear: number, rows: readonly Line[]): Leaf {
+export function formFive(name: string, fiscalYear: number, rows: readonly SheetRow[]): Leaf {
   const followed = rows.filter(({earlierImprovement}) => earlierImprovement !== null)
   const followUp = table(
     ['ภารกิจ/ความเสี่ยง', 'การปรับปรุงที่กำหนดไว้ในปีก่อน', 'สถานะการดำเนินการ', 'ผลการติดตาม'],

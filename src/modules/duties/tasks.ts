@@ -26,12 +26,12 @@ export async function laggingTiles({db, clock}: Deps, {ability}: Caller): Promis
 export async function briefingNews({db, clock}: Deps, {ability}: Caller): Promise<BriefingNews[]> {
   if (!canSome(ability, 'read', itemSubject)) return []
   const today = clock.today()
-  const lines = (await lagging(db, ability, 'read', today))
+  const items = (await lagging(db, ability, 'read', today))
     .filter(({dueOn}) => dueOn !== null && dueOn < today)
     .map(({id, code, title, dueOn}) => ({
       text: asText(`${code} ${title}`),
       note: {key: 'monday.day', values: {day: dueOn ?? ''}},
       href: itemPath(id),
     }))
-  return [{part: 'late', count: lines.length, list: 'monday.list.duties', href: latePath, lines}]
+  return [{part: 'late', count: items.length, list: 'monday.list.duties', href: latePath, lines: items}]
 }

@@ -19,6 +19,6 @@ async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
   const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())
   const list = 'monday.list.own'
   const href = '/#overdue'
-  const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
-  return [{part: 'late', count, list, href, lines: [line]}]
+  const item = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
+  return [{part: 'late', count, list, href, lines: [item]}]
 }

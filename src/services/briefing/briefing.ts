@@ -10,7 +10,7 @@ export const briefingSections = ['sign', 'late', 'risks', 'meetings'] as const
 type Week = {from: Day; to: Day}
 
 /** `count`: how many things it stands for, if not one. `note` is a few letters: a day, a number. */
-type BriefingLine = {text: Message; note: Message; href: string; count?: number}
+type BriefingItem = {text: Message; note: Message; href: string; count?: number}
 
 /** `count` things in all, in the list at `href`, whose name is the message `list`. The gravest `lines` come first. */
 export type BriefingNews = {
@@ -18,7 +18,7 @@ export type BriefingNews = {
   count: number
   list: string
   href: string
-  lines: BriefingLine[]
+  lines: BriefingItem[]
 }
 
 /** What an A4 holds below its headings, in lines of a table, and in letters of such a line. */
@@ -75,16 +75,16 @@ export function fitted(news: readonly BriefingNews[], t: Translate) {
   const say = ({key, values}: Message) => t(key, values)
   const parts = briefingSections.map((part) => {
     const own = news.filter((each) => each.part === part && each.count > 0)
-    const lines = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
+    const items = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
       const label = say(text)
       return {part, label, short: clipped(label), note: say(note), href, count}
     })
-    return {part, own, lines, count: total(own)}
+    return {part, own, lines: items, count: total(own)}
   })
   let room = mostLines - parts.length
   const shown = new Set<object>()
   for (const {line, at, lines, count} of inTurns(
-    parts.map((part) => part.lines.map((line, at) => ({...part, line, at}))),
+    parts.map((part) => part.lines.map((item, at) => ({...part, line: item, at}))),
   )) {
     const needs = (widthOf(line.short) > lineLetters ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
     if (needs > room || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
@@ -92,7 +92,7 @@ export function fitted(news: readonly BriefingNews[], t: Translate) {
     shown.add(line)
   }
   return parts.map(({part, own, lines, count}) => {
-    const items = lines.filter((line) => shown.has(line))
+    const items = lines.filter((item) => shown.has(item))
     const more = count - total(items)
     return {
       part,

@@ -6,7 +6,7 @@ import {contentOf} from './content.store.ts'
 import {sealAddress, unsealAddress} from './mail.store.ts'
 import {after, hasMail, isOfServer, minute, pauseAfter, type Why} from './mail.ts'
 import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
-import {connections, type Line, openLine, type Trouble} from './smtp.ts'
+import {connections, openConnection, type SmtpConnection, type Trouble} from './smtp.ts'
 
 /** `apartMs`: the least time from one mail to the next. */
 export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
@@ -18,14 +18,14 @@ const leaseMs = 5 * minute
 /** At shutdown, a mail that is being sent gets this long to finish. */
 const graceMs = 5000
 
-const nowhere: Line = {send: async () => null, close() {}}
+const nowhere: SmtpConnection = {send: async () => null, close() {}}
 
 /** Returns how many mails the server accepted. */
 export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number> {
   const {closing, patienceMs = minute} = sending
   if (!hasMail(deps)) return 0
   const {db, clock, config} = deps
-  const row = config.mail ? openLine(config.mail, patienceMs) : nowhere
+  const row = config.mail ? openConnection(config.mail, patienceMs) : nowhere
   const cut = new AbortController()
   const cutSoon = () => setTimeout(() => cut.abort(), graceMs).unref()
   closing?.addEventListener('abort', cutSoon)
@@ -70,7 +70,7 @@ async function round(
   return made
 }
 
-async function attempt(deps: Deps, row: Line, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
+async function attempt(deps: Deps, row: SmtpConnection, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
   const {db, clock, keys} = deps
   const holder = newId()
   if (!(await holdMail(db, mail, holder, after(clock.now(), leaseMs)))) return null

@@ -7,7 +7,7 @@ import type {Content, Why} from './mail.ts'
 /** Only the status codes of the server's reply are stored, because its text may quote address and subject. */
 export type Trouble = {why: Why; answer: string | null}
 
-export type Line = {
+export type SmtpConnection = {
   /** Null when the server accepted the mail. */
   send(mail: Content & {to: string; key: string; date: string}, signal: AbortSignal): Promise<Trouble | null>
   close(): void
@@ -16,7 +16,10 @@ export type Line = {
 export const connections = 4
 
 /** Opens a pool of SMTP connections. `patienceMs` is the timeout for a silent server. */
-export function openLine({host, port, tls, auth, ca, from, site}: MailConfig, patienceMs: number): Line {
+export function openConnection(
+  {host, port, tls, auth, ca, from, site}: MailConfig,
+  patienceMs: number,
+): SmtpConnection {
   const transport = createTransport({
     pool: true,
     maxConnections: connections,

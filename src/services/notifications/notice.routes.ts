@@ -6,7 +6,7 @@ import {addressesOf, hasMail} from '#services/mail'
 import {isDay} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
 import {choices, choicesOf} from './notice.store.ts'
-import {type Line, linesPath, noticesPath, occasions, paces, usual} from './notice.ts'
+import {linesPath, type NoticeItem, noticesPath, occasions, paces, usual} from './notice.ts'
 import {linesOf} from './text.ts'
 import {waitingFor} from './waiting.ts'
 
@@ -44,7 +44,7 @@ export function noticeRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Built from the query string alone, without reading a record: whoever gets the lines must still sign in. */
-function requestedLine(query: Record<string, string>): Line {
+function requestedItem(query: Record<string, string>): NoticeItem {
   const {to: href = '', on: day = null} = query
   const occasion = occasions.find((it) => it === query.for)
   if (!occasion || !/^\/(?!\/)[\w/-]{0,120}$/.test(href) || (day !== null && !isDay(day))) throw notFound()
@@ -58,7 +58,7 @@ async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
   const query = queryOf(ctx)
   const {caller, lang} = ctx.state
   const own = query.for === undefined
-  const lines = linesOf(own ? await waitingFor(deps, caller) : [requestedLine(query)], lang)
+  const lines = linesOf(own ? await waitingFor(deps, caller) : [requestedItem(query)], lang)
   const site = deps.config.publicUrl ?? `${deps.config.tls ? 'https' : 'http'}://${ctx.host}`
   const title = t(own ? 'notice.line.own' : 'notice.line.other')
   show(ctx, deps, 'notifications/lines', {

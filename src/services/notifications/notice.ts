@@ -20,10 +20,10 @@ export const usual: Choices = {
 }
 
 /** All that a notification may reveal of a waiting item. `label` is a message key, and null for a secret. */
-export type Line = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
+export type NoticeItem = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
 
 /** `key` is an opaque id that distinguishes it from the reader's other items. */
-export type Waiting = Line & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
+export type Waiting = NoticeItem & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
 
 /** By key: how many there were, and when the latest came. */
 export type Known = Record<string, [count: number, latest: string]>

@@ -3,7 +3,7 @@
 import {readAreas, translator} from '#core'
 import {once} from '#lib'
 import {endOfTime, type Lang} from '#thai'
-import {type Line, noticesPath} from './notice.ts'
+import {type NoticeItem, noticesPath} from './notice.ts'
 
 type Tree = Record<string, unknown> | undefined
 
@@ -19,7 +19,7 @@ function bare(key: string, lang: Lang): string {
   return message.replace(/\s*(\$t\(|\{\{).*/s, ' …').replace(/(^|[:·]) …$/, '')
 }
 
-function textOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
+function textOf({label, day, when}: Omit<NoticeItem, 'href'>, lang: Lang): string {
   const t = translator(lang)
   const what = (label && bare(label, lang)) || t('notice.for.something')
   return day === null ? what : t(`notice.day.${when ?? 'plain'}`, {what, day})
@@ -29,7 +29,7 @@ function textOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
  * The earliest day first. Items with the same text become one line, as do all secrets; if their links differ, it leads
  * to the home page.
  */
-export function linesOf(all: readonly Line[], lang: Lang): {words: string; href: string}[] {
+export function linesOf(all: readonly NoticeItem[], lang: Lang): {words: string; href: string}[] {
   const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
   const secret = sorted.find(({label}) => label === null)
   return [...Map.groupBy(sorted, (it) => textOf((it.label === null && secret) || it, lang))].map(([text, alike]) => {
@@ -41,7 +41,11 @@ export function linesOf(all: readonly Line[], lang: Lang): {words: string; href:
 const mostLines = 12
 
 /** @param link turns a path into an absolute URL */
-export function letterOf(notice: {news: Line[]; still: Line[]}, lang: Lang, link: (path: string) => string) {
+export function letterOf(
+  notice: {news: NoticeItem[]; still: NoticeItem[]},
+  lang: Lang,
+  link: (path: string) => string,
+) {
   const t = translator(lang)
   const news = linesOf(notice.news, lang)
   const still = linesOf(notice.still, lang).filter(({words: text}) => !news.some((it) => it.words === text))

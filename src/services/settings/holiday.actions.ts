@@ -3,14 +3,14 @@ import {conflict, invalid, invalidField, newId, notFound} from '#lib'
 import {buddhistOffset, type Day, shippedHolidays, yearOf} from '#thai'
 import type {HolidayChange, NewHoliday} from './holiday.fields.ts'
 import {addChanges, addYear, changesOfDay, holidaysOf, officeHolidays} from './holiday.store.ts'
-import {type HolidayLine, holidayLines, readYear} from './holiday.ts'
+import {type HolidayEntry, holidayEntries, readYear} from './holiday.ts'
 import {setBy} from './setting.actions.ts'
 import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
 
 /** Adds a holiday of the office's own. @throws Refusal invalid when that day is one already */
 export async function addHoliday(tx: Tx, {day, name, reason}: NewHoliday): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const known = await lineOf(tx, day)
+  const known = await holidayEntryOf(tx, day)
   if (known && !known.removed) throw invalidField('day', 'setting.holiday.problem.already', {name: known.nameTh})
   const [latest] = await changesOfDay(tx.db, day)
   await say(tx, day, 'added', name, reason, latest?.version ?? 0)
@@ -19,7 +19,7 @@ export async function addHoliday(tx: Tx, {day, name, reason}: NewHoliday): Promi
 /** Removes a holiday: offices are open on that day. */
 export async function removeHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const row = await lineOf(tx, day)
+  const row = await holidayEntryOf(tx, day)
   if (!row) throw notFound()
   if (row.removed) throw changedMeanwhile(row)
   await say(tx, day, 'removed', row.source === 'office' ? row.nameTh : null, reason, version)
@@ -28,14 +28,14 @@ export async function removeHoliday(tx: Tx, day: Day, {reason, version}: Holiday
 /** Undoes a removal: the day is a holiday again, with its old name. */
 export async function restoreHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const row = await lineOf(tx, day)
+  const row = await holidayEntryOf(tx, day)
   if (!row) throw notFound()
   if (!row.removed) throw changedMeanwhile(row)
   const own = row.source === 'office'
   await say(tx, day, own ? 'added' : 'restored', own ? row.nameTh : null, reason, version)
 }
 
-async function lineOf(tx: Tx, day: Day): Promise<HolidayLine | null> {
+async function holidayEntryOf(tx: Tx, day: Day): Promise<HolidayEntry | null> {
   const rows = await holidaysOf(tx.db, yearOf(day))
   return rows.find((row) => row.day === day) ?? null
 }
@@ -82,7 +82,7 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   const {latest, years} = await officeHolidays(tx.db, year)
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
   const listed = new Set(days.map(({day}) => day))
-  const gone = holidayLines(shipped, {latest, years}).filter(({day, removed}) => !removed && !listed.has(day))
+  const gone = holidayEntries(shipped, {latest, years}).filter(({day, removed}) => !removed && !listed.has(day))
   const word = (day: Day, verb: HolidayVerb, name: string | null): HolidayChangeTable => {
     const version = (latest.get(day)?.version ?? 0) + 1
     return {...setBy(tx), id: newId(), day, verb, name, reason: input.reason, version}

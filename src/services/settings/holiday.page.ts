@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {buddhistOffset, formatDay, type Lang, weekdayOf} from '#thai'
 import type {ShownForm} from '#web'
-import type {HolidayLine} from './holiday.ts'
+import type {HolidayEntry} from './holiday.ts'
 import {refusedCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
@@ -12,14 +12,14 @@ const crumbsTo = (t: Translate, ...more: {label: string; href: string | null}[])
   ...more,
 ]
 
-const badgeOf = ({source, certainty, removed}: HolidayLine, t: Translate) => {
+const badgeOf = ({source, certainty, removed}: HolidayEntry, t: Translate) => {
   if (removed) return {label: t('setting.holiday.source.removed'), tone: 'neutral'}
   if (source === 'office') return {label: t('setting.holiday.source.office'), tone: 'info'}
   if (certainty === 'doubtful') return {label: t('setting.holiday.source.doubtful'), tone: 'attention'}
   return {label: t('setting.holiday.source.shipped'), tone: 'good'}
 }
 
-const rowOf = (row: HolidayLine, t: Translate, lang: Lang) => ({
+const rowOf = (row: HolidayEntry, t: Translate, lang: Lang) => ({
   day: row.day,
   href: `${list}/${row.day}`,
   weekday: t(`setting.weekday.${weekdayOf(row.day)}`),
@@ -31,7 +31,7 @@ const rowOf = (row: HolidayLine, t: Translate, lang: Lang) => ({
   by: row.change?.setByName ?? null,
 })
 
-type YearPage = {year: number; years: number[]; lines: HolidayLine[]; may: boolean; t: Translate; lang: Lang}
+type YearPage = {year: number; years: number[]; lines: HolidayEntry[]; may: boolean; t: Translate; lang: Lang}
 
 /** The holidays of a year (Buddhist Era), with links to other years. */
 export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
@@ -70,14 +70,14 @@ export function addingPage(titleKey: string, action: string, {form, state}: Show
 }
 
 /** One holiday a line, as `readYear` reads them. */
-export const yearText = (rows: HolidayLine[]): string =>
+export const yearText = (rows: HolidayEntry[]): string =>
   rows
     .filter(({removed}) => !removed)
     .map(({day, nameTh}) => `${formatDay(day, 'th', 'short')} ${nameTh}`)
     .join('\n')
 
 type DayPage = {
-  line: HolidayLine
+  line: HolidayEntry
   changes: HolidayChangeTable[]
   may: boolean
   shown: ShownForm

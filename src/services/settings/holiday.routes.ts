@@ -75,10 +75,10 @@ function requestedYear(ctx: Ctx, deps: Deps): number {
 
 async function loadHolidays(ctx: Ctx, deps: Deps) {
   const year = requestedYear(ctx, deps)
-  const lines = await holidaysOf(deps.db, year - buddhistOffset)
+  const holidays = await holidaysOf(deps.db, year - buddhistOffset)
   const years = (await holidayYears(deps.db)).map((each) => each + buddhistOffset)
   const {lang} = ctx.state
-  return holidaysPage({year, years, lines, may: mayChange(ctx), t: translatorFor(ctx), lang})
+  return holidaysPage({year, years, lines: holidays, may: mayChange(ctx), t: translatorFor(ctx), lang})
 }
 
 async function holidayOf(ctx: Ctx, deps: Deps) {

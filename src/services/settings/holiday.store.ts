@@ -2,7 +2,7 @@
 import {sql} from 'kysely'
 import type {Reader, Writer} from '#core'
 import {type Calendar, calendarOf, type Day, shippedHolidays, shippedYears, yearOf} from '#thai'
-import {type HolidayLine, holidayLines, type OfficeHolidays} from './holiday.ts'
+import {type HolidayEntry, holidayEntries, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
 /** The office's changes for the days of one Gregorian year, or of all. */
@@ -23,9 +23,9 @@ export const changesOfDay = (db: Reader, day: Day): Promise<HolidayChangeTable[]
   db.selectFrom('holidayChange').selectAll().where('day', '=', day).orderBy('version', 'desc').execute()
 
 /** The holidays of a Gregorian year as the office knows them. */
-export async function holidaysOf(db: Reader, year: number): Promise<HolidayLine[]> {
+export async function holidaysOf(db: Reader, year: number): Promise<HolidayEntry[]> {
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
-  return holidayLines(shipped, await officeHolidays(db, year))
+  return holidayEntries(shipped, await officeHolidays(db, year))
 }
 
 /** The Gregorian years with a table, shipped or the office's own. */
@@ -60,7 +60,7 @@ export async function holidayCalendar(db: Reader): Promise<Calendar> {
   const key = db.getExecutor().adapter
   const known = cache.get(key)
   if (known?.stamp === stamp) return known.calendar
-  const rows = holidayLines(shippedHolidays(), await officeHolidays(db))
+  const rows = holidayEntries(shippedHolidays(), await officeHolidays(db))
   const days = rows.filter(({removed}) => !removed).map(({day, nameTh}) => ({day, name: nameTh}))
   const calendar = calendarOf(days, await holidayYears(db))
   cache.set(key, {stamp, calendar})

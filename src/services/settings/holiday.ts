@@ -7,7 +7,7 @@ import type {HolidayChangeTable} from './tables.ts'
 /** The latest change of each day, and the Gregorian years whose whole table is the office's own. */
 export type OfficeHolidays = {latest: Map<Day, HolidayChangeTable>; years: Set<number>}
 
-export type HolidayLine = {
+export type HolidayEntry = {
   day: Day
   nameTh: string
   nameEn: string
@@ -19,18 +19,18 @@ export type HolidayLine = {
 }
 
 /** All holidays, including removed ones, in order of time. */
-export function holidayLines(shipped: readonly Holiday[], {latest, years}: OfficeHolidays): HolidayLine[] {
+export function holidayEntries(shipped: readonly Holiday[], {latest, years}: OfficeHolidays): HolidayEntry[] {
   const known = new Map(shipped.map((holiday) => [holiday.day, holiday]))
   const days = [...new Set([...known.keys(), ...latest.keys()])].sort()
-  return days.flatMap((day) => lineOf(day, known.get(day), latest.get(day) ?? null, years) ?? [])
+  return days.flatMap((day) => holidayEntryOf(day, known.get(day), latest.get(day) ?? null, years) ?? [])
 }
 
-function lineOf(
+function holidayEntryOf(
   day: Day,
   shipped: Holiday | undefined,
   change: HolidayChangeTable | null,
   years: Set<number>,
-): HolidayLine | null {
+): HolidayEntry | null {
   const certainty = years.has(yearOf(day)) ? 'confirmed' : (shipped?.certainty ?? 'confirmed')
   const name = change?.name
   if (change && change.verb !== 'restored' && name)

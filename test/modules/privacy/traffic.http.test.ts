@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
-import {insertLines} from '#modules/privacy/traffic/traffic.store.ts'
+import {insertEntries} from '#modules/privacy/traffic/traffic.store.ts'
 import {dayNow, startOf} from '#modules/privacy/traffic/traffic.ts'
 import {planJob, runJobs} from '#services/jobs'
 import {addDays} from '#thai'
@@ -18,7 +18,7 @@ async function office(t: ExecutionContext) {
   const admin = nobody.as((await person(deps, {roles: ['administrator'], name: 'ผู้ดูแล ระบบ'})).cookie)
   const kept = () => deps.db.selectFrom('trafficLine').selectAll().orderBy('at').orderBy('id').execute()
   const line = {accountId: null, address: '10.0.0.1', method: 'GET', page: '/', status: 200}
-  const lineAt = (at: string, actor: string) => insertLines(deps.db, [{...line, at, actor}])
+  const lineAt = (at: string, actor: string) => insertEntries(deps.db, [{...line, at, actor}])
   const ago = (days: number) => startOf(addDays(today, -days))
   async function night() {
     await planJob(deps.db, {kind: 'traffic.forget'})

@@ -4,7 +4,7 @@ import {openDatabase, transact} from '#core'
 import type {Refusal} from '#lib'
 import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
-import {holidayLines, readYear} from '#services/settings/holiday.ts'
+import {holidayEntries, readYear} from '#services/settings/holiday.ts'
 import {isWorkingDay, shippedCalendar, shippedHolidays} from '#thai'
 import {depsOn, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
@@ -112,7 +112,7 @@ test('a day that is a holiday already is not added again', async (t) => {
 
 test('the shipped table of a year in doubt says so until the office has set that year', (t) => {
   const doubtful = (years: number[]) =>
-    holidayLines(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
+    holidayEntries(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
       (line) => line.certainty === 'doubtful',
     )
   t.true(doubtful([]).length > 0)

@@ -98,8 +98,8 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
         note: null,
       },
     ],
-    duties: [...records.duties].reverse().map((duty) => dutyLine(duty, path, may('record'), today, t)),
-    trainings: records.trainings.map((training) => trainingLine(training, path, may('train'), t)),
+    duties: [...records.duties].reverse().map((duty) => dutyRow(duty, path, may('record'), today, t)),
+    trainings: records.trainings.map((training) => trainingRow(training, path, may('train'), t)),
     kin: can(ability, 'read', 'AuditorKin', {officialId: row.id, unitId: row.unitId}) ? kinPath(row.id) : null,
     newDuty: may('record') ? `${path}/duties/new` : null,
     newTraining: may('train') ? `${path}/trainings/new` : null,
@@ -119,7 +119,7 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
   }
 }
 
-function dutyLine(duty: AuditorDutyTable, path: string, may: boolean, today: Day, t: Translate) {
+function dutyRow(duty: AuditorDutyTable, path: string, may: boolean, today: Day, t: Translate) {
   const {id, kind, what, fromDay, toDay} = duty
   const isCurrent = isHeldOn(duty, today)
   return {
@@ -134,7 +134,7 @@ function dutyLine(duty: AuditorDutyTable, path: string, may: boolean, today: Day
   }
 }
 
-function trainingLine({id, topic, heldOn, minutes}: AuditorTrainingTable, path: string, may: boolean, t: Translate) {
+function trainingRow({id, topic, heldOn, minutes}: AuditorTrainingTable, path: string, may: boolean, t: Translate) {
   return {
     topic,
     heldOn,

@@ -11,7 +11,7 @@ export type TrackedItem = LongTermItem & {track: TrackRecord | null}
 /** `marks` and `totals` are in the order of `years`. */
 export function matrixOf(row: LongTermAuditPlanTable, items: readonly TrackedItem[], drafts: boolean, t: Translate) {
   const years = yearsOf(row)
-  const rows = items.map((item) => lineOf(item, years, drafts, t))
+  const rows = items.map((item) => rowOf(item, years, drafts, t))
   return {
     years,
     rows,
@@ -20,7 +20,7 @@ export function matrixOf(row: LongTermAuditPlanTable, items: readonly TrackedIte
   }
 }
 
-function lineOf(item: TrackedItem, years: readonly number[], drafts: boolean, t: Translate) {
+function rowOf(item: TrackedItem, years: readonly number[], drafts: boolean, t: Translate) {
   const planned = new Set(itemYears(item))
   return {
     id: item.id,

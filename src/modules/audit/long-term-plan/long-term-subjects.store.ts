@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import type {AuditableTable, LongTermAuditPlanTable, LongTermItemTable} from '../tables.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
-import {lineOf, unspaced} from '../universe/auditable.ts'
+import {lineageOf, unspaced} from '../universe/auditable.ts'
 
 /** The unit's latest universe, and the things of earlier years that these items name. */
 export async function subjectsFor(
@@ -21,6 +21,6 @@ export async function subjectsFor(
 /** The latest year's row of the thing that an item names or, if it names none, of the one with its agency and name. */
 export function subjectOf(item: LongTermItemTable, things: readonly AuditableTable[]): AuditableTable | undefined {
   const named = things.find(({id}) => id === item.auditableId)
-  if (named) return things.find((thing) => lineOf(thing) === lineOf(named))
+  if (named) return things.find((thing) => lineageOf(thing) === lineageOf(named))
   return things.find(({agencyId, name}) => agencyId === item.agencyId && unspaced(name) === unspaced(item.what))
 }

@@ -30,7 +30,7 @@ type Of = {
  * For each reference of a paper or finding, or of evidence on its page: the thing at the other end. `through` names the
  * piece of evidence that the reference belongs to.
  */
-export function referenceLines({references, ends}: CrossReferencePageData, {id, writes}: Of, t: Translate) {
+export function referenceItems({references, ends}: CrossReferencePageData, {id, writes}: Of, t: Translate) {
   return references.flatMap(({engagementId, fromId, toId}) => {
     const own = fromId === id || toId === id ? id : ends.get(fromId)?.paperId === id ? fromId : toId
     const other = ends.get(own === fromId ? toId : fromId)

@@ -6,7 +6,7 @@ import {cell, type DocumentBlock, figure, heading, shownBlocks, shownDocument, t
 import {formatDay} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
-import {sampleLine, shortHash} from './paper-signature.page.ts'
+import {sampleText, shortHash} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
 import {type Sample, sampleOf} from './sample.ts'
 import {longTexts, paperContent, paperPath, papersPath, resultsIn} from './working-paper.ts'
@@ -78,7 +78,7 @@ function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRe
 }
 
 const sampleBlocks = (sample: Sample): DocumentBlock[] => [
-  text(sampleLine(sample, t)),
+  text(sampleText(sample, t)),
   ...(sample.source ? [text(t('paper.sample.from', {source: sample.source}))] : []),
   text(sample.drawn.map(({number, text: line}) => (line === null ? String(number) : `${number}. ${line}`)).join(', ')),
 ]
@@ -144,7 +144,7 @@ export function samplePrint({engagement, paper}: PaperRead, sample: Sample, unit
     signatures: [],
     annex: [],
     document: shownDocument({
-      opening: sampleLine(sample, t),
+      opening: sampleText(sample, t),
       blocks: [
         ...(sample.source ? [text(t('paper.sample.from', {source: sample.source}))] : []),
         text(t('paper.sample.drawnBy', {name: sample.drawnByName, day: sample.drawnOn})),

@@ -28,7 +28,7 @@ export function signaturesOfPage(
         : {label: t('paper.signature.asOf', {version: signature.signedVersion}), tone: 'neutral'},
       checklist: checklistOf(signature, t),
       note: signature.note,
-      content: holds ? null : contentLines(contentOfSignature(signature), t),
+      content: holds ? null : contentView(contentOfSignature(signature), t),
     }
   })
 }
@@ -36,18 +36,18 @@ export function signaturesOfPage(
 const checklistOf = ({checklist}: SignOffTable, t: Translate): string[] =>
   checklist === null ? [] : (JSON.parse(checklist) as string[]).map((key) => t(`paper.check.${key}`))
 
-function contentLines(content: SignedContent, t: Translate) {
+function contentView(content: SignedContent, t: Translate) {
   const sample = content.sample as Sample | null
   return {
     title: `${content.reference} ${content.title}`,
     texts: longTexts.map((part) => ({label: t(`paper.${part}`), text: content[part] ?? ''})),
-    sample: sample && sampleLine(sample, t),
+    sample: sample && sampleText(sample, t),
     results: (content.results ?? []).map(({title, sha256}) => ({title, hash: shortHash(sha256)})),
     evidence: content.evidence.map(({name, edition, sha256}) => ({name, edition, hash: shortHash(sha256), sha256})),
   }
 }
 
-export const sampleLine = ({count, size, method, seed}: Sample, t: Translate): string =>
+export const sampleText = ({count, size, method, seed}: Sample, t: Translate): string =>
   t('paper.sample.line', {count, size, seed, method: t(`paper.sample.method.${method}`)})
 
 /** Which ways of review are open, why the others are not, and which of them this reader can take. */

@@ -11,7 +11,7 @@ type Note = PaperRead['notes'][number]
 type Reader = {accountId: string | null; reviews: boolean; t: Translate}
 
 /** `reviews`: the reader may review this paper, and papers of the engagement can still be changed. */
-export function noteLines({paper, notes, writes, asked: params}: PaperRead, {accountId, reviews, t}: Reader) {
+export function noteItems({paper, notes, writes, asked: params}: PaperRead, {accountId, reviews, t}: Reader) {
   const reviewer = isReviewer(params, accountId)
   return notes.map((note) => {
     const path = `${paperPath(paper)}/notes/${note.id}`

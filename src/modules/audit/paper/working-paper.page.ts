@@ -3,11 +3,11 @@ import type {TimelineEvent} from '#services/history'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
-import {referenceLines, referencesPath} from './cross-reference.page.ts'
+import {referenceItems, referencesPath} from './cross-reference.page.ts'
 import {crumbsTo, stateBadge} from './paper-index.page.ts'
-import {reviewMethodRows, sampleLine, shortHash, signaturesOfPage} from './paper-signature.page.ts'
+import {reviewMethodRows, sampleText, shortHash, signaturesOfPage} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
-import {noteLines} from './review-note.page.ts'
+import {noteItems} from './review-note.page.ts'
 import {sampleOf} from './sample.ts'
 import {longTexts, missingParts, paperPath, restsOn, whyNotWritten} from './working-paper.ts'
 
@@ -35,12 +35,12 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
     texts: longTexts.map((part) => ({part, label: t(`paper.${part}`), text: paper[part]})),
     sample: sampleOfPage(read, path, t),
     drawSample: writes ? `${path}/sample` : null,
-    evidence: evidenceLines(read, path, t),
+    evidence: evidenceRows(read, path, t),
     addEvidence: writes ? `${path}/evidence/new` : null,
     useSent: writes ? `${path}/evidence/sent` : null,
-    notes: noteLines(read, {accountId, reviews: reviewer, t}),
+    notes: noteItems(read, {accountId, reviews: reviewer, t}),
     addNote: reviewer && paper.state !== 'reviewed' && isReviewer(params, accountId) ? `${path}/notes/new` : null,
-    references: referenceLines(read, {id: paper.id, writes}, t),
+    references: referenceItems(read, {id: paper.id, writes}, t),
     addReference: writes ? `${referencesPath(engagement.id, paper.id)}/new` : null,
     signatures: signaturesOfPage(read, t),
     ways: reviewMethodRows(read, accountId, t),
@@ -125,7 +125,7 @@ function sampleOfPage({paper}: PaperRead, path: string, t: Translate) {
   const sample = sampleOf(paper.sample)
   if (!sample) return null
   return {
-    line: sampleLine(sample, t),
+    line: sampleText(sample, t),
     seed: sample.seed,
     source: sample.source,
     hash: sample.populationHash && shortHash(sample.populationHash),
@@ -147,7 +147,7 @@ function sampleOfPage({paper}: PaperRead, path: string, t: Translate) {
 
 const shownOfSample = 25
 
-function evidenceLines({evidence, signatures, writes}: PaperRead, path: string, t: Translate) {
+function evidenceRows({evidence, signatures, writes}: PaperRead, path: string, t: Translate) {
   const byId = new Map(evidence.map((row) => [row.id, row]))
   const rowOf = (row: (typeof evidence)[number]) => ({
     id: row.id,

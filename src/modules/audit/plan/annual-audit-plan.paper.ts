@@ -175,7 +175,7 @@ const itemTable = (items: PlanItemRow[]): DocumentBlock => ({
 })
 
 function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): DocumentBlock[] {
-  const line = (item: PlanItemRow, at: number) => {
+  const itemBlocks = (item: PlanItemRow, at: number) => {
     const people = (JSON.parse(item.auditors) as string[]).map((id) => names.get(id) ?? '').filter(Boolean)
     const order = item.orderedBy
       ? ` ตามคำสั่งของ${item.orderedBy} หนังสือที่ ${item.orderLetter ?? ''}${item.orderedOn ? ` ลงวันที่ ${formatDay(item.orderedOn, 'th', 'long')}` : ''}`
@@ -183,7 +183,7 @@ function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): Do
     const why = item.why ? ` เหตุผล: ${item.why}` : ''
     return `${at + 1}. ${item.what} วัตถุประสงค์: ${item.objective}${why}${order} ผู้รับผิดชอบ: ${people.join(', ')}`
   }
-  return [heading('วัตถุประสงค์และผู้รับผิดชอบ'), ...items.map((item, at) => text(line(item, at)))]
+  return [heading('วัตถุประสงค์และผู้รับผิดชอบ'), ...items.map((item, at) => text(itemBlocks(item, at)))]
 }
 
 function leftOutBlocks(left: LeftOut[]): DocumentBlock[] {

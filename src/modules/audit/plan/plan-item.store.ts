@@ -1,7 +1,7 @@
 import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {AuditableTable, PlanItemTable} from '../tables.ts'
-import {lineOf} from '../universe/auditable.ts'
+import {lineageOf} from '../universe/auditable.ts'
 import {eventOptions} from './annual-audit-plan.store.ts'
 
 /** Their events are those of the plan, which an item knows by its edition. */
@@ -109,8 +109,8 @@ export const plansWith = (db: Reader, ability: Ability, thing: AuditableTable) =
     .where('auditable.unitId', '=', thing.unitId)
     .where((where) =>
       where.or([
-        where('auditable.id', '=', lineOf(thing)),
-        where('auditable.originId', '=', lineOf(thing)),
+        where('auditable.id', '=', lineageOf(thing)),
+        where('auditable.originId', '=', lineageOf(thing)),
         where.and({'auditable.agencyId': thing.agencyId, 'auditable.name': thing.name}),
       ]),
     )

@@ -71,7 +71,7 @@ export function distributionSheet({engagement, rows}: Pick<DistributionPageData,
     blocks: issuedDocumentKinds.flatMap((documentKind) => {
       const some = rows.filter((row) => row.paper === documentKind)
       if (some.length === 0) return []
-      const lines = some.map((row) => [
+      const tableRows = some.map((row) => [
         cell(row.recipient),
         cell(row.letter),
         cell(formatDay(row.sentOn, 'th', 'long')),
@@ -79,7 +79,7 @@ export function distributionSheet({engagement, rows}: Pick<DistributionPageData,
       ])
       return [
         {kind: 'heading' as const, text: t(`distribution.paper.${documentKind}`)},
-        {kind: 'table' as const, head, rows: lines},
+        {kind: 'table' as const, head, rows: tableRows},
       ]
     }),
     closing: '',

@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {basesOf} from '../plan/planning-basis.store.ts'
 import {basisFor} from '../plan/planning-basis.ts'
-import {lineOf, sameness} from '../universe/auditable.ts'
+import {lineageOf, sameness} from '../universe/auditable.ts'
 import type {Known} from '../universe/track-record.ts'
 
 /** `id`: the thing's row in that year. */
@@ -24,10 +24,10 @@ export async function lastScores(
     .where('assessors', '>', 0)
     .orderBy('fiscalYear')
     .execute()
-  const copied = new Map(rows.map((row) => [lineOf(row), row]))
+  const copied = new Map(rows.map((row) => [lineageOf(row), row]))
   const named = new Map(rows.map((row) => [sameness(row), row]))
   return (thing) => {
-    const one = copied.get(lineOf(thing))
+    const one = copied.get(lineageOf(thing))
     const other = named.get(sameness(thing))
     const last = (other?.fiscalYear ?? 0) > (one?.fiscalYear ?? 0) ? other : one
     if (!last || last.risk === null || scaleOf(last.fiscalYear) !== scaleOf(year)) return null

@@ -109,7 +109,7 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
     cells: of,
     risk: risk === null ? '' : formatRisk(risk),
   })
-  const lines = [
+  const rows = [
     ...opinions
       .filter((opinion) => opinion !== own)
       .sort((a, b) => (a.accountId < b.accountId ? -1 : 1))
@@ -133,8 +133,8 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
       ...(differs.length > 0 ? [t('risk.grid.differs', {count: differs.length})] : []),
     ].join(' · '),
     own: formState && ownOf(row, own, formState, t),
-    lines,
-    span: lines.length + 1,
+    lines: rows,
+    span: rows.length + 1,
   }
 }
 

@@ -13,10 +13,10 @@ import {teamPath} from './team.ts'
 /** `open`: changes are still possible; `ownId`: the reader's own id as an official. */
 export type ImpairmentPlace = {engagement: EngagementRow; address: string; open: boolean; ownId: string | null}
 
-export const impairmentLines = (all: readonly Impairment[], place: ImpairmentPlace, reader: PageReader) =>
-  all.map((impairment) => lineOf(impairment, place, reader))
+export const impairmentRows = (all: readonly Impairment[], place: ImpairmentPlace, reader: PageReader) =>
+  all.map((impairment) => rowOf(impairment, place, reader))
 
-function lineOf(impairment: Impairment, {engagement, address: path, open, ownId}: ImpairmentPlace, reader: PageReader) {
+function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}: ImpairmentPlace, reader: PageReader) {
   const {ability, lang, t} = reader
   const {officialId, kind, message, disclosed, bars, row} = impairment
   const whose = {officialId, unitId: engagement.unitId}
@@ -56,7 +56,7 @@ function lineOf(impairment: Impairment, {engagement, address: path, open, ownId}
 }
 
 /** A private tie that another module knows of. */
-export const tiedLine = (t: PageReader['t']) => ({
+export const privateTieRow = (t: PageReader['t']) => ({
   kind: t('team.kind.personal'),
   text: t('interest.tied.declare'),
   state: {label: t('team.warns'), tone: 'info'},

@@ -6,7 +6,7 @@ import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {SmallRecord} from '../engagement/engagement-file.store.ts'
-import {type ImpairmentPlace, impairmentLines, tiedLine} from './impairment.page.ts'
+import {type ImpairmentPlace, impairmentRows, privateTieRow} from './impairment.page.ts'
 import type {Impairment} from './impairment.ts'
 import {type LeftOpen, leftOpenBy, type TeamRead} from './read-team.ts'
 import {isOn, isOnFrom, teamPath} from './team.ts'
@@ -39,16 +39,16 @@ export function teamPage(read: TeamRead, tied: ReadonlySet<string>, ownId: strin
       href: auditorPath(auditor.id),
       own: auditor.id === ownId,
       impairments: [
-        ...impairmentLines(
+        ...impairmentRows(
           impairments.filter(({officialId}) => officialId === auditor.id),
           place,
           reader,
         ),
-        ...(tied.has(auditor.id) ? [tiedLine(t)] : []),
+        ...(tied.has(auditor.id) ? [privateTieRow(t)] : []),
       ],
     })),
     declare: declares ? `${path}/impairments/new` : null,
-    peers: [...file.small.peer].reverse().map((peer) => peerLine(peer, heads ? path : null, reader)),
+    peers: [...file.small.peer].reverse().map((peer) => peerRow(peer, heads ? path : null, reader)),
     namePeer: leads ? `${path}/peers/new` : null,
   }
 }
@@ -118,7 +118,7 @@ export const describeLeftOpen = (left: LeftOpen, t: Translate): string[] =>
     .filter((kind) => left[kind] > 0)
     .map((kind) => t(`team.open.${kind}`, {count: left[kind]}))
 
-function peerLine(peer: SmallRecord, path: string | null, {today, t}: PageReader) {
+function peerRow(peer: SmallRecord, path: string | null, {today, t}: PageReader) {
   const {id, whoName, words: text, more: reason, fromDay, toDay} = peer
   const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isOnFrom(peer, today) ? 'toCome' : 'over'
   return {

@@ -3,7 +3,7 @@ import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {stampYears} from '../audit-year.store.ts'
 import type {AuditableTable} from '../tables.ts'
-import {auditablePath, lineOf} from './auditable.ts'
+import {auditablePath, lineageOf} from './auditable.ts'
 
 /** Whoever adds, changes or removes an item also recounts its year. */
 export const auditables = entity('auditable', {
@@ -105,8 +105,8 @@ export const sameElsewhere = (db: Reader, row: AuditableTable): Promise<Auditabl
     .where('unitId', '=', row.unitId)
     .where((where) =>
       where.or([
-        where('id', '=', lineOf(row)),
-        where('originId', '=', lineOf(row)),
+        where('id', '=', lineageOf(row)),
+        where('originId', '=', lineageOf(row)),
         where.and({agencyId: row.agencyId, kind: row.kind, name: row.name}),
       ]),
     )

@@ -26,7 +26,7 @@ export const fiscalYear = () => wholeNumber(2550, 2650)
 export const unspaced = (name: string): string => name.replace(/\s/g, '')
 
 /** What a row and all its copies in later years have in common. */
-export const lineOf = ({id, originId}: {id: string; originId: string | null}): string => originId ?? id
+export const lineageOf = ({id, originId}: {id: string; originId: string | null}): string => originId ?? id
 
 /** Two rows with the same key are the same item. */
 export const sameness = ({agencyId, kind, name}: {agencyId: string; kind: string; name: string}): string =>

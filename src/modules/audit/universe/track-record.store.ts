@@ -3,7 +3,7 @@ import {awaitAll, inBatches, type Reader, withEvents} from '#core'
 import {cacheWhile} from '#lib'
 import {openStates} from '../finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../tables.ts'
-import {lineOf} from './auditable.ts'
+import {lineageOf} from './auditable.ts'
 import {type Known, type Sources, type TrackOf, trackRecords} from './track-record.ts'
 
 /** That an engagement audited a thing, where no item of a plan says so. */
@@ -60,9 +60,9 @@ async function foundByOthers(db: Reader, unitId: string): Promise<Sources['other
   }))
 }
 
-async function kinOf(db: Reader, lines: string[]): Promise<Known[]> {
+async function kinOf(db: Reader, lineages: string[]): Promise<Known[]> {
   const kin: Known[] = []
-  await inBatches(lines, async (some) => {
+  await inBatches(lineages, async (some) => {
     const rows = await db
       .selectFrom('auditable')
       .select(['id', 'originId', 'agencyId', 'kind', 'name'])
@@ -85,8 +85,8 @@ export async function readTrackRecords(db: Reader, unitId: string): Promise<Trac
     ...audit,
     open: open.get(audit.id) ?? 0,
   }))
-  const lines = new Set([...audits, ...others].flatMap(({line}) => line ?? []))
-  return trackRecords({audits, others, kin: await kinOf(db, [...lines])})
+  const lineages = new Set([...audits, ...others].flatMap(({line}) => line ?? []))
+  return trackRecords({audits, others, kin: await kinOf(db, [...lineages])})
 }
 
 const cache = cacheWhile<TrackOf>(10)
@@ -106,7 +106,9 @@ export const tiesOf = (db: Reader, thing: AuditableTable) =>
     .selectFrom('auditTie')
     .innerJoin('auditable', 'auditable.id', 'auditTie.auditableId')
     .selectAll('auditTie')
-    .where((where) => where.or([where('auditable.id', '=', lineOf(thing)), where('originId', '=', lineOf(thing))]))
+    .where((where) =>
+      where.or([where('auditable.id', '=', lineageOf(thing)), where('originId', '=', lineageOf(thing))]),
+    )
     .execute()
 
 /** The audits at a thing's agency, and those tied to it from another; the latest first. */

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import type {AuditableTable} from '../tables.ts'
-import {lineOf, sameness} from './auditable.ts'
+import {lineageOf, sameness} from './auditable.ts'
 
 export type Known = Pick<AuditableTable, 'id' | 'originId' | 'agencyId' | 'kind' | 'name'>
 type Tracked = Known & Pick<AuditableTable, 'lastAuditedOn' | 'openFindings'>
@@ -42,15 +42,17 @@ export function trackRecords({audits, others, kin}: Sources): TrackOf {
   const agencies = new Set(kin.map(({agencyId}) => agencyId))
   return (thing) => {
     const alike = agencies.has(thing.agencyId) ? (named.get(sameness(thing)) ?? []) : []
-    const lines = [...new Set([thing, ...alike].map(lineOf))]
-    const own = [...new Map(lines.flatMap((line) => auditsOf.get(line) ?? []).map((it) => [it.id, it])).values()]
+    const lineages = [...new Set([thing, ...alike].map(lineageOf))]
+    const own = [
+      ...new Map(lineages.flatMap((lineage) => auditsOf.get(lineage) ?? []).map((it) => [it.id, it])).values(),
+    ]
     const followed = own.reduce((sum, {open}) => sum + open, 0)
     return {
       lastAuditedOn: own.reduce((last, {auditedOn}) => later(last, auditedOn), thing.lastAuditedOn),
       openFindings: thing.openFindings + followed,
       followed,
       audits: own,
-      others: lines.flatMap((line) => othersOf.get(line) ?? []),
+      others: lineages.flatMap((lineage) => othersOf.get(lineage) ?? []),
       othersAtAgency: atAgency.get(thing.agencyId) ?? [],
     }
   }

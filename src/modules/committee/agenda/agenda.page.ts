@@ -23,11 +23,11 @@ export function agendaOf(
     withheld: withheldIn(file.withheld, reader.t, Number(part)),
     items: file.items
       .filter((item) => item.part === Number(part) && (item.state !== 'withdrawn' || item.toldOn !== null))
-      .map((item) => ({...lineOf(file, item, canEdit, reader), confirm: confirmationOf(file, item, unconfirmed)})),
+      .map((item) => ({...rowOf(file, item, canEdit, reader), confirm: confirmationOf(file, item, unconfirmed)})),
   }))
 }
 
-function lineOf(file: MeetingFile, item: AgendaItemTable, canEdit: boolean, {t}: PersonalReader) {
+function rowOf(file: MeetingFile, item: AgendaItemTable, canEdit: boolean, {t}: PersonalReader) {
   const path = itemPath(item)
   const parties = file.recusals.filter(
     ({itemId, liftedAt, kept}) => itemId === item.id && liftedAt === null && kept === 0,

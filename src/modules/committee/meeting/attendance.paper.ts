@@ -13,7 +13,7 @@ type Called = {row: MeetingRow; seats: readonly Seat[]; replies: readonly Meetin
 
 export function attendanceSheet({row, seats, replies}: Called) {
   const substituteOf = (seat: Seat) => replies.find(({memberId}) => memberId === seat.id)?.substitute ?? null
-  const lines = (heading: string, own: Seat[]) => ({
+  const seatList = (heading: string, own: Seat[]) => ({
     heading,
     items: own.map((seat, at) => {
       const substitute = substituteOf(seat)
@@ -30,11 +30,11 @@ export function attendanceSheet({row, seats, replies}: Called) {
     back: meetingPath(row.id),
     ...documentHead(row),
     groups: [
-      lines(
+      seatList(
         'ผู้มาประชุม',
         seats.filter(({counts}) => counts),
       ),
-      lines(
+      seatList(
         'ผู้เข้าร่วมประชุม',
         seats.filter(({counts}) => !counts),
       ),

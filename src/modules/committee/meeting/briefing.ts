@@ -4,7 +4,7 @@ import {meetingsPath} from './meeting.ts'
 
 /** The meetings to which the reader was called, told as his calendar tells them. */
 export const briefingNews: NonNullable<Module['briefing']> = async (deps, caller, week) => {
-  const lines = (await meetingEntries(deps, caller, week))
+  const items = (await meetingEntries(deps, caller, week))
     .filter(({status}) => status === undefined)
     .sort((one, other) => `${one.day} ${one.startsAt}`.localeCompare(`${other.day} ${other.startsAt}`))
     .map(({label, day, startsAt = '', href}) => ({
@@ -12,5 +12,5 @@ export const briefingNews: NonNullable<Module['briefing']> = async (deps, caller
       note: {key: 'monday.day', values: {day}},
       href,
     }))
-  return [{part: 'meetings', count: lines.length, list: 'monday.list.meetings', href: meetingsPath, lines}]
+  return [{part: 'meetings', count: items.length, list: 'monday.list.meetings', href: meetingsPath, lines: items}]
 }

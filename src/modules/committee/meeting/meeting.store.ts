@@ -59,7 +59,7 @@ const listed = (db: Reader) =>
     .select(['meeting.id', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.startsAt', 'meeting.place'])
     .select(['meeting.state', 'committee.name as committeeName'])
 
-export type MeetingLine = Awaited<ReturnType<ReturnType<typeof listed>['execute']>>[number]
+export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof listed>['execute']>>[number]
 
 /** The number of meetings on a page. One more is read to find out whether there is another page. */
 export const meetingsAtOnce = 30
@@ -75,7 +75,7 @@ export function visibleMeetings(
   db: Reader,
   ability: Ability,
   {committeeId, year, day, id}: Wanted,
-): Promise<MeetingLine[]> {
+): Promise<MeetingListRow[]> {
   let query = listed(db).where(visible(ability, 'read', 'Meeting', 'meeting'))
   if (committeeId !== undefined) query = query.where('meeting.committeeId', '=', committeeId)
   if (year !== undefined) query = query.where('meeting.year', '=', year)

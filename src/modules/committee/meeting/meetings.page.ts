@@ -2,10 +2,10 @@ import {canSome, type Translate} from '#core'
 import {cacheFor} from '#lib'
 import {daysBetween} from '#thai'
 import {type PersonalReader, pagerOf, withQuery} from '#web'
-import type {CommitteeRef, MeetingLine} from './meeting.store.ts'
+import type {CommitteeRef, MeetingListRow} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones} from './meeting.ts'
 
-export const meetingBadge = ({state}: Pick<MeetingLine, 'state'>, t: Translate) => ({
+export const meetingBadge = ({state}: Pick<MeetingListRow, 'state'>, t: Translate) => ({
   tone: meetingTones[state],
   label: t(`meeting.state.${state}`),
 })
@@ -14,9 +14,9 @@ type MeetingsParams = {committeeId: string | null; year: number | null; before: 
 
 export type ListRead = {
   asked: MeetingsParams
-  rows: MeetingLine[]
+  rows: MeetingListRow[]
   more: boolean
-  next: MeetingLine[]
+  next: MeetingListRow[]
   committees: CommitteeRef[]
   years: number[]
 }
@@ -26,7 +26,7 @@ const pathOf = ({committeeId, year, before}: Partial<MeetingsParams>) =>
 
 const cachedBadges = cacheFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
 
-const lineOf = (row: MeetingLine, t: Translate) => ({
+const rowOf = (row: MeetingListRow, t: Translate) => ({
   id: row.id,
   href: meetingPath(row.id),
   name: t('meeting.number', {number: row.number, year: row.year}),
@@ -53,7 +53,7 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
     lead: t('meeting.lead', {count: committees.length}),
     add: plans ? `${meetingsPath}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
     coming: next.map((row) => ({
-      ...lineOf(row, t),
+      ...rowOf(row, t),
       days: row.heldOn === today ? t('meeting.today') : t('meeting.inDays', {count: daysBetween(today, row.heldOn)}),
     })),
     committeesLabel: t('meeting.field.committee'),
@@ -66,7 +66,7 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
       tab(t('meeting.allYears'), pathOf({committeeId}), year === null),
       ...years.map((each) => tab(String(each), pathOf({committeeId, year: each}), each === year)),
     ],
-    items: rows.map((row) => lineOf(row, t)),
+    items: rows.map((row) => rowOf(row, t)),
     next: nextPage,
     first: firstPage,
     pager: pagerOf(firstPage, nextPage),

@@ -40,7 +40,7 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
   const last = items
     .filter(({state, closedAt}) => closedAt !== null && (state === 'decided' || state === 'noted'))
     .sort((a, b) => ((a.closedAt ?? '') < (b.closedAt ?? '') ? 1 : -1))[0]
-  const itemLine = (item: (typeof items)[number]) => ({
+  const itemRow = (item: (typeof items)[number]) => ({
     href: itemPath(item),
     place: numbers.get(item.id) ?? '',
     title: item.title,
@@ -49,11 +49,11 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
     address: `${meetingPath(row.id)}/now`,
     goesOn: row.state === 'open',
     badge: meetingBadge(row, t),
-    open: open ? itemLine(open) : null,
+    open: open ? itemRow(open) : null,
     waits: row.state === 'open' && !open ? t('room.betweenItems') : null,
     quorum:
       row.state === 'open' ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)) : null,
-    last: last ? {...itemLine(last), outcome: outcomeOf(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)} : null,
+    last: last ? {...itemRow(last), outcome: outcomeOf(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)} : null,
   }
 }
 

@@ -18,12 +18,12 @@ export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {abili
   if (!plan) return []
   const href = planPath(plan.id)
   const reported = new Map(risksIn(plan.figures).map((risk) => [risk.id, risk]))
-  const lines = risksIn(plan.content)
+  const items = risksIn(plan.content)
     .map(({id, risk, likelihood, impact}) => {
       const after = reported.get(id)
       return {risk, score: (after?.likelihoodAfter ?? likelihood) * (after?.impactAfter ?? impact)}
     })
     .sort((one, other) => other.score - one.score)
     .map(({risk, score}) => ({text: asText(risk), note: {key: 'monday.score', values: {score}}, href}))
-  return [{part: 'risks', count: lines.length, list: 'monday.list.risks', href, lines}]
+  return [{part: 'risks', count: items.length, list: 'monday.list.risks', href, lines: items}]
 }

@@ -87,12 +87,12 @@ export async function toMerge(db: Reader, reportId: string) {
   const called = await assessmentsOf(db, reportId)
   const rows = await rowsOfReport(db, reportId)
   const sent = called.filter(({state}) => state === 'submitted')
-  const lines = sent.flatMap(({id, agency}) =>
+  const sheetRows = sent.flatMap(({id, agency}) =>
     rows
       .filter(({assessmentId}) => assessmentId === id)
       .map(({recordedAt: _at, recordedByName: _by, version: _, ...row}) => ({...row, agency})),
   )
-  return {sent, lines, missing: called.filter(({state}) => state !== 'submitted').map(({agency}) => agency)}
+  return {sent, lines: sheetRows, missing: called.filter(({state}) => state !== 'submitted').map(({agency}) => agency)}
 }
 
 export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeFields>, version: number) {

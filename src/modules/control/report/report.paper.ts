@@ -2,7 +2,7 @@
 import {type ApprovalKind, type DocumentBlock, heading, lines, text} from '#services/approvals'
 import {archiveIssued, type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {reportPath, reportSubject, routesTo} from '../control.ts'
-import {formFive, formFour, type Leaf, type Line, longDay, sheetOf, sheetView, yearEnd} from '../sheet.ts'
+import {formFive, formFour, type Leaf, longDay, type SheetRow, sheetOf, sheetView, yearEnd} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {reportById, reports, reviewOf} from './report.store.ts'
 import {isDisputed, type Merged, mergedOf} from './report.ts'
@@ -22,7 +22,7 @@ function formOne(report: ReportTable, merged: Merged, review: ReviewTable | unde
   const {fiscalYear, addressee, conclusion} = report
   const {province, rows, missing, inadequate} = merged
   const open = rows.filter(({improvement}) => improvement !== null)
-  const listed = (part: number, say: (row: Line) => string) =>
+  const listed = (part: number, say: (row: SheetRow) => string) =>
     open.map((row, at) => text(`${part}.${at + 1} ${say(row)}`))
   const remaining = [
     text(`${inadequate ? 'ในการนี้' : 'อย่างไรก็ดี'} มีความเสี่ยงและได้กำหนดปรับปรุงการควบคุมภายในในปีงบประมาณถัดไป สรุปได้ดังนี้`),

@@ -2,7 +2,7 @@
 import {field, type Input} from '#web'
 import {optionalChoice, problemAt, ticked} from '#web/fields'
 import {eachComponent} from '../control.ts'
-import type {Line} from '../sheet.ts'
+import type {SheetRow} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 
 /** Until it goes to the governor, what it rests on can change. */
@@ -12,7 +12,7 @@ export const isOpen = ({state}: Pick<ReportTable, 'state'>): boolean => openStat
 /** What was merged, with the names of that day. */
 export type Merged = {
   province: string
-  rows: Line[]
+  rows: SheetRow[]
   /** Ids of rows. */
   leftOut: string[]
   sent: number

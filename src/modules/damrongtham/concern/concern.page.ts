@@ -5,7 +5,7 @@ import {barsOf} from './concern.store.ts'
 import {type BarTable, concernPath, isSameBar} from './concern.ts'
 
 /** Joined matters may each have a bar on the same person. */
-export const barLines = (bars: readonly BarTable[], t: Translate) =>
+export const barItems = (bars: readonly BarTable[], t: Translate) =>
   bars
     .filter((bar) => bars.find((other) => isSameBar(other, bar)) === bar)
     .map(({id, post, accountId, name, why}) => ({
@@ -21,7 +21,7 @@ export const concernSection: Section = async ({deps, matter, may, t}) => {
     ...(isUnasked ? ['unasked'] : bars.length === 0 ? ['none'] : []),
     ...(matter.centreOnly === 1 ? ['centreOnly'] : []),
   ]
-  const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: barLines(bars, t)}
+  const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: barItems(bars, t)}
   // sorting asks it of a new matter
   const next = isOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
   return {

@@ -5,7 +5,7 @@ import {matters} from '../matter/matter.store.ts'
 import {matterPath, mattersPath} from '../matter/matter.ts'
 import {correctConcern, isSettled, readCorrection} from './concern.actions.ts'
 import {concernChoices, concernCorrectionFields, concernValues} from './concern.form.ts'
-import {barLines} from './concern.page.ts'
+import {barItems} from './concern.page.ts'
 import {barsOf} from './concern.store.ts'
 import {concernPath} from './concern.ts'
 
@@ -19,8 +19,8 @@ export function concernRoutes(router: Routes, deps: Deps): void {
     fields: concernCorrectionFields,
     adapt: ({unitId}) => concernChoices(deps, unitId),
     async widgets({id}, t) {
-      const lines = barLines((await barsOf(deps.db, id)).filter(isSettled), t)
-      const options = lines.map(({id, label}) => ({value: id, label}))
+      const items = barItems((await barsOf(deps.db, id)).filter(isSettled), t)
+      const options = items.map(({id, label}) => ({value: id, label}))
       return options.length > 0
         ? {named: {optional: true}, lifted: {help: true, options}}
         : {lifted: null, reason: null}

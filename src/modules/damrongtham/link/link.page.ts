@@ -46,7 +46,7 @@ export function actionsOf(
 
 export const isInner = ({kind}: EntryTable): boolean => kind in acts && acts[kind as ActName].inner === true
 
-export const entryLine = (entry: EntryTable, files: Map<string, ShownFile[]>, t: Translate) => ({
+export const entryItem = (entry: EntryTable, files: Map<string, ShownFile[]>, t: Translate) => ({
   kind: entry.kind,
   what: entry.nth === null ? t(`link.kind.${entry.kind}`) : t('link.nthReminder', {nth: entry.nth}),
   onDay: entry.onDay,

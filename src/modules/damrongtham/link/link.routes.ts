@@ -15,7 +15,7 @@ import {linkClock} from './clock.ts'
 import {entryRoutes} from './entry.routes.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {actionsOf, dayFacts, entryLine, fact, isInner, letterFacts, noticeOf} from './link.page.ts'
+import {actionsOf, dayFacts, entryItem, fact, isInner, letterFacts, noticeOf} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {entrySubject, isWithAgency, linkBadge, linkPath, linkSubject, linksPath, namesInformant} from './link.ts'
 import {loadList} from './list.routes.ts'
@@ -85,7 +85,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,
     text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkPath(id)}/print`},
     informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
-    entries: entries.map((entry) => entryLine(entry, files, t)),
+    entries: entries.map((entry) => entryItem(entry, files, t)),
     facts: [
       ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterPath(matter.id)) : []),
       ...fact(t('link.field.agencyName'), link.agencyName),

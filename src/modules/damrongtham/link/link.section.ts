@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {filesForMany} from '#services/files'
 import type {PanelsFor} from '#web'
 import type {Section} from '../matter/section.ts'
-import {actionsOf, entryLine, isInner, letterFacts} from './link.page.ts'
+import {actionsOf, entryItem, isInner, letterFacts} from './link.page.ts'
 import {entriesOf, links, linksOf, originOf} from './link.store.ts'
 import {entrySubject, isLive, isSendable, linkBadge, linkPath, newLinkPath} from './link.ts'
 import {pendingApproval} from './signer.ts'
@@ -40,7 +40,7 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
         agencyName,
         ...days,
         ...shown,
-        last: last ? entryLine(last, files, t) : null,
+        last: last ? entryItem(last, files, t) : null,
         ways: links,
       }
     }),

@@ -26,13 +26,16 @@ export const titleOf = (period: Period, lang: Lang, t: Translate): string =>
 const isNature = (column: string) => natures.some((nature) => nature === column)
 
 function gridOf({rows, total}: MatterCounts, columns: readonly (keyof Counts)[], t: Translate) {
-  const line = (name: string, counts: Counts) => [name, ...columns.map((column) => counts[column])]
+  const toRow = (name: string, counts: Counts) => [name, ...columns.map((column) => counts[column])]
   return {
     head: [
       t('matter.field.topic'),
       ...columns.map((name) => t(isNature(name) ? `matter.nature.${name}` : `centreReport.column.${name}`)),
     ],
-    rows: [...rows.map((row) => line(row.topic ?? t('centreReport.noTopic'), row)), line(t('centreReport.sum'), total)],
+    rows: [
+      ...rows.map((row) => toRow(row.topic ?? t('centreReport.noTopic'), row)),
+      toRow(t('centreReport.sum'), total),
+    ],
   }
 }
 

@@ -5,7 +5,7 @@ import type {Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {isSettled} from '../concern/concern.actions.ts'
 import {type Concern, concernChoices, concernValues, readConcern} from '../concern/concern.form.ts'
-import {barLines} from '../concern/concern.page.ts'
+import {barItems} from '../concern/concern.page.ts'
 import {leadUnlessShutOut} from '../concern/concern.routes.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
@@ -47,7 +47,7 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
         label: t(`sorting.end.${value}`),
         help: t(`sorting.endHelp.${value}`, {topics}),
       }))
-      const names = barLines((await barsOf(db, matter.id)).filter(isSettled), t).map(({label}) => label)
+      const names = barItems((await barsOf(db, matter.id)).filter(isSettled), t).map(({label}) => label)
       const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
       const channelOptions = replyChannelOptions(matter, await replyChannelsOf(deps, db, matter), t)
       return {

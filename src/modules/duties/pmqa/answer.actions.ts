@@ -11,7 +11,7 @@ import {drawLive} from '../evidence/live.ts'
 import {addItem, finishItem, lockItem, reopenItem, waiveItem} from '../item/item.actions.ts'
 import type {WorkOfKind} from '../work-of-kind.ts'
 import {answers, assessments, standingById, standingsOf} from './pmqa.store.ts'
-import {answerParts, type Claims, hasReached, linesOf, profileParts, room, type Texts} from './pmqa.ts'
+import {answerParts, type Claims, hasReached, printedLineCount, profileParts, room, type Texts} from './pmqa.ts'
 import {type Criterion, gapOf, type Standing} from './standing.ts'
 
 const thai = translator('th')
@@ -33,7 +33,7 @@ export type NewAnswer = Texts & {ties: string[]; claims: Claim[]; done: boolean;
 
 /** What is wrong with the texts together. */
 export function textProblems(input: Partial<Texts>, done: boolean): Problem[] {
-  const lines = answerParts.map((part) => linesOf([input[part] ?? null]))
+  const lines = answerParts.map((part) => printedLineCount([input[part] ?? null]))
   const all = lines.reduce((sum, each) => sum + each)
   const values = {lines: all, most: room.lines, letters: (all - room.lines) * room.letters}
   return answerParts.flatMap((field, at): Problem[] => {

@@ -79,7 +79,7 @@ export const pmqaItemPath = (itemId: string, name: string): string => `${itemPat
 export const room = {lines: 33, letters: 48, indent: 8, evidence: 120}
 
 /** The lines that texts take. Vowels and tones above and below a letter take no room. */
-export const linesOf = (texts: readonly (string | null)[]): number =>
+export const printedLineCount = (texts: readonly (string | null)[]): number =>
   texts
     .flatMap((text) => (text ?? '').split('\n'))
     .reduce((all, line) => all + Math.ceil((line.replace(/\p{Mn}/gu, '').length + room.indent) / room.letters), 0)

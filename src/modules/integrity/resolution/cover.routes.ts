@@ -36,7 +36,7 @@ function entryOf({docket, accused}: Dossier, files: number): DocumentBlock[] {
 
 function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {subjectId: string}[]): DocumentBlock[] {
   if (rows.length === 0) return []
-  const line = ({id, kind, accusedId, state, onDay, letter, paper}: StepTable, at: number) => {
+  const toRow = ({id, kind, accusedId, state, onDay, letter, paper}: StepTable, at: number) => {
     const {length} = files.filter(({subjectId}) => subjectId === id)
     const undone = state === 'done' ? '' : ` (${thai(`docket.stepState.${state}`)})`
     return [
@@ -48,7 +48,7 @@ function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {
     ]
   }
   const head = [figure('ที่'), ...['วันที่', 'การดำเนินการ', 'เลขที่', 'ในแฟ้ม'].map(cell)]
-  return [heading('สารบัญการดำเนินการและเอกสาร'), {kind: 'table', head, rows: rows.map(line)}]
+  return [heading('สารบัญการดำเนินการและเอกสาร'), {kind: 'table', head, rows: rows.map(toRow)}]
 }
 
 async function showCover(ctx: Ctx, deps: Deps): Promise<void> {

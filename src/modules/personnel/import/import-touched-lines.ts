@@ -2,18 +2,18 @@
 import {type Ability, latestEvents, type Reader} from '#core'
 import {rowsNamed} from '#lib/tables'
 import {visibleOfficials} from '../official/official-records.store.ts'
-import type {TouchedLine} from './import.page.ts'
+import type {TouchedRowView} from './import.page.ts'
 import {sheetsOf, type TouchedRow} from './import.ts'
 import {nameOf} from './import-plan.ts'
 import type {ImportTable} from './tables.ts'
 
 const mostShown = 20
 
-export async function touchedLines(
+export async function touchedRowViews(
   {db}: {db: Reader},
   ability: Ability,
   {touched, sheets}: Pick<ImportTable, 'touched' | 'sheets'>,
-): Promise<{count: number; rows: TouchedLine[]} | null> {
+): Promise<{count: number; rows: TouchedRowView[]} | null> {
   if (touched === null) return null
   const {count, rows} = JSON.parse(touched) as {count: number; rows: TouchedRow[]}
   const shown = rows.slice(0, mostShown)

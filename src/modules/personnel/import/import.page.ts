@@ -28,7 +28,7 @@ export const stateBadge = (state: ImportState, t: Translate) => ({
 export const isUnderWay = (job: JobProgress | null): boolean => job?.state === 'waiting' || job?.state === 'running'
 
 /** A row whose official was changed meanwhile, with what the reader may know of it. */
-export type TouchedLine = {
+export type TouchedRowView = {
   row: string
   officialId: string | null
   name: string | null
@@ -40,7 +40,7 @@ export type ImportSeen = {
   row: ImportTable
   fileName: string
   job: JobProgress | null
-  touched: {count: number; rows: TouchedLine[]} | null
+  touched: {count: number; rows: TouchedRowView[]} | null
   tooMany: TooMany | null
   unanswered: number
   ability: Ability

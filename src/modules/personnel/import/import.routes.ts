@@ -18,7 +18,7 @@ import {importsPage} from './import-list.page.ts'
 import {tooManyMoved} from './import-moves.ts'
 import {rowsPage} from './import-rows.page.ts'
 import {readRows, refusedRows} from './import-rows.ts'
-import {touchedLines} from './import-touched-lines.ts'
+import {touchedRowViews} from './import-touched-lines.ts'
 import type {ImportTable} from './tables.ts'
 
 const pageSize = 20
@@ -86,7 +86,7 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const {namesOf} = await importDirectory(deps.db, caller.ability)
   const t = translatorFor(ctx)
   const seen = {row, fileName: openFileName(deps.keys, row), job, ability: caller.ability, t, lang}
-  const touched = await touchedLines(deps, caller.ability, row)
+  const touched = await touchedRowViews(deps, caller.ability, row)
   const tooMany =
     row.state === 'previewed' ? await tooManyMoved({db: deps.db, today: deps.clock.today()}, row.id) : null
   const {events, all} = await timelineFor(deps, caller, 'Import', row.id, lang)

@@ -25,8 +25,8 @@ export type EstablishmentRow = {
 
 export type Counted = {posts: number; occupied: number; vacant: number; frozen: number}
 type Open = {id: string; number: string; title: string; rank: string; frozen: boolean; since: Day | null}
-type Line = Counted & {kind: string; type: string | null; levels: string | null}
-export type UnitEstablishment = {unitId: string; total: Counted; lines: Line[]; open: Open[]}
+type RowGroup = Counted & {kind: string; type: string | null; levels: string | null}
+export type UnitEstablishment = {unitId: string; total: Counted; lines: RowGroup[]; open: Open[]}
 
 const none = (): Counted => ({posts: 0, occupied: 0, vacant: 0, frozen: 0})
 
@@ -50,16 +50,16 @@ export function establishmentOf(rows: readonly EstablishmentRow[], unitOrder: re
 
 function unitOf(unitId: string, rows: EstablishmentRow[]): UnitEstablishment {
   const total = none()
-  const lines = new Map<string, {line: Line; row: EstablishmentRow}>()
+  const groups = new Map<string, {line: RowGroup; row: EstablishmentRow}>()
   for (const row of rows) {
     const {kind, positionType, levelLow, levelHigh} = row
     const key = [kind, positionType, levelLow, levelHigh].join('\n')
-    const found = lines.get(key) ?? {line: {kind, type: positionType, levels: levelsName(row), ...none()}, row}
+    const found = groups.get(key) ?? {line: {kind, type: positionType, levels: levelsName(row), ...none()}, row}
     add(found.line, row)
     add(total, row)
-    lines.set(key, found)
+    groups.set(key, found)
   }
-  const sorted = [...lines.values()].sort((a, b) => place(a.row) - place(b.row))
+  const sorted = [...groups.values()].sort((a, b) => place(a.row) - place(b.row))
   return {unitId, total, lines: sorted.map(({line}) => line), open: rows.flatMap(openOf)}
 }
 

@@ -7,7 +7,7 @@ import {unitLookup} from '../workbook/unit-lookup.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
 import {placeProblems, type Unit, unitsPath} from './unit.ts'
 import {unlessAbbreviationTaken} from './unit-change.actions.ts'
-import {bare, registered, type UnitLine, unitLines} from './unit-table.ts'
+import {bare, registered, type UnitImportRow, unitImportRows} from './unit-table.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
 
 export type Seeded = {added: number; known: number}
@@ -49,14 +49,14 @@ export async function importUnits(
 }
 
 const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
-  seedUnits(tx, unitLines(table, await allUnits(tx.db)))
+  seedUnits(tx, unitImportRows(table, await allUnits(tx.db)))
 
 /**
  * Opens the units of a table (see `unitLines`) that do not exist yet, without a first day. Existing units stay as
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */
-export async function seedUnits(tx: Tx, rows: readonly UnitLine[]): Promise<Seeded> {
+export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[]): Promise<Seeded> {
   tx.require('import', 'Unit', {})
   const known = await allUnits(tx.db)
   const {added, problems} = planUnits(known, rows)
@@ -69,21 +69,21 @@ export async function seedUnits(tx: Tx, rows: readonly UnitLine[]): Promise<Seed
 }
 
 /** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
-function planUnits(known: readonly Unit[], rows: readonly UnitLine[]) {
+function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[]) {
   const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
   // names that other lines refer to are unique in the table
   const named = new Map<string, Unit>()
   const lookup = unitLookup(known.filter(({closedOn}) => closedOn === null))
   const inRegister = registered(known)
   const unitCalled = (name: string) => named.get(bare(name)) ?? inRegister(name)[0]
-  const added: {line: UnitLine; unit: Unit}[] = []
-  for (const line of rows) {
-    const parent = line.parent === null ? null : (unitCalled(line.parent) ?? null)
-    const called = lookup.named(line.name).find(({parentId, kind}) => parentId === parent?.id && kind === line.kind)
-    const found = byPlace.get(`${parent?.id ?? null} ${bare(line.name)}`) ?? known.find(({id}) => id === called?.id)
-    const unit = found ?? newUnit(line, parent)
-    named.set(bare(line.name), unit)
-    if (!found) added.push({line, unit})
+  const added: {line: UnitImportRow; unit: Unit}[] = []
+  for (const row of rows) {
+    const parent = row.parent === null ? null : (unitCalled(row.parent) ?? null)
+    const called = lookup.named(row.name).find(({parentId, kind}) => parentId === parent?.id && kind === row.kind)
+    const found = byPlace.get(`${parent?.id ?? null} ${bare(row.name)}`) ?? known.find(({id}) => id === called?.id)
+    const unit = found ?? newUnit(row, parent)
+    named.set(bare(row.name), unit)
+    if (!found) added.push({line: row, unit})
   }
   for (const {line, unit} of added)
     if (line.reportsTo !== null) unit.reportsToId = unitCalled(line.reportsTo)?.id ?? unit.reportsToId
@@ -91,7 +91,7 @@ function planUnits(known: readonly Unit[], rows: readonly UnitLine[]) {
   return {added: units, problems: problemsOf(known, units)}
 }
 
-function newUnit({name, abbreviation, ministry, kind}: UnitLine, parent: Unit | null): Unit {
+function newUnit({name, abbreviation, ministry, kind}: UnitImportRow, parent: Unit | null): Unit {
   const id = newId()
   return {
     id,

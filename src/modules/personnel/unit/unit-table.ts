@@ -12,7 +12,7 @@ import {type UnitField, unitsForm} from './unit-table-form.ts'
  * A line of the table. `parent` and `reportsTo` are names of units in the table or else in the register. Without a
  * `parent` the unit is at the top; without `reportsTo` it reports to its parent.
  */
-export type UnitLine = {
+export type UnitImportRow = {
   name: string
   abbreviation: string | null
   parent: string | null
@@ -21,7 +21,7 @@ export type UnitLine = {
   kind: UnitKind
 }
 
-type Line = UnitLine & {row: number}
+type NumberedUnitRow = UnitImportRow & {row: number}
 type RowProblemAt = {row: number; reason: string; values?: Message['values']; other?: number}
 
 /**
@@ -29,18 +29,18 @@ type RowProblemAt = {row: number; reason: string; values?: Message['values']; ot
  * @throws Refusal invalid with all problems, each with the number of its row as `field`: a unit or abbreviation that
  * appears twice, an unknown or ambiguous parent, or a circle
  */
-export function unitLines({rows, reading: {sheets}}: Table<UnitField>, known: readonly Unit[]): UnitLine[] {
-  const items = rows.map(lineOf)
+export function unitImportRows({rows, reading: {sheets}}: Table<UnitField>, known: readonly Unit[]): UnitImportRow[] {
+  const items = rows.map(rowOf)
   const problems = [...rows.flatMap((row) => [...wrongCells(row)]), ...repeated(items), ...unknownUnits(items, known)]
   if (problems.length > 0) throw refusal(problems, sheets)
   return inOrder(items, sheets).map(({row: _, ...line}) => line)
 }
 
 /** A whole province from a CSV file that leaves nothing to ask, such as the shipped one. It holds no days. */
-export const readUnits = (bytes: Uint8Array): UnitLine[] =>
-  unitLines(readTable(csvSheets(bytes, limits), unitsForm, {today: '2000-01-01'}), [])
+export const readUnits = (bytes: Uint8Array): UnitImportRow[] =>
+  unitImportRows(readTable(csvSheets(bytes, limits), unitsForm, {today: '2000-01-01'}), [])
 
-const lineOf = ({place, values}: TableRow<UnitField>): Line => ({
+const rowOf = ({place, values}: TableRow<UnitField>): NumberedUnitRow => ({
   row: place,
   name: values.name ?? '',
   abbreviation: values.abbreviation || null,
@@ -63,7 +63,7 @@ function* wrongCells({place: row, values, written, problems}: TableRow<UnitField
   }
 }
 
-const identity = ({name, parent}: Line): string => `${bare(name)} < ${bare(parent ?? '')}`
+const identity = ({name, parent}: NumberedUnitRow): string => `${bare(name)} < ${bare(parent ?? '')}`
 
 /** A name as it is compared. */
 export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
@@ -80,7 +80,7 @@ export function registered(known: readonly Unit[]): (name: string) => Unit[] {
 }
 
 /** Finds repeated lines. Units may share a name if their parents differ, but abbreviations must be unique. */
-function repeated(rows: readonly Line[]): RowProblemAt[] {
+function repeated(rows: readonly NumberedUnitRow[]): RowProblemAt[] {
   const problems: RowProblemAt[] = []
   const names = new Map<string, number>()
   const abbreviations = new Map<string, number>()
@@ -98,11 +98,11 @@ function repeated(rows: readonly Line[]): RowProblemAt[] {
 }
 
 /** The lines by name. A parent must match exactly one. */
-function byName(rows: readonly Line[]): Map<string, Line[]> {
+function byName(rows: readonly NumberedUnitRow[]): Map<string, NumberedUnitRow[]> {
   return Map.groupBy(rows, ({name}) => bare(name))
 }
 
-function unknownUnits(rows: readonly Line[], known: readonly Unit[]): RowProblemAt[] {
+function unknownUnits(rows: readonly NumberedUnitRow[], known: readonly Unit[]): RowProblemAt[] {
   const inRegister = registered(known)
   const named = byName(rows)
   return rows.flatMap(({row, parent, reportsTo}) =>
@@ -116,11 +116,11 @@ function unknownUnits(rows: readonly Line[], known: readonly Unit[]): RowProblem
 }
 
 /** Sorts parents before their children. @throws Refusal when units form a circle in either of the two trees */
-function inOrder(rows: readonly Line[], sheets: readonly string[]): Line[] {
+function inOrder(rows: readonly NumberedUnitRow[], sheets: readonly string[]): NumberedUnitRow[] {
   const named = byName(rows)
   const rowOf = (name: string | null) => (name === null ? null : (named.get(bare(name))?.[0] ?? null))
-  const parentOf = ({parent}: Line) => rowOf(parent)
-  const superiorOf = ({parent, reportsTo}: Line) => rowOf(reportsTo ?? parent)
+  const parentOf = ({parent}: NumberedUnitRow) => rowOf(parent)
+  const superiorOf = ({parent, reportsTo}: NumberedUnitRow) => rowOf(reportsTo ?? parent)
   const circular = rows.filter(
     (each) => isCircular(each, parentOf, rows.length) || isCircular(each, superiorOf, rows.length),
   )
@@ -129,14 +129,18 @@ function inOrder(rows: readonly Line[], sheets: readonly string[]): Line[] {
       circular.map(({row, name}) => ({row, reason: 'circle', values: {name}})),
       sheets,
     )
-  const depth = (each: Line): number => {
+  const depth = (each: NumberedUnitRow): number => {
     const parent = parentOf(each)
     return parent ? depth(parent) + 1 : 0
   }
   return rows.toSorted((one, other) => depth(one) - depth(other))
 }
 
-function isCircular(row: Line, above: (row: Line) => Line | null, most: number): boolean {
+function isCircular(
+  row: NumberedUnitRow,
+  above: (row: NumberedUnitRow) => NumberedUnitRow | null,
+  most: number,
+): boolean {
   let current = above(row)
   for (let step = 0; current && step < most; step += 1) {
     if (current === row) return true

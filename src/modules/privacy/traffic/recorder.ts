@@ -3,8 +3,8 @@
 import type {Deps} from '#core'
 import {Refusal, statusOf} from '#lib'
 import {type Middleware, portalsOf} from '#web'
-import {insertLines} from './traffic.store.ts'
-import {isLogged, type Line, pageOf} from './traffic.ts'
+import {insertEntries} from './traffic.store.ts'
+import {isLogged, pageOf, type TrafficEntry} from './traffic.ts'
 
 const everyMs = 2000
 const atOnce = 250
@@ -12,7 +12,7 @@ const atOnce = 250
 /** While the database is away; beyond it, requests are not noted. */
 const mostWaiting = 100_000
 
-type Waiting = {lines: Line[]; writing: Promise<void>}
+type Waiting = {lines: TrafficEntry[]; writing: Promise<void>}
 const waiting = new WeakMap<Deps, Waiting>()
 
 const waitingIn = (deps: Deps): Waiting =>
@@ -50,7 +50,7 @@ export function writeTraffic(deps: Deps): Promise<void> {
     try {
       for (let left = its.lines.length; left > 0; left -= atOnce) {
         const some = its.lines.slice(0, Math.min(left, atOnce))
-        await insertLines(deps.db, some)
+        await insertEntries(deps.db, some)
         its.lines.splice(0, some.length)
       }
     } catch (error) {

@@ -7,7 +7,7 @@ import {addDays} from '#thai'
 import {lockRetention} from '../retention/disposal.actions.ts'
 import {names} from '../retention/retention.ts'
 import {writeTraffic} from './recorder.ts'
-import {deleteLines, firstDayFrom, linesBetween, logs, theLog, wholeSince} from './traffic.store.ts'
+import {deleteEntries, firstDayFrom, logs, theLog, trafficBetween, wholeSince} from './traffic.store.ts'
 import {dayNow, type LogTable, startOf} from './traffic.ts'
 
 /** The record in whose history the log stands, begun if need be. @throws Refusal conflict before there are units */
@@ -41,14 +41,14 @@ export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
     return !held
   })
   let forgotten = 0
-  for await (const some of goesOn ? linesBetween(deps.db, '', startOf(retainedFrom)) : []) {
+  for await (const some of goesOn ? trafficBetween(deps.db, '', startOf(retainedFrom)) : []) {
     if (signal.aborted) return null
     forgotten += await transact(deps, caller, async (tx) => {
       await lockRetention(tx, deps)
       const holds = await holdsOn(tx.db, 'traffic-log')
       const isFree = (actor: string | null) => !holds.some(({person}) => person && actor && names(actor, person))
-      const ids = isHeld(holds) ? [] : some.filter(({actor}) => isFree(actor)).map((line) => line.id)
-      if (ids.length > 0) await deleteLines(tx.db, ids)
+      const ids = isHeld(holds) ? [] : some.filter(({actor}) => isFree(actor)).map((entry) => entry.id)
+      if (ids.length > 0) await deleteEntries(tx.db, ids)
       return ids.length
     })
     await yieldToEventLoop()

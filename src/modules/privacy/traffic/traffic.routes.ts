@@ -6,7 +6,7 @@ import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {openLog} from './traffic.actions.ts'
-import {countLines, linesBetween} from './traffic.store.ts'
+import {countEntries, trafficBetween} from './traffic.store.ts'
 import {dayNow, logSubject, startOf, trafficPath} from './traffic.ts'
 
 const mostRows = 200_000
@@ -40,10 +40,10 @@ async function workbookOf(ctx: Ctx, deps: Deps, {fromDay, toDay, reason}: Input<
   const log = await openLog(deps, caller)
   const from = startOf(fromDay)
   const before = startOf(addDays(toDay, 1))
-  const count = await countLines(deps.db, from, before)
+  const count = await countEntries(deps.db, from, before)
   if (count === 0) throw invalidField('fromDay', 'traffic.problem.none')
   async function* rows() {
-    for await (const some of linesBetween(deps.db, from, before))
+    for await (const some of trafficBetween(deps.db, from, before))
       for (const {at, actor, accountId, address, method, page, status} of some) {
         const time = bangkokMinute(at).slice(11) + at.slice(16, 19)
         yield [formatDay(bangkokDay(at), lang, 'numeric'), time, actor, accountId, address, method, page, status]
@@ -57,12 +57,12 @@ async function workbookOf(ctx: Ctx, deps: Deps, {fromDay, toDay, reason}: Input<
     widths: [12, 10, 30, 30, 18, 8, 45, 8],
     rows: rows(),
     count,
-    eventOf: (lines) => ({
+    eventOf: (entries) => ({
       type: 'privacy.traffic.exported',
       subject: logSubject,
       subjectId: log.id,
       unitId: log.unitId,
-      after: {fromDay, toDay, lines},
+      after: {fromDay, toDay, lines: entries},
       reason,
     }),
   }

@@ -1,7 +1,7 @@
 import {entity, hasRole, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import {bangkokDay, type Day} from '#thai'
-import {type Line, logSubject, startOf} from './traffic.ts'
+import {logSubject, startOf, type TrafficEntry} from './traffic.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -29,11 +29,11 @@ export const logs = entity('trafficLog', {
 
 export const theLog = (db: Reader) => db.selectFrom('trafficLog').selectAll().orderBy('id').executeTakeFirst()
 
-export const insertLines = (db: Reader, lines: readonly Line[]) =>
+export const insertEntries = (db: Reader, entries: readonly TrafficEntry[]) =>
   insertMany(
     db as Writer,
     'trafficLine',
-    lines.map((line) => ({id: newId(), ...line})),
+    entries.map((entry) => ({id: newId(), ...entry})),
   )
 
 export async function firstDayFrom(db: Reader, day: Day | null): Promise<Day | null> {
@@ -50,7 +50,7 @@ export async function firstDayFrom(db: Reader, day: Day | null): Promise<Day | n
 const atOnce = 500
 
 /** In order of time, piece by piece. */
-export async function* linesBetween(db: Reader, from: string, before: string) {
+export async function* trafficBetween(db: Reader, from: string, before: string) {
   for (let last = {at: from, id: ''}; ; ) {
     const {at, id} = last
     const some = await db
@@ -70,7 +70,7 @@ export async function* linesBetween(db: Reader, from: string, before: string) {
   }
 }
 
-export async function countLines(db: Reader, from: string, before: string): Promise<number> {
+export async function countEntries(db: Reader, from: string, before: string): Promise<number> {
   const {count} = await db
     .selectFrom('trafficLine')
     .select(({fn}) => fn.countAll().as('count'))
@@ -80,7 +80,8 @@ export async function countLines(db: Reader, from: string, before: string): Prom
   return Number(count)
 }
 
-export const deleteLines = (db: Writer, ids: string[]) => db.deleteFrom('trafficLine').where('id', 'in', ids).execute()
+export const deleteEntries = (db: Writer, ids: string[]) =>
+  db.deleteFrom('trafficLine').where('id', 'in', ids).execute()
 
 /** Since when nothing is missing. Where lines went that the nightly job had left, that is later than the job says. */
 export async function wholeSince(db: Reader, log: {wholeFrom: Day; oldestOn: Day | null}, today: Day): Promise<Day> {

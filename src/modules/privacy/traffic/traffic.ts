@@ -4,13 +4,13 @@ import {bangkokDay, type Day} from '#thai'
 
 declare module '#core' {
   interface Database {
-    trafficLine: Line & {id: string}
+    trafficLine: TrafficEntry & {id: string}
     trafficLog: LogTable
   }
 }
 
 /** `page` is the pattern of an address, such as `/files/:id`: nothing that was typed, no id and no token. */
-export type Line = {
+export type TrafficEntry = {
   at: string
   accountId: string | null
   actor: string | null

@@ -35,16 +35,16 @@ export async function writePractice(tx: Tx, id: string, practice: string, text: 
 }
 
 /** A line of the score table as it was typed; `seen` identifies what it showed before (see `seenOf`). */
-type ScoreLine = {practice: string; score: string | null; reason: string | null; seen: string}
+type ScoreEntry = {practice: string; score: string | null; reason: string | null; seen: string}
 
-const lineOf = ({practice, score, reason}: Omit<ScoreLine, 'seen'>) =>
+const formatScoreEntry = ({practice, score, reason}: Omit<ScoreEntry, 'seen'>) =>
   `${practice}: ${score ?? '-'}${reason === null ? '' : ` (${reason})`}`
 
 /**
  * Writes many scores at once, but only those that were changed. @throws Refusal invalid at each line that somebody else
  * changed meanwhile
  */
-export async function writeScores(tx: Tx, id: string, items: readonly ScoreLine[]): Promise<void> {
+export async function writeScores(tx: Tx, id: string, items: readonly ScoreEntry[]): Promise<void> {
   const assessment = await scoring(tx, id)
   const rows = new Map((await scoresOfAssessments(tx.db, [id])).map((row) => [row.practice, row]))
   const problems: Problem[] = []
@@ -60,8 +60,8 @@ export async function writeScores(tx: Tx, id: string, items: readonly ScoreLine[
       continue
     }
     await scores.update(tx, row, {...input, ...by(tx)})
-    before.push(lineOf(row))
-    after.push(lineOf({practice, ...input}))
+    before.push(formatScoreEntry(row))
+    after.push(formatScoreEntry({practice, ...input}))
   }
   if (problems.length > 0) throw invalid(problems)
   if (after.length > 0) assessments.tell(tx, assessment, 'scored', {before: {scores: before}, after: {scores: after}})

@@ -26,7 +26,7 @@ export const qualificationWords = (row: Pick<AssessorTable, 'qualifications'>, t
   qualificationsOf(row).map((word) => t(`assessor.qualifications.${word}`))
 
 /** Each tie, with what this reader can do about it. */
-export const tieLines = (row: AssessorTable, ties: readonly Tie[], {ability, t}: PageReader) =>
+export const tieItems = (row: AssessorTable, ties: readonly Tie[], {ability, t}: PageReader) =>
   ties.map(({kind, officialId, message}) => ({
     text: t(message.key, message.values),
     href: !can(ability, 'edit', assessorSubject, row)

@@ -6,7 +6,7 @@ import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {assessorPath, assessorSubject, assessorsPath, stateOf, teamPath} from './assessor.ts'
-import {aboveAssessors, qualificationWords, selectionBadge, standingBadge, tieLines} from './assessor-text.page.ts'
+import {aboveAssessors, qualificationWords, selectionBadge, standingBadge, tieItems} from './assessor-text.page.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
 
@@ -71,7 +71,7 @@ export function assessorPage({row, ties, parts, assessments, history}: AssessorP
             tone: 'attention',
             title: t('assessor.tiesTitle'),
             text: t('assessor.tiesTodo'),
-            items: tieLines(row, ties, reader),
+            items: tieItems(row, ties, reader),
           },
     facts: [
       fact('office', row.office),

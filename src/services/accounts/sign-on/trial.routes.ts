@@ -49,14 +49,14 @@ export async function endTrial(ctx: Ctx, deps: Deps, visit: Visit): Promise<void
   const t = translatorFor(ctx)
   const seen: Seen = new Map()
   const rows = await whoCame(provider, cameAt(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
-    async (person) => [...steps.map((step) => passed(step, seen, t)), await matchLine(deps, provider, person, t)],
+    async (person) => [...steps.map((step) => passed(step, seen, t)), await matchRow(deps, provider, person, t)],
     (error) => untilFault(error, seen, t),
   )
   await showProvider(ctx, deps, rows)
 }
 
 type Seen = Map<Step, Parameters<Watch>[1]>
-type Line = ReturnType<typeof rowOf>
+type TrialRow = ReturnType<typeof rowOf>
 
 const tones = {passed: 'good', failed: 'attention', skipped: 'neutral'}
 
@@ -70,7 +70,7 @@ const rowOf = (step: Step | 'account', state: keyof typeof tones, messages: stri
 const passed = (step: Step, seen: Seen, t: Translate) =>
   rowOf(step, 'passed', [t(`signOn.passed.${step}`, seen.get(step))], t)
 
-function untilFault(fault: unknown, seen: Seen, t: Translate): Line[] {
+function untilFault(fault: unknown, seen: Seen, t: Translate): TrialRow[] {
   if (!(fault instanceof ProviderFault)) throw fault
   const {step, why, detail} = fault
   const at = steps.indexOf(step)
@@ -86,7 +86,7 @@ function untilFault(fault: unknown, seen: Seen, t: Translate): Line[] {
   ]
 }
 
-async function matchLine(deps: Deps, provider: Provider, person: Person, t: Translate): Promise<Line> {
+async function matchRow(deps: Deps, provider: Provider, person: Person, t: Translate): Promise<TrialRow> {
   const {nationalId, email} = person
   const match = await matchOf(deps, provider, person)
   const account = match && (await openAccount(deps.db, match.accountId))
@@ -99,7 +99,7 @@ async function matchLine(deps: Deps, provider: Provider, person: Person, t: Tran
   return rowOf('account', match ? 'passed' : 'failed', messages, t)
 }
 
-async function showProvider(ctx: Ctx, deps: Deps, rows: Line[]): Promise<void> {
+async function showProvider(ctx: Ctx, deps: Deps, rows: TrialRow[]): Promise<void> {
   const t = translatorFor(ctx)
   const {provider} = deps.config
   const fact = (name: string, value: string | null, href: string | null = null) => ({

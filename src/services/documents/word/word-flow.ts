@@ -28,7 +28,7 @@ const takenAlong = 2
 export const cellPadding = 80
 
 const thin = {style: BorderStyle.SINGLE, size: 4, color: '000000'}
-const lines = {top: thin, bottom: thin, left: thin, right: thin}
+const borders = {top: thin, bottom: thin, left: thin, right: thin}
 
 /** Word requires a paragraph after a table; this one takes up six points. */
 export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.EXACT}}
@@ -76,7 +76,7 @@ function tableOf({widths, rows, lined}: Grid, keepWithNext: number): Table {
         (blocks, column) =>
           new TableCell({
             ...(cells.length === 1 && !lined ? across : {width: {size: widths[column] ?? 0, type: WidthType.DXA}}),
-            ...(lined && {borders: lines}),
+            ...(lined && {borders}),
             children: flowOf(blocks, head || (at >= rows.length - keepWithNext && !splits) ? blocks.length : 0),
           }),
       ),

@@ -14,7 +14,7 @@ export const letterOf = (size: number): number => size * 10 * 0.55
 /** A taller row may split across pages: this is nearly the height of a landscape page. */
 const highestWhole = cm(16)
 
-const lineOf = (size: number): number => size * 10 * 1.6
+const lineHeightOf = (size: number): number => size * 10 * 1.6
 
 /** The text of a cell with the line ends that its elements make. */
 function linesIn(node: DocumentNode): string {
@@ -41,7 +41,7 @@ export function tableOf(node: DocumentElement, width: number, blocksOf: BlocksOf
     text.split('\n').length + (textWidth(text) * letterOf(size)) / (widths[at] ?? width)
   const laidOut = rows.map(({head, cells, texts}) => ({
     head,
-    splits: !head && texts.some((text, at) => linesTaken(text, at) * lineOf(size) > highestWhole),
+    splits: !head && texts.some((text, at) => linesTaken(text, at) * lineHeightOf(size) > highestWhole),
     cells: cells.map((cell, at) => cellOf(cell, {head, size, width: widths[at] ?? 0, blocksOf})),
   }))
   return [{grid: {widths, rows: laidOut, lined: true}}]

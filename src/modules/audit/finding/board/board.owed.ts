@@ -28,7 +28,7 @@ export async function owedFor(db: Reader, ability: Ability, rows: readonly Board
 }
 
 /** What came back is one sum: what the agency returned, and what was paid in the tort case. */
-export function moneyLine({damage, toReturn, returned}: BoardRow, tort: Tort | undefined, t: Translate): string | null {
+export function owedText({damage, toReturn, returned}: BoardRow, tort: Tort | undefined, t: Translate): string | null {
   const recovered = tort?.recovered ?? 0
   const sums = {damage, toReturn, [recovered > 0 ? 'recovered' : 'returned']: (returned ?? 0) + recovered}
   const labels = Object.entries(sums).flatMap(([part, amount]) =>
@@ -41,7 +41,7 @@ export function moneyLine({damage, toReturn, returned}: BoardRow, tort: Tort | u
 export const judgedOutstanding = ({basis, outstanding}: Tort): number | null =>
   basis === null || basis === 'reported' ? null : outstanding
 
-export function tortLine(tort: Tort, today: Day, t: Translate) {
+export function tortSummary(tort: Tort, today: Day, t: Translate) {
   const {next, due, amount, outstanding} = tort
   const what = t(next === null ? 'tort.state.closed' : `tort.next.${next}`)
   const late = due !== null && due.on < today

@@ -9,7 +9,7 @@ import {awaitsVerification, isFollowedUp} from '../follow-up/follow-up.ts'
 import {replyStanding} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingCounts} from './board.counts.store.ts'
-import {moneyLine, type Owed, tortLine} from './board.owed.ts'
+import {type Owed, owedText, tortSummary} from './board.owed.ts'
 import {type BoardRow, boardPageSize} from './board.store.ts'
 import {
   type BoardFilter,
@@ -134,8 +134,8 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     letter: row.sourceLetter,
     reply: replyStanding(row, reply, today, t),
-    money: moneyLine(row, tort, t),
-    tort: tort ? tortLine(tort, today, t) : null,
+    money: owedText(row, tort, t),
+    tort: tort ? tortSummary(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),
     issuedOn: row.issuedOn,

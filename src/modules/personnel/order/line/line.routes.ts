@@ -67,10 +67,10 @@ type Stage = {
 
 /** The forms to add a line and to change one. The kind of the order decides their fields. */
 export function lineForms(router: Routes, deps: Deps, {base, isCorrection, requireOpen, write}: Stage): void {
-  const lines = `${base(':id')}/lines`
+  const linesPath = `${base(':id')}/lines`
   for (const [path, postTo, isNew] of [
-    [`${lines}/new`, lines, true],
-    [`${lines}/:line/change`, `${lines}/:line/change`, false],
+    [`${linesPath}/new`, linesPath, true],
+    [`${linesPath}/:line/change`, `${linesPath}/:line/change`, false],
   ] as const)
     orderForms(router, deps)('line', {
       path,

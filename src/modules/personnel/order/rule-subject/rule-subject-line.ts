@@ -7,7 +7,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 /** What the file says about the day before the order takes effect; null where it is unknown. */
 type Before = {positionType: string | null; positionLevel: string | null; hadLeft: boolean}
 
-export type JudgedLine = Pick<
+export type RuleSubjectLine = Pick<
   OrderLineTable,
   | 'action'
   | 'toPositionType'
@@ -31,7 +31,7 @@ const known = (facts: Facts): Facts =>
 
 const answered = (stored: number | null): boolean | null => (stored === null ? null : stored === 1)
 
-export function appointmentFactsOf(line: JudgedLine): Facts {
+export function appointmentFactsOf(line: RuleSubjectLine): Facts {
   const {action, before, personnelType, orderedBy, delegationCited, consent, administration} = line
   const positionType = line.toPositionType ?? before.positionType
   const staysInType = positionType === before.positionType
@@ -59,7 +59,7 @@ type Ranks = {fromLevelRank: number | null; toLevelRank: number | null}
  * which level is lower, and the ranks 2 and 1 stand for the answer. Somebody who enters service had no level before,
  * which is rank 0.
  */
-function ranksOf({action, before, lowerLevel}: JudgedLine, type: string | null, level: string | null): Ranks {
+function ranksOf({action, before, lowerLevel}: RuleSubjectLine, type: string | null, level: string | null): Ranks {
   const toLevelRank = rankOf(type, level)
   if (action === 'instate' && !before.hadLeft) return {fromLevelRank: 0, toLevelRank: toLevelRank ?? 0}
   if (lowerLevel !== null) return {fromLevelRank: 1 + lowerLevel, toLevelRank: 1}
@@ -79,5 +79,5 @@ export const resignationFactsOf = ({
   submittedOn,
   heldDays,
   politicalOrElection,
-}: JudgedLine): Facts =>
+}: RuleSubjectLine): Facts =>
   known({personnelType, effectiveOn, submittedOn, heldDays, politicalOrElection: answered(politicalOrElection)})

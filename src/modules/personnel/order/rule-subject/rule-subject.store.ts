@@ -6,12 +6,12 @@ import type {Day} from '#thai'
 import {leftService} from '../../official/official-status.ts'
 import {appoints, binding, type OrderAction, resigns} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import type {JudgedLine} from './rule-subject-line.ts'
+import type {RuleSubjectLine} from './rule-subject-line.ts'
 
 type Which = Parameters<RuleSubject['facts']>[1]
 
 /** With the columns that identify it in a list. */
-export type LineRead = JudgedLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
+export type LineRead = RuleSubjectLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
 type Person = {title: string; firstName: string; surname: string}
 
 const linesDoing = (db: Reader, actions: readonly OrderAction[]) =>
@@ -21,7 +21,7 @@ const linesDoing = (db: Reader, actions: readonly OrderAction[]) =>
  * Loads lines in order of id, a batch at a time. Reads on until the batch is full, since lines of orders that bind
  * nobody are skipped.
  */
-export async function linesToJudge(
+export async function linesToEvaluate(
   db: Reader,
   actions: readonly OrderAction[],
   which: Which,
@@ -186,7 +186,7 @@ async function postStates(db: Reader, lines: readonly OrderLineTable[], postings
 }
 
 /** The lines that rules judge, for these orders or these officials. */
-async function judgedLinesOf(
+async function ruleSubjectLinesOf(
   db: Reader,
   by: 'orderId' | 'officialId',
   ids: string[],
@@ -214,8 +214,8 @@ export const linesTouched =
     ]
     const files = about('Official', '.corrected')
     return [
-      ...(await judgedLinesOf(db, 'orderId', about('Order'), actions)),
-      ...(files.length > mostFiles ? [] : await judgedLinesOf(db, 'officialId', files, actions)),
+      ...(await ruleSubjectLinesOf(db, 'orderId', about('Order'), actions)),
+      ...(files.length > mostFiles ? [] : await ruleSubjectLinesOf(db, 'officialId', files, actions)),
     ]
   }
 

@@ -2,8 +2,8 @@ import {translator} from '#core'
 import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
 import {appoints, linePath, type OrderAction, resigns} from '../order.ts'
-import {type LineRead, lineIdsWithin, linesToJudge, linesTouched} from './rule-subject.store.ts'
-import {appointmentFactsOf, type JudgedLine, resignationFactsOf} from './rule-subject-line.ts'
+import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched} from './rule-subject.store.ts'
+import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
 import {appointment, resignation} from './subjects.ts'
 
 /** Names of records are in Thai for every reader. */
@@ -12,16 +12,16 @@ const t = translator('th')
 const labelOf = (line: LineRead): string =>
   `${fullName(line)} ${t(`order.kind.${line.action}`)} ${formatDay(line.effectiveOn, 'th', 'short')}`
 
-const judgedLines = (
+const lineRuleSubject = (
   subject: Subject,
   actions: readonly OrderAction[],
-  factsOf: (line: JudgedLine) => Facts,
+  factsOf: (line: RuleSubjectLine) => Facts,
 ): RuleSubject => ({
   subject,
   record: 'OrderLine',
   keeper: 'hr-head',
   async facts({db}, which, on = null) {
-    const lines = await linesToJudge(db, actions, which, on)
+    const lines = await linesToEvaluate(db, actions, which, on)
     return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
   },
   mend: (id, fact) => `${linePath(id)}/facts${places[fact] ?? ''}`,
@@ -52,7 +52,7 @@ const places: Readonly<Record<string, string>> = {
 export const rulesOfListedPosts = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']
 
 export const appointmentRuleSubject = {
-  ...judgedLines(appointment, appoints, appointmentFactsOf),
+  ...lineRuleSubject(appointment, appoints, appointmentFactsOf),
   leaves: rulesOfListedPosts,
 }
-export const resignationRuleSubject = judgedLines(resignation, resigns, resignationFactsOf)
+export const resignationRuleSubject = lineRuleSubject(resignation, resigns, resignationFactsOf)

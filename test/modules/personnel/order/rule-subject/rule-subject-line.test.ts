@@ -1,12 +1,12 @@
 import test from 'ava'
 import {
   appointmentFactsOf,
-  type JudgedLine,
+  type RuleSubjectLine,
   resignationFactsOf,
 } from '#modules/personnel/order/rule-subject/rule-subject-line.ts'
 
 /** Somebody who moves within his type of position, with nothing else known. */
-const moved: JudgedLine = {
+const moved: RuleSubjectLine = {
   action: 'relocate',
   toPositionType: null,
   toPositionLevel: null,
