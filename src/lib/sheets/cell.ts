@@ -47,7 +47,7 @@ const isValue = (cell: Cell) =>
   typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
 
 /** Whether a row has several cells and no day or large number, as headings have. */
-export const isWords = ({cells}: Row): boolean => cells.length > 1 && !cells.some(isValue)
+export const isTextRow = ({cells}: Row): boolean => cells.length > 1 && !cells.some(isValue)
 
 /** A cell as text: a number in plain digits, a day as `5 มี.ค. 2531`, the original text of what could not be read. */
 export function textOf(cell: Cell | undefined): string {

@@ -5,7 +5,7 @@ export {
   type Cell,
   isBadCell,
   isDateCell,
-  isWords,
+  isTextRow,
   type Merge,
   type Packed,
   plainDigits,

@@ -1,6 +1,6 @@
 // Finds the tables of a workbook by their headings, wherever these stand.
 import {Refusal} from '#lib'
-import {isDateCell, isWords, limits, type Row, type Sheet} from '#lib/sheets'
+import {isDateCell, isTextRow, limits, type Row, type Sheet} from '#lib/sheets'
 import {message} from './asking.ts'
 import type {Heading, HeadingReader} from './headings.ts'
 import {filledCells, isNumbering, lineOf} from './lines.ts'
@@ -100,7 +100,7 @@ function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader)
 export const isSameRow = (one: Row, other: Row): boolean =>
   one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
 
-export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean => isWords(row) && knownIn(row, reader) > 1
+export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean => isTextRow(row) && knownIn(row, reader) > 1
 
 /** Where other headings follow on the same sheet. */
 function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted: number): Head | null {

@@ -21,4 +21,4 @@ export {
 export type {TableRow} from './rows.ts'
 export {cleanCell, isNothing, wordKey} from './texts.ts'
 export {unbroken} from './values.ts'
-export {listedWords, nearestFirst} from './words.ts'
+export {nearestFirst, vocabularyOf} from './words.ts'

@@ -18,7 +18,7 @@ export function nearestFirst(text: string, words: readonly Word[]): Choice[] {
 }
 
 /** Words known by value, label and other names. Any other is asked about, and refused as `wrong` until then. */
-export function listedWords(name: string, words: readonly Word[], wrong?: (text: string) => Wrong): Vocabulary {
+export function vocabularyOf(name: string, words: readonly Word[], wrong?: (text: string) => Wrong): Vocabulary {
   const known = new Map(
     words.flatMap(({value, label, also = []}) => [value, label, ...also].map((each) => [wordKey(each) || each, value])),
   )

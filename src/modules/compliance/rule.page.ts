@@ -16,7 +16,7 @@ import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
 import {authorityOf, filterOf} from './result-list.ts'
-import {conditionInWords, referenceInWords} from './text.ts'
+import {describeCondition, describeReference} from './text.ts'
 
 /**
  * The results a reader may know of, counted by outcome, each with a link to its list; `fields` is null when there is no
@@ -163,11 +163,11 @@ function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParamet
     to: version.to,
     inForce: version.from <= today && (version.to === null || version.to >= today),
     onDay: version.onDay ? (rule.subject.facts[version.onDay]?.label[lang] ?? version.onDay) : null,
-    applies: version.applies ? conditionInWords(version.applies, wording) : null,
-    requires: conditionInWords(version.requires, wording),
+    applies: version.applies ? describeCondition(version.applies, wording) : null,
+    requires: describeCondition(version.requires, wording),
     dueOn: version.dueOn.map(({when, day}) => ({
-      when: when ? conditionInWords(when, wording) : null,
-      on: referenceInWords(day, wording),
+      when: when ? describeCondition(when, wording) : null,
+      on: describeReference(day, wording),
     })),
     parameters: Object.entries(parameters).map(([name, value]) => numberOf(rule, version, name, value, {lang, t})),
     note: version.note?.[lang] ?? null,

@@ -23,81 +23,81 @@ export type Wording = {rule: Rule; parameters: Parameters; lang: Lang}
 /** A condition for a template: a sentence, or an introduction (all of, any of) to several others. */
 export type ConditionText = {text: string | null; lead: string | null; of: ConditionText[]}
 
-export function conditionInWords(condition: Condition, wording: Wording): ConditionText {
+export function describeCondition(condition: Condition, wording: Wording): ConditionText {
   const t = translator(wording.lang)
   if ('all' in condition || 'any' in condition) {
     const [kind, of] = 'all' in condition ? (['all', condition.all] as const) : (['any', condition.any] as const)
     const [only] = of
-    if (only && of.length === 1) return conditionInWords(only, wording)
-    return {text: null, lead: t(`compliance.condition.${kind}`), of: of.map((each) => conditionInWords(each, wording))}
+    if (only && of.length === 1) return describeCondition(only, wording)
+    return {text: null, lead: t(`compliance.condition.${kind}`), of: of.map((each) => describeCondition(each, wording))}
   }
   const {fact, params, operator, value} = condition
-  const subject = referenceInWords(params ? {fact, params} : {fact}, wording)
-  const demanded = operandInWords(value, wording, factOf(wording.rule.subject, fact))
-  return {text: `${subject} ${demandInWords(operator, demanded, value, t)}`, lead: null, of: []}
+  const subject = describeReference(params ? {fact, params} : {fact}, wording)
+  const demanded = describeOperand(value, wording, factOf(wording.rule.subject, fact))
+  return {text: `${subject} ${describeDemand(operator, demanded, value, t)}`, lead: null, of: []}
 }
 
 /** What a comparison demanded of a fact. */
 export const reasonDemand = ({operator, expected}: Reason, fact: Fact | undefined, lang: Lang): string =>
-  demandInWords(operator, inText(expected, lang, fact), expected, translator(lang))
+  describeDemand(operator, inText(expected, lang, fact), expected, translator(lang))
 
 /** Operators that say everything by themselves when they are to be true. */
 const plain = new Set(['known', 'validNationalId'])
 
-function demandInWords(operator: string, expected: string, value: Operand | Known, t: Translate): string {
+function describeDemand(operator: string, expected: string, value: Operand | Known, t: Translate): string {
   if (value === true && plain.has(operator)) return t(`rules.operator.${operator}`)
   if (value === false && operator === 'known') return t('compliance.condition.notKnown')
   if (typeof value === 'boolean') return t('compliance.condition.answer', {answer: expected})
   return `${t(`rules.operator.${operator}`)} ${expected}`
 }
 
-function operandInWords(operand: Operand, wording: Wording, fact: Fact | undefined): string {
-  if (isReference(operand)) return referenceInWords(operand, wording)
-  return isParameter(operand) ? numberInWords(operand.parameter, wording) : inText(operand, wording.lang, fact)
+function describeOperand(operand: Operand, wording: Wording, fact: Fact | undefined): string {
+  if (isReference(operand)) return describeReference(operand, wording)
+  return isParameter(operand) ? describeParameter(operand.parameter, wording) : inText(operand, wording.lang, fact)
 }
 
 /** The name of a fact, or for a computed value what it is computed from. */
-export function referenceInWords({fact, params}: Reference, wording: Wording): string {
+export function describeReference({fact, params}: Reference, wording: Wording): string {
   const declared = factOf(wording.rule.subject, fact)
   if (declared) return declared.label[wording.lang]
   const t = translator(wording.lang)
-  if (fact === 'later') return laterInWords(params ?? {}, wording)
-  if (fact === 'dayBefore') return t('compliance.term.dayBefore', {day: argumentInWords(params?.day ?? '', wording)})
-  const textOf = (name: string) => argumentInWords(params?.[name] ?? '', wording)
-  const number = (name: string) => numberInWords(String(params?.[name]), wording)
+  if (fact === 'later') return describeLaterTerm(params ?? {}, wording)
+  if (fact === 'dayBefore') return t('compliance.term.dayBefore', {day: describeArgument(params?.day ?? '', wording)})
+  const textOf = (name: string) => describeArgument(params?.[name] ?? '', wording)
+  const number = (name: string) => describeParameter(String(params?.[name]), wording)
   const own = wording.rule.versions[0]?.terms[fact]?.words?.[wording.lang]
   if (own) return own.replace(hole, (_, name) => (String(params?.[name]) in wording.parameters ? number : textOf)(name))
   if (fact === 'asked') return parameterLabel(String(params?.number), t)
   if (fact === 'countOf') return t('compliance.term.countOf', {of: textOf('of')})
   if (fact === 'shareOf')
     return t('compliance.term.shareOf', {parts: number('parts'), outOf: number('outOf'), of: textOf('of')})
-  const parts = Object.entries(params ?? {}).map(([, argument]) => argumentInWords(argument, wording))
+  const parts = Object.entries(params ?? {}).map(([, argument]) => describeArgument(argument, wording))
   return t(fact === 'sum' ? 'compliance.term.sum' : 'compliance.term.computed', {from: parts.join(', ')})
 }
 
 const stretches = ['days', 'workingDays', 'months', 'years'] as const
 
-function laterInWords(params: Readonly<Record<string, Argument>>, wording: Wording): string {
+function describeLaterTerm(params: Readonly<Record<string, Argument>>, wording: Wording): string {
   const t = translator(wording.lang)
   const unit = stretches.find((name) => name in params) ?? 'days'
   const count = Number(wording.parameters[String(params[unit])])
   return t('compliance.term.later', {
-    than: argumentInWords(params.than ?? '', wording),
+    than: describeArgument(params.than ?? '', wording),
     stretch: t(`compliance.term.${unit}`, {count}),
   })
 }
 
-function argumentInWords(argument: Argument, wording: Wording): string {
-  if (Array.isArray(argument)) return argument.map((name) => referenceInWords({fact: name}, wording)).join(', ')
-  if (typeof argument !== 'string') return referenceInWords(argument as Reference, wording)
+function describeArgument(argument: Argument, wording: Wording): string {
+  if (Array.isArray(argument)) return argument.map((name) => describeReference({fact: name}, wording)).join(', ')
+  if (typeof argument !== 'string') return describeReference(argument as Reference, wording)
   if (argument in wording.parameters) {
     const t = translator(wording.lang)
-    return t('compliance.term.named', {name: parameterLabel(argument, t), value: numberInWords(argument, wording)})
+    return t('compliance.term.named', {name: parameterLabel(argument, t), value: describeParameter(argument, wording)})
   }
-  return referenceInWords({fact: argument}, wording)
+  return describeReference({fact: argument}, wording)
 }
 
-const numberInWords = (name: string, {parameters, lang}: Wording): string => inText(parameters[name] ?? null, lang)
+const describeParameter = (name: string, {parameters, lang}: Wording): string => inText(parameters[name] ?? null, lang)
 
 /** The name of a number of the law. */
 export const parameterLabel = (name: string, t: Translate): string => t(`compliance.parameter.${name}`)

@@ -73,13 +73,13 @@ export {type DirectoryUnit, directoryFor, directoryOn} from './unit/unit-directo
 export {unitFilter} from './unit/unit-filter.ts'
 export {isGroup} from './unit/unit-kind.ts'
 export {type Successor, successorOf} from './unit/unit-successor.store.ts'
-export {unitsFor, unitWords} from './workbook/unit-words.ts'
+export {unitsFor, unitVocabularies} from './workbook/unit-words.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 
 export const exportOfficials = lazy(async () => (await import('./official/list/list.export.ts')).exportOfficials)
-export const entryInWords = lazy(async () => (await import('./entry/entry-payload.ts')).entryInWords)
-export const differenceInWords = lazy(async () => (await import('./liaison/difference.page.ts')).differenceInWords)
+export const describeEntryPayload = lazy(async () => (await import('./entry/entry-payload.ts')).describeEntryPayload)
+export const describeDifference = lazy(async () => (await import('./liaison/difference.page.ts')).describeDifference)
 export const careersFor = lazy(async () => (await import('./entry/career.store.ts')).careersFor)
 export const recordDecorations = lazy(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
 export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)

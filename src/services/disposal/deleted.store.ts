@@ -13,7 +13,7 @@ import {
 } from '#core'
 import {codeOf} from '#lib'
 import type {Day} from '#thai'
-import {type Disposable, wordsIn} from './disposable.ts'
+import {type Disposable, textsIn} from './disposable.ts'
 
 declare module '#core' {
   interface Database {
@@ -57,7 +57,7 @@ export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind
     async contents({db}, ids) {
       const found = []
       for (const row of await rowsOf(all(db).where('id', 'in', ids)))
-        found.push({id: row.id, ids: [row.id], words: [...wordsIn(row), ...((await kind.words?.(row, db)) ?? [])]})
+        found.push({id: row.id, ids: [row.id], words: [...textsIn(row), ...((await kind.words?.(row, db)) ?? [])]})
       return found
     },
     lock,

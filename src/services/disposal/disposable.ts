@@ -10,7 +10,7 @@ export type Ended = {id: string; reference: string; endedOn: Day}
 export type Content = {id: string; ids: string[]; words: (string | null)[]}
 
 /** What people wrote, without the name of the officer who typed it. */
-export const wordsIn = (row: object): string[] =>
+export const textsIn = (row: object): string[] =>
   Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
 export type Disposable = {

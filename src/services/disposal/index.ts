@@ -3,5 +3,5 @@
 export {showDeleted} from './deleted.page.ts'
 export {deletedById, deletedOfYear, deletedWhole, firstYearDeleted} from './deleted.store.ts'
 export {showDestroyed} from './destroyed.page.ts'
-export {type Content, type Disposable, type Ended, wordsIn} from './disposable.ts'
+export {type Content, type Disposable, type Ended, textsIn} from './disposable.ts'
 export {wipe, wipePayloads} from './wipe.store.ts'

@@ -72,7 +72,7 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
       {label: row.orderNumber, href: null},
     ],
     badge: badgeOf(row, reading),
-    waits: mandateState(row, reading.today) === 'waiting' ? waitsWords(may('confirm'), t) : null,
+    waits: mandateState(row, reading.today) === 'waiting' ? waitingLabels(may('confirm'), t) : null,
     signature: signatureLines(row.accountOwner, row.office, row, names),
     facts: [
       fact('office', t(`decision.office.${row.office}`)),
@@ -109,7 +109,7 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
   }
 }
 
-const waitsWords = (mine: boolean, t: Translate) => ({
+const waitingLabels = (mine: boolean, t: Translate) => ({
   tone: 'attention',
   title: t('mandate.waits'),
   text: t(mine ? 'mandate.waitsForYou' : 'mandate.waitsForSecond'),

@@ -3,7 +3,7 @@ import type {Writer} from '#core'
 import {newId} from '#lib'
 import {readTable} from '#lib/tables'
 import {universeForm} from '#modules/audit/universe/universe-reading.ts'
-import {directoryOn, unitsFor, unitWords} from '#modules/personnel'
+import {directoryOn, unitsFor, unitVocabularies} from '#modules/personnel'
 import {auditOffice} from '../../support/audit-office.ts'
 import {read} from '../../support/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
@@ -67,7 +67,7 @@ once('the example file gives the same items in every layout and mixture', async 
   t.like(wanted[0], {budget: 485_000_000, lastAuditedOn: '2024-05-14', contract: '12/2569'})
   for (const layout of layouts) t.deepEqual(await inputs(layout), wanted, layout)
   t.like((await read(auditor, await send(workbookOf(laidOut(clean, ['sheets']))))).items[3], {row: 2, sheet: 'ชุด 2'})
-  const form = universeForm(unitWords(unitsFor((await directoryOn(deps.db)).values(), () => true)).unit)
+  const form = universeForm(unitVocabularies(unitsFor((await directoryOn(deps.db)).values(), () => true)).unit)
   const values = (forms: Layout[]) =>
     readTable(laidOut(clean, forms), form, {today: '2026-12-01'}).rows.map((row) => row.values)
   for (const forms of mixtures) t.deepEqual(values(forms), values([]), forms.join())

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {leavesOf} from '#core/rules'
 import {loadCatalogue} from '#core/rules/engine'
-import {type ConditionText, conditionInWords} from '#modules/compliance/text.ts'
+import {type ConditionText, describeCondition} from '#modules/compliance/text.ts'
 import {catalogueWith, plainSentences} from '../../core/rules/engine/matter.ts'
 import {subjects} from '../../support/subjects.ts'
 
@@ -12,7 +12,7 @@ test('the eve of a day is put into words', (t) => {
   const catalogue = catalogueWith({requires, parameters: {}, settings: [], dueOn: undefined}, plainSentences)
   const rule = catalogue.rules.get('interior/answered')!
   const [leaf] = leavesOf(rule.versions[0]!.requires)
-  const said = (['th', 'en'] as const).map((lang) => conditionInWords(leaf!, {rule, parameters: {}, lang}).text)
+  const said = (['th', 'en'] as const).map((lang) => describeCondition(leaf!, {rule, parameters: {}, lang}).text)
   t.deepEqual(said, ['วันตอบ ไม่ช้ากว่า วันก่อนวันรับเรื่อง', 'day answered is on or before the day before the day received'])
 })
 
@@ -22,6 +22,6 @@ test('no shipped rule shows a Thai reader a code', (t) => {
   for (const rule of catalogue.rules.values())
     for (const {applies, requires, parameters} of rule.versions)
       for (const condition of applies ? [applies, requires] : [requires])
-        for (const text of texts(conditionInWords(condition, {rule, parameters, lang: 'th'})))
+        for (const text of texts(describeCondition(condition, {rule, parameters, lang: 'th'})))
           t.notRegex(text.replace(/\bCIA\b/, ''), /[a-z]/i, rule.id)
 })

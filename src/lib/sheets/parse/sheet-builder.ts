@@ -2,7 +2,7 @@
 import {
   type Cell,
   corrupt,
-  isWords,
+  isTextRow,
   type Limits,
   lastRow,
   type Merge,
@@ -65,7 +65,12 @@ export class SheetBuilder {
   #pack(): void {
     const rows = this.#further
     if (rows.length > 0)
-      this.#packed.push({first: rows[0]!.row, last: rows.at(-1)!.row, hasWords: rows.some(isWords), bytes: pack(rows)})
+      this.#packed.push({
+        first: rows[0]!.row,
+        last: rows.at(-1)!.row,
+        hasWords: rows.some(isTextRow),
+        bytes: pack(rows),
+      })
     this.#further = []
   }
 

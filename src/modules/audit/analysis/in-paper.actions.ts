@@ -113,7 +113,7 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
   const cited = holding.length > 0 ? holding : [await putInPaper(tx, ledger, [result.id], null)]
   const severities = await severitiesOn(tx.db, tx.today)
   const draft = {
-    ...(await wordsOfFinding(tx, read, hits, hit === null)),
+    ...(await findingTexts(tx, read, hits, hit === null)),
     // not the gravest, with which the time to inform the governor would begin
     severity: severities[severities.length >> 1] ?? '',
     agencyId: engagement.agencyId,
@@ -126,7 +126,7 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
 
 const rowsInFinding = 15
 
-async function wordsOfFinding(tx: Tx, read: ResultRead, hits: ReturnType<typeof numberedHits>, isAll: boolean) {
+async function findingTexts(tx: Tx, read: ResultRead, hits: ReturnType<typeof numberedHits>, isAll: boolean) {
   const {ledger, result} = read
   const table = await hitTable(tx.db, read, firstHits(hits, rowsInFinding, rowsInFinding), {lang: 'th', t})
   const lines = table.hits.flatMap(({place, said, rows}) => [

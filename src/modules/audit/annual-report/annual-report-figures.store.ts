@@ -106,8 +106,8 @@ async function findings(db: Reader, {unitId, from, asOf}: Span) {
 }
 
 /** The highest number first. */
-const counted = (words: string[]): Counted[] =>
-  [...Map.groupBy(words, (word) => word)]
+const counted = (labels: string[]): Counted[] =>
+  [...Map.groupBy(labels, (word) => word)]
     .map(([label, some]) => ({label, count: some.length}))
     .sort((a, b) => b.count - a.count || (a.label < b.label ? -1 : 1))
 

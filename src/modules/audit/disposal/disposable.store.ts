@@ -4,7 +4,7 @@
 import {inBatches, lockRow, type Reader, type Tx, translator} from '#core'
 import {forgetResults} from '#modules/compliance'
 import {endGrantsOverRecord} from '#services/accounts'
-import {type Content, type Disposable, wipe, wordsIn} from '#services/disposal'
+import {type Content, type Disposable, textsIn, wipe} from '#services/disposal'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {engagementRuleSubject} from '../engagement/engagement.rule-subject.ts'
 import {engagements} from '../engagement/engagement.store.ts'
@@ -33,9 +33,9 @@ const emptied = {
 /** What people wrote, without the name of whoever typed it; and the names of its auditors. */
 async function contentOf(db: Reader, id: string): Promise<Content> {
   const rows = await writtenWithin(db, await idsWithin(db, id))
-  const words = rows.flatMap(wordsIn)
+  const texts = rows.flatMap(textsIn)
   const officials = new Set(rows.map((row) => String(row.officialId ?? row.auditorId ?? '')))
-  return {id, ids: [id], words: [...new Set(words), ...(await auditorNames(db, [...officials])).values()]}
+  return {id, ids: [id], words: [...new Set(texts), ...(await auditorNames(db, [...officials])).values()]}
 }
 
 async function destroy(tx: Tx, id: string): Promise<void> {

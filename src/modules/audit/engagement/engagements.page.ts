@@ -117,7 +117,7 @@ export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
 }
 
 function itemsOf(rows: ListedEngagement[], {agencies, filter}: EngagementsPageData, {lang, t}: PageReader) {
-  const {badges, kinds, steps} = rowWords(t)
+  const {badges, kinds, steps} = rowLabels(t)
   return rows.map((row) => ({
     id: row.id,
     href: engagementPath(row.id),
@@ -131,7 +131,7 @@ function itemsOf(rows: ListedEngagement[], {agencies, filter}: EngagementsPageDa
 }
 
 const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
-const rowWords = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
+const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** The words that every row needs, looked up once. */
 const makeLabels = (t: Translate) => ({

@@ -13,8 +13,8 @@ export const severityField = field.custom(
 )
 
 /** Choices in the office's own words. The `current` one stays although the office has dropped it. */
-export const wordOptions = (words: readonly string[], current?: string | null): Option[] =>
-  (current && !words.includes(current) ? [...words, current] : words).map((word) => ({value: word, label: word}))
+export const wordOptions = (values: readonly string[], current?: string | null): Option[] =>
+  (current && !values.includes(current) ? [...values, current] : values).map((word) => ({value: word, label: word}))
 
 export const amountField = () => field.money({zero: true}, {optional: true, width: 'medium'})
 

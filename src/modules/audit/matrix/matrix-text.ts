@@ -32,7 +32,7 @@ export const controlText = ({controlOwner, frequency, controlKind}: RowTexts, t:
     .filter(Boolean)
     .join(' · ') || null
 
-export const wordsShown = (row: RowTexts, t: Translate) => ({
+export const textsShown = (row: RowTexts, t: Translate) => ({
   subject: row.subject,
   objective: row.objective,
   risk: row.risk,

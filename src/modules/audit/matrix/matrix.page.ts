@@ -14,7 +14,7 @@ import type {EarlierMatrix} from './earlier.store.ts'
 import {libraryPath} from './library/library.ts'
 import {isWeak, lacksProcedure, levelsFrom, type MatrixRow, matrixPath, rowPath, sameRisk} from './matrix.ts'
 import {matrixCrumbs} from './matrix-reading.ts'
-import {findingLink, findingsOn, noteOf, rowLink, standingBadge, wordsShown} from './matrix-text.ts'
+import {findingLink, findingsOn, noteOf, rowLink, standingBadge, textsShown} from './matrix-text.ts'
 
 /** `earlier` is empty for those who may see this engagement alone. `barred`: the reader's objectivity is impaired. */
 export type MatrixRead = FileRead & {earlier: EarlierMatrix[]; barred: boolean}
@@ -99,7 +99,7 @@ function rowShown(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
     id: row.id,
     number: row.number,
     href: path,
-    ...wordsShown(row, t),
+    ...textsShown(row, t),
     standing: standingBadge(row, t),
     note: noteOf(row),
     before: before ? t('matrix.before', {year: before.fiscalYear, result: standingBadge(before, t).label}) : null,

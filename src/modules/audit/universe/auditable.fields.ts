@@ -2,7 +2,7 @@ import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
 import {type AuditableKind, auditableKinds, fiscalYear} from './auditable.ts'
-import {dutyWords} from './office-duties.ts'
+import {dutyNames} from './office-duties.ts'
 
 export const yearField = {year: field.hidden(fiscalYear())}
 
@@ -14,7 +14,7 @@ const key = 'audit.auditable'
 export const auditableFields = {
   agencyId: field.reference({label: 'audit.agency'}),
   kind: field.select(auditableKinds, `${key}.kind`, {label: `${key}.kindLabel`}),
-  name: field.text(240, {label: `${key}.name`, help: `${key}.nameHelp`, suggestions: dutyWords}),
+  name: field.text(240, {label: `${key}.name`, help: `${key}.nameHelp`, suggestions: dutyNames}),
   budgetSource: field.select(budgetSources, 'audit.source', {
     label: 'audit.sourceLabel',
     help: `${key}.sourceHelp`,

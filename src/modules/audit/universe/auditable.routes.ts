@@ -124,7 +124,7 @@ async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'audit/universe/show', model)
 }
 
-const wordsOf = (name: 'new' | 'edit', {fiscalYear: year}: OfYear, t: Translate) => ({
+const formLabels = (name: 'new' | 'edit', {fiscalYear: year}: OfYear, t: Translate) => ({
   title: t(`audit.auditable.${name}`),
   lead: t(`audit.auditable.${name}Lead`, {year}),
   verb: t(`audit.auditable.${name}Submit`),
@@ -151,7 +151,7 @@ function formRoutes(router: Routes, deps: Deps): void {
     requireOpen: (year) => assertYearOpen(deps, year),
     fields: {...auditableFields, ...yearField},
     widgets: (_year, _t, ctx) => agencyChoice(ctx, null),
-    page: (year, t) => ({...wordsOf('new', year, t), hidden: hiddenYear(year.fiscalYear)}),
+    page: (year, t) => ({...formLabels('new', year, t), hidden: hiddenYear(year.fiscalYear)}),
     check: checkMoney,
     run: (tx, {unitId}, {year, ...input}) => addAuditable(tx, unitId, year, input),
     redirect: auditablePath,
@@ -166,7 +166,7 @@ function formRoutes(router: Routes, deps: Deps): void {
     widgets: (row, _, ctx) => agencyChoice(ctx, row.agencyId),
     values: (row) => row,
     version: (row) => row.version,
-    page: (row, t) => wordsOf('edit', row, t),
+    page: (row, t) => formLabels('edit', row, t),
     check: checkMoney,
     run: (tx, {id}, input, {version}) => changeAuditable(tx, id, {...input, version}),
     flash: 'audit.said.edited',

@@ -4,7 +4,7 @@ import {sameness} from './auditable.ts'
 import table from './office-duties.json' with {type: 'json'}
 
 /** All duties, as suggestions for a text field. */
-export const dutyWords: readonly string[] = table.groups.flatMap(({duties}) => duties)
+export const dutyNames: readonly string[] = table.groups.flatMap(({duties}) => duties)
 
 export const dutyGroupKeys: readonly string[] = table.groups.map(({key}) => key)
 

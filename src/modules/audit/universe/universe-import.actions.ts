@@ -1,7 +1,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Table} from '#lib/tables'
-import {directoryFor, unitsFor, unitWords} from '#modules/personnel'
+import {directoryFor, unitsFor, unitVocabularies} from '#modules/personnel'
 import {type About, dropTable, type Intake, type Taken} from '#services/imports'
 import {agenciesById} from '../agencies.ts'
 import {countYear} from '../audit-year.store.ts'
@@ -47,7 +47,7 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
   return {
     office: {area: 'audit', unitId},
     from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},
-    form: universeForm(unitWords(units).unit),
+    form: universeForm(unitVocabularies(units).unit),
     async take(tx, taken, table) {
       await saveImport(tx, {...taken, unitId, year: Number(year)}, table)
       return {location: `${universePath}/imports/${taken.id}`}

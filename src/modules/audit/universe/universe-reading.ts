@@ -1,7 +1,7 @@
 // The words of a table of the audit universe, and what becomes of each of its rows.
 
 import {translator} from '#core'
-import {cleanCell, listedWords, rowAt, type Table, type TableForm, type TableRow, type Vocabulary} from '#lib/tables'
+import {cleanCell, rowAt, type Table, type TableForm, type TableRow, type Vocabulary, vocabularyOf} from '#lib/tables'
 import {type AtColumn, atColumns} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
@@ -20,8 +20,8 @@ export type UniverseRow = {row: number; sheet?: string; name: string; agency: st
 )
 
 /** In both languages in which they are exported. */
-const wordsUnder = (key: string, values: readonly string[]): Vocabulary =>
-  listedWords(
+const translatedVocabulary = (key: string, values: readonly string[]): Vocabulary =>
+  vocabularyOf(
     key,
     values.map((value) => ({
       value,
@@ -40,8 +40,8 @@ export function universeForm(units: Vocabulary): TableForm<UniverseField> {
   const labels: Partial<Record<UniverseField, Vocabulary>> = {
     agencyId: {...units, read},
     // lines between name agencies; a table without kinds is asked for its one kind
-    kind: {...wordsUnder('audit.auditable.kind', auditableKinds), inLine: () => []},
-    budgetSource: wordsUnder('audit.source', budgetSources),
+    kind: {...translatedVocabulary('audit.auditable.kind', auditableKinds), inLine: () => []},
+    budgetSource: translatedVocabulary('audit.source', budgetSources),
   }
   const columns = columnsRead.map((column) => ({...column, kind: labels[column.field] ?? column.kind}))
   return {name: 'universe', mostRows, columns}

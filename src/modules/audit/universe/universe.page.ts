@@ -126,7 +126,7 @@ export function yearLinks(path: string, current: number, known: readonly number[
 }
 
 function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, {lang, t}: PageReader) {
-  const {kinds, sources, outside, closed, never} = rowWords(t)
+  const {kinds, sources, outside, closed, never} = rowLabels(t)
   return rows.map((row) => {
     const agency = agencies.get(row.agencyId)
     const {lastAuditedOn, openFindings} = trackOf(row)
@@ -150,7 +150,7 @@ function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, 
 }
 
 const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
-const rowWords = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
+const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** The words that every row needs, looked up once. */
 const makeLabels = (t: Translate) => ({

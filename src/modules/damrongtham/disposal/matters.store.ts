@@ -64,7 +64,7 @@ async function rowsOf(db: Reader, ids: string[]) {
 }
 
 /** What people wrote, without the name of the officer who typed it. */
-const wordsIn = (row: object): string[] =>
+const textsIn = (row: object): string[] =>
   Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
 async function destroy(tx: Tx, id: string): Promise<void> {
@@ -149,7 +149,7 @@ export const disposableMatters: Disposable = {
       ...Object.values(others).flat(),
     ]
     const of = Map.groupBy(written, ({matterId}) => matterId)
-    return all.map((each) => ({...each, words: each.ids.flatMap((id) => of.get(id) ?? []).flatMap(wordsIn)}))
+    return all.map((each) => ({...each, words: each.ids.flatMap((id) => of.get(id) ?? []).flatMap(textsIn)}))
   },
   lock: (tx, id) => matters.locked(tx, id, null),
   destroy,

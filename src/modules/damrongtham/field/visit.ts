@@ -28,7 +28,7 @@ export const visitSubject = 'SiteVisit'
 export const visitPath = (matterId: string, id: string): string => `${matterPath(matterId)}/visits/${id}`
 
 /** A visit as one text, as it goes to HR with its matter. */
-export const visitInWords = ({visitedOn, place, coordinates, visitors, found}: VisitTable): string =>
+export const describeVisit = ({visitedOn, place, coordinates, visitors, found}: VisitTable): string =>
   `ลงพื้นที่ ${formatDay(visitedOn, 'th', 'short')} ${place}${coordinates ? ` (${coordinates})` : ''}\n${visitors}\n${found}`
 
 const degrees = String.raw`(-?\d{1,3}\.\d+)\s*°?\s*`

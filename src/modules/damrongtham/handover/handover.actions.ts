@@ -7,7 +7,7 @@ import {isSettled} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {disputeOf} from '../consumer/consumer.store.ts'
 import {visits, visitsOf} from '../field/visit.store.ts'
-import {visitInWords} from '../field/visit.ts'
+import {describeVisit} from '../field/visit.ts'
 import {filesIn} from '../hiding/hiding.actions.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
@@ -93,7 +93,7 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
         const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
         return `${thai('handover.noted', values)}\n${text}`
       })
-      .concat((await visitsOf(db, row.id)).map(visitInWords), await gatheredIn(db, row.id)),
+      .concat((await visitsOf(db, row.id)).map(describeVisit), await gatheredIn(db, row.id)),
     identity: identity && {...identity, nationalId: null},
     wantsSecrecy: row.petitionerKind === 'secret',
     receiptHash: petitioner.receiptHash,

@@ -35,10 +35,10 @@ export async function similarTo(db: Reader, ability: Ability, text: Text, most: 
   const latest = await latestIn(db, ability, text.district)
   const likeTitle = likeThese(text.title)
   const likeWhat = likeThese(text.what)
-  const inWords = latest.filter(({title, what}) => {
+  const byText = latest.filter(({title, what}) => {
     const whole = `${title}${what}`.replace(/\s+/g, '').toLowerCase()
     return parts.some((part) => whole.includes(part)) || (text.title !== '' && likeTitle(title)) || likeWhat(what)
   })
   const near = latest.filter(({topic, subdistrict}) => topic === text.topic && subdistrict === text.subdistrict)
-  return [...new Set([...inWords, ...(isPlaced ? near : [])])].slice(0, most)
+  return [...new Set([...byText, ...(isPlaced ? near : [])])].slice(0, most)
 }

@@ -30,7 +30,7 @@ export const briefly = (lang: Lang) => (row: Listed) => {
 const yearsOffered = 10
 
 function filterFields({places, topics, channels}: Lists, thisYear: number, t: Translate): FieldDefinition[] {
-  const plain = (words: readonly (string | number)[]) => words.map((word) => ({value: `${word}`, label: `${word}`}))
+  const plain = (values: readonly (string | number)[]) => values.map((word) => ({value: `${word}`, label: `${word}`}))
   const worded = (name: string, values: readonly string[]) =>
     values.map((value) => ({value, label: t(`matter.${name}.${value}`)}))
   const options = {

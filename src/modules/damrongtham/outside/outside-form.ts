@@ -1,7 +1,7 @@
 // The columns of another system's workbook, and what each row must hold.
 import {z} from 'zod'
 import {translator} from '#core'
-import {type Column, listedWords, type TableForm} from '#lib/tables'
+import {type Column, type TableForm, vocabularyOf} from '#lib/tables'
 import {optionalText, optionalThaiDate} from '#web/fields'
 import type {Lists} from '../lists.ts'
 import {natures} from '../matter/matter.ts'
@@ -34,19 +34,19 @@ export function outsideForm(
   {channels, topics, places}: Lists,
 ): TableForm<Field> {
   const t = translator('th')
-  const words = (name: string, all: string[], also: (word: string) => string[] = () => []) => ({
-    ...listedWords(
+  const vocabulary = (name: string, all: string[], also: (word: string) => string[] = () => []) => ({
+    ...vocabularyOf(
       `centre-${name}`,
       [...new Set(all)].map((word) => ({value: word, label: word, also: also(word)})),
     ),
     inLine: () => [],
   })
-  const districts = words(
+  const districts = vocabulary(
     'district',
     places.map(({district}) => district),
     (name) => [`อำเภอ${name}`, `อ.${name}`, ...(name.startsWith('เมือง') ? ['เมือง', 'อำเภอเมือง', 'อ.เมือง'] : [])],
   )
-  const subdistricts = words(
+  const subdistricts = vocabulary(
     'subdistrict',
     places.flatMap((place) => place.subdistricts),
     (name) => [`ตำบล${name}`, `ต.${name}`],
@@ -69,9 +69,9 @@ export function outsideForm(
       column('receivedOn', 'day', ['วันที่รับ', 'วันที่แจ้ง', 'วันที่ร้องเรียน', 'วันที่']),
       column('title', 'text', ['หัวข้อ', 'ชื่อเรื่อง', 'หัวเรื่อง', 'เรื่องร้องเรียน'], {key: true}),
       column('what', 'lines', ['รายละเอียดเรื่อง', 'ข้อเท็จจริง']),
-      column('channel', words('channel', channels), []),
-      column('nature', {...listedWords('centre-nature', kinds), inLine: () => []}, []),
-      column('topic', words('topic', topics), ['ประเภท', 'หมวด']),
+      column('channel', vocabulary('channel', channels), []),
+      column('nature', {...vocabularyOf('centre-nature', kinds), inLine: () => []}, []),
+      column('topic', vocabulary('topic', topics), ['ประเภท', 'หมวด']),
       column('district', districts, []),
       column('subdistrict', subdistricts, []),
       column('name', 'text', ['ผู้ร้อง', 'ผู้ร้องเรียน', 'ชื่อผู้ร้องเรียน', 'ผู้แจ้ง']),

@@ -37,7 +37,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
     redirect: manualPath,
     created: true,
   } as const
-  const words = (title: string, t: Translate) => ({
+  const formLabels = (title: string, t: Translate) => ({
     title: t(title),
     lead: t('manual.formLead'),
     verb: t('manual.publish'),
@@ -46,7 +46,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
     path: `${manualsPath}/new`,
     load: requireKeeper,
     ...shared,
-    page: (_, t) => words('manual.add', t),
+    page: (_, t) => formLabels('manual.add', t),
     run: (tx, _, input) => publishManual(tx, input),
   })
   form('edition', {
@@ -57,7 +57,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
     },
     ...shared,
     values: (old) => ({...old, steps: listIn(old.steps).join('\n'), papers: listIn(old.papers).join('\n')}),
-    page: ({id}, t) => ({...words('manual.revise', t), back: manualPath(id)}),
+    page: ({id}, t) => ({...formLabels('manual.revise', t), back: manualPath(id)}),
     run: (tx, {id}, input) => reviseManual(tx, id, input),
   })
   router.get(manualPath(':id'), (ctx) => showManual(ctx, deps))

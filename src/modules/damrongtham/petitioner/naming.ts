@@ -40,7 +40,7 @@ export const withoutUnknown = (text: string, petitioners: readonly Petitioner[])
   withoutMentions(text, mentionsIn(text, petitioners.filter(isUnknown)))
 
 /** Gives words as the petitioner of a matter may read them: without the others who are joined with him. */
-export function wordsForEach(text: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
+export function redactForEach(text: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
   const readBy = withoutOthers(
     text,
     petitioners.map(({identity}) => identity),

@@ -11,7 +11,7 @@ import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {passOn} from '../telling/telling.actions.ts'
 import {joinedTo, notesOfKind, tellingsOf} from '../telling/telling.store.ts'
-import {wordsForEach} from './naming.ts'
+import {redactForEach} from './naming.ts'
 import {petitionersWith} from './petitioner.store.ts'
 import {hideFromAgencies, sealStoredFiles} from './secrecy.actions.ts'
 
@@ -20,7 +20,7 @@ async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: st
   const {db} = tx
   const petitioners = await petitionersWith(db, deps.keys, lead)
   const notes = new Map(
-    (await notesOfKind(db, [lead.id], ['told'])).map(({id, words: text}) => [id, wordsForEach(text, petitioners)]),
+    (await notesOfKind(db, [lead.id], ['told'])).map(({id, words: text}) => [id, redactForEach(text, petitioners)]),
   )
   const tellings = (await tellingsOf(db, [lead.id])).filter(({id}) => id <= lastTellingId)
   const closedAt = lead.state === 'closed' ? await lastEventOf(db, lead.id, ['closed']) : null

@@ -3,7 +3,7 @@ import {flag, optionalChoice} from '#web/fields'
 import {concernFields} from '../concern/concern.form.ts'
 import {listedField} from '../entry/entry.fields.ts'
 import {natures} from '../matter/matter.ts'
-import {closingFields, wordsIn} from '../telling/telling.fields.ts'
+import {closingFields, fieldLabels} from '../telling/telling.fields.ts'
 import {longest, ways} from '../telling/telling.ts'
 
 export const sortingFields = {
@@ -14,7 +14,7 @@ export const sortingFields = {
   nature: field.select(natures, 'matter.nature'),
   importance: listedField([]),
   urgent: field.checkbox({optional: true}),
-  words: field.textarea(longest, {...wordsIn('sorting'), optional: true}),
+  words: field.textarea(longest, {...fieldLabels('sorting'), optional: true}),
   elsewhere: closingFields.elsewhere,
   way: field.custom(
     {kind: 'radios', label: 'sorting.way', help: 'sorting.wayHelp'},

@@ -9,7 +9,7 @@ import type {Fields} from '#web'
 import {answerClock, isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {wordsForEach} from '../petitioner/naming.ts'
+import {redactForEach} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {answerDeadline} from '../telling/deadline.ts'
 import {closingText} from '../telling/telling.page.ts'
@@ -35,7 +35,7 @@ async function standing(deps: Deps, own: MatterTable, now: MatterTable) {
     isUntold ? answerDeadline(deps) : null,
     now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(deps, db, now.agencyId) : null,
   ])
-  const closing = closedWith && wordsForEach(closedWith, await petitionersWith(db, deps.keys, now))(own.id)
+  const closing = closedWith && redactForEach(closedWith, await petitionersWith(db, deps.keys, now))(own.id)
   return {
     agency: names?.unit ?? null,
     dueOn: dueOf?.(own) ?? null,

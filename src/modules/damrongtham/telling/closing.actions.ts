@@ -10,18 +10,18 @@ import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {lapseResultsOf, problemIf, replyChannelsOf, wasTold, wordsTo, writeTelling} from './telling.actions.ts'
+import {lapseResultsOf, problemIf, redactFor, replyChannelsOf, wasTold, writeTelling} from './telling.actions.ts'
 import type {Closing} from './telling.fields.ts'
 import {resultOf} from './telling.store.ts'
 import {closedBy, endsOf, thai, type Way, whyOnlyWithdrawn} from './telling.ts'
 
 export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null}
 
-const needsNoWords = (outcome: Outcome, hasResult: boolean) =>
+const needsNoText = (outcome: Outcome, hasResult: boolean) =>
   outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
 
 export const endingProblems = ({outcome, words: text, elsewhere}: Ending, hasResult: boolean): Problem[] => [
-  ...problemIf('words', 'closing.problem.why', text === null && !needsNoWords(outcome, hasResult)),
+  ...problemIf('words', 'closing.problem.why', text === null && !needsNoText(outcome, hasResult)),
   ...problemIf(
     'elsewhere',
     'closing.problem.where',
@@ -53,7 +53,7 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing
 export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Ending, way: Way | null) {
   const {outcome, elsewhere} = ending
   const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
-  const own = await wordsTo(tx, deps, matter, text)
+  const own = await redactFor(tx, deps, matter, text)
   // it leaves its group, but is still about the same people
   if (matter.state === 'joined') await addBars(tx, matter, await barsOf(tx.db, matter.id))
   if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(tx, deps.keys, matter)
@@ -62,7 +62,7 @@ export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Endin
   if (text === '') return
   const result = await resultOf(tx.db, matter.id)
   if (result && (await wasTold(tx.db, matter.id, own))) return
-  const isNews = !needsNoWords(outcome, result !== undefined)
+  const isNews = !needsNoText(outcome, result !== undefined)
   if (result && isNews) await lapseResultsOf(tx, matter.id)
   if (way && isNews) await writeTelling(tx, deps, matter, {what: 'result', way, onDay: tx.today, words: text})
   else await addNote(tx, deps, matter, {kind: 'closed', words: own})

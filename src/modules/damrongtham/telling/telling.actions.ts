@@ -7,7 +7,7 @@ import {addNote} from '../matter/matter.actions.ts'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {wordsForEach} from '../petitioner/naming.ts'
+import {redactForEach} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {tellPortal} from '../tell/tell.portal.ts'
 import {tellingLetter} from './letter.ts'
@@ -32,8 +32,8 @@ export const wasTold = async (db: Reader, matterId: string, text: string): Promi
   (await notesOfKind(db, [matterId], ['told'])).some((note) => searchText(note.words) === searchText(text))
 
 /** Words as the petitioner of a matter may read them. */
-export const wordsTo = async ({db}: Tx, {keys}: Deps, matter: MatterTable, text: string): Promise<string> =>
-  wordsForEach(text, await petitionersWith(db, keys, matter))(matter.id)
+export const redactFor = async ({db}: Tx, {keys}: Deps, matter: MatterTable, text: string): Promise<string> =>
+  redactForEach(text, await petitionersWith(db, keys, matter))(matter.id)
 
 export const problemIf = (field: string, key: string, isSo: boolean): Problem[] =>
   isSo ? [{field, message: {key}}] : []
@@ -55,7 +55,7 @@ export async function tell(tx: Tx, deps: Deps, id: string, input: Telling): Prom
     ...problemIf('alone', 'telling.problem.alone', alone && what === 'result'),
   ]
   if (problems.length > 0) throw invalid(problems)
-  if (await wasTold(tx.db, id, await wordsTo(tx, deps, matter, text))) throw conflict('telling.problem.twice')
+  if (await wasTold(tx.db, id, await redactFor(tx, deps, matter, text))) throw conflict('telling.problem.twice')
   await writeTelling(tx, deps, matter, {what, way, onDay, words: text, letter: way === 'letter' ? letter : null}, alone)
 }
 
@@ -70,7 +70,7 @@ export async function writeTelling(
   alone = false,
 ) {
   const {id: matterId, unitId} = matter
-  const textOf = wordsForEach(text, await petitionersWith(tx.db, deps.keys, matter))
+  const textOf = redactForEach(text, await petitionersWith(tx.db, deps.keys, matter))
   const noteId = await addNote(tx, deps, matter, {kind: 'told', words: textOf(matterId), onDay: told.onDay})
   const stands = Number(told.what === 'result')
   const id = await tellings.add(tx, {...told, matterId, noteId, stands}, 'told', {unitId})

@@ -5,7 +5,7 @@ import {outcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {helpedAnswers, longest, type Way, ways} from './telling.ts'
 
-export const wordsIn = (area: string) => ({label: `${area}.words`, help: `${area}.wordsHelp`})
+export const fieldLabels = (area: string) => ({label: `${area}.words`, help: `${area}.wordsHelp`})
 
 export const replyChannelOptions = ({replyWay}: MatterTable, ways: readonly Way[], t: Translate): Option[] =>
   ways.map((value) => ({
@@ -16,7 +16,7 @@ export const replyChannelOptions = ({replyWay}: MatterTable, ways: readonly Way[
 
 export const tellingFields = {
   what: field.radios(['progress', 'result'], 'matter.told', {label: 'matter.field.told'}),
-  words: field.textarea(longest + 2000, {...wordsIn('telling'), optional: true}),
+  words: field.textarea(longest + 2000, {...fieldLabels('telling'), optional: true}),
   alone: field.checkbox({label: 'telling.alone', help: 'telling.aloneHelp', optional: true}),
   way: field.radios(ways, 'matter.replyWay', {label: 'matter.field.replyWay'}),
   onDay: field.date({label: 'telling.onDay'}),
@@ -27,12 +27,12 @@ export type Telling = Omit<Versioned<typeof tellingFields>, 'alone'> & {alone?: 
 
 export const askingFields = {
   helped: field.radios([...helpedAnswers, 'unreached'], 'matter.helped'),
-  words: field.textarea(longest, {...wordsIn('asking'), optional: true}),
+  words: field.textarea(longest, {...fieldLabels('asking'), optional: true}),
 }
 
 export const closingFields = {
   outcome: field.radios(outcomes, 'matter.outcome'),
-  words: field.textarea(longest, {...wordsIn('closing'), optional: true}),
+  words: field.textarea(longest, {...fieldLabels('closing'), optional: true}),
   elsewhere: field.textarea(1000, {label: 'closing.elsewhere', help: 'closing.elsewhereHelp', rows: 2, optional: true}),
 }
 export type Closing = Versioned<typeof closingFields>

@@ -9,7 +9,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {note, noteHelped, replyChannelsOf, tell} from './telling.actions.ts'
-import {askingFields, closingFields, replyChannelOptions, tellingFields, wordsIn} from './telling.fields.ts'
+import {askingFields, closingFields, fieldLabels, replyChannelOptions, tellingFields} from './telling.fields.ts'
 import {usualText} from './telling.page.ts'
 import {joinedTo, resultOf} from './telling.store.ts'
 import {closedBy, endsOf, longest, tellable, whyOnlyWithdrawn} from './telling.ts'
@@ -37,7 +37,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     fields: tellingFields,
     async widgets(matter, t) {
       const whats = await tellableNow(matter)
-      if (whats.length === 0) return {...onlyWords, what: null, alone: null, way: null, onDay: null, letter: null}
+      if (whats.length === 0) return {...textOnly, what: null, alone: null, way: null, onDay: null, letter: null}
       const channels = await replyChannelsOf(deps, deps.db, matter)
       const hasJoined = (await joinedTo(deps.db, matter.id)).length > 0
       const fixed = matter.state === 'answered' && {help: await usualText(deps, matter)}
@@ -63,7 +63,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     fields: closingFields,
     widgets(matter, t) {
       const options = optionsOf(endsOf(matter), 'matter.outcome', t)
-      if (options.length === 0) return {...onlyWords, outcome: null, elsewhere: null}
+      if (options.length === 0) return {...textOnly, outcome: null, elsewhere: null}
       if (options.length > 1) return {outcome: {options}}
       return {outcome: {options, help: `closing.problem.${whyOnlyWithdrawn(matter)}`}, elsewhere: null}
     },
@@ -73,13 +73,13 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     ...at('reopening'),
     load: settleable,
     elsewhere: ({id, state}) => (state === 'closed' ? null : matterPath(id)),
-    fields: {words: field.textarea(longest, wordsIn('reopening'))},
+    fields: {words: field.textarea(longest, fieldLabels('reopening'))},
     run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),
   })
   form('noting', {
     ...at('noting'),
     fields: {
-      words: field.textarea(longest, wordsIn('noting')),
+      words: field.textarea(longest, fieldLabels('noting')),
       files: field.files({label: 'door.files', accept: acceptedFiles()}),
     },
     run: (tx, {id}, {words, files}) => note(tx, deps, id, words, files),
@@ -88,4 +88,4 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
 }
 
 /** What he typed comes back even when somebody else has done it meanwhile. */
-const onlyWords = {words: {max: longest, optional: false}}
+const textOnly = {words: {max: longest, optional: false}}

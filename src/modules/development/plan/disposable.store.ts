@@ -1,7 +1,7 @@
 // A plan ends with its year, finished or not, and goes with its activities.
 
 import {provinceOfUnit} from '#modules/personnel'
-import {deletedWhole, wipe, wordsIn} from '#services/disposal'
+import {deletedWhole, textsIn, wipe} from '#services/disposal'
 import {fiscalYearEnd} from '#thai'
 import {activitiesOf} from './plan.store.ts'
 import {planSubject, plans} from './plan.ts'
@@ -11,7 +11,7 @@ export const disposablePlans = deletedWhole('individualPlan', {
   endedOn: ({fiscalYear}) => fiscalYearEnd(fiscalYear),
   words: async ({id}, db) => [
     ...(await plans.names(db, [id], 'th')).values(),
-    ...(await activitiesOf(db, id)).flatMap(wordsIn),
+    ...(await activitiesOf(db, id)).flatMap(textsIn),
   ],
   async clear(tx, {id, unitId, fiscalYear}) {
     await wipe(tx, {[planSubject]: [id]})

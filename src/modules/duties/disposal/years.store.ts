@@ -3,7 +3,7 @@
 import {type Ability, type Reader, type Tx, translator} from '#core'
 import {idsOf} from '#lib'
 import {forgetResults} from '#modules/compliance'
-import {type Disposable, wipe, wordsIn} from '#services/disposal'
+import {type Disposable, textsIn, wipe} from '#services/disposal'
 import {fiscalYearEnd} from '#thai'
 import {duties, dutyOfYear, evidenceOf, itemsOf} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutySubject, evidenceSubject, itemSubject} from '../duty.ts'
@@ -80,7 +80,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
 }
 
 /** Its kept papers name the owners of its items. */
-async function wordsOf(db: Reader, id: string): Promise<string[]> {
+async function textsOf(db: Reader, id: string): Promise<string[]> {
   const rows: {id: string}[] = []
   for (const table of tablesOfYear)
     rows.push(...(await db.selectFrom(table).selectAll().where('dutyId', '=', id).execute()))
@@ -90,7 +90,7 @@ async function wordsOf(db: Reader, id: string): Promise<string[]> {
     .select('model')
     .where((where) => where('subjectId', '=', id).or('subjectId', 'in', evidence))
     .execute()
-  return [...rows, ...documents].flatMap(wordsIn)
+  return [...rows, ...documents].flatMap(textsIn)
 }
 
 export const disposableYears: Disposable = {
@@ -114,7 +114,7 @@ export const disposableYears: Disposable = {
     (await there(db, ability).execute()).find((duty) => referenceOf(duty) === reference)?.id,
   async contents({db}, ids) {
     const found = []
-    for (const id of ids) found.push({id, ids: [id], words: await wordsOf(db, id)})
+    for (const id of ids) found.push({id, ids: [id], words: await textsOf(db, id)})
     return found
   },
   lock: (tx, id) => duties.locked(tx, id, null),

@@ -15,7 +15,7 @@ import {differences, type List, listFor} from '../list/list.ts'
 import {type OpenedYear, openedYear} from './opened.ts'
 import {closeDuty, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
 
-const wordsOf = (name: string, t: Translate) => ({
+const formLabels = (name: string, t: Translate) => ({
   title: t(`duty.way.${name}`),
   lead: t(`duty.lead.${name}`),
   verb: t(`duty.way.${name}`),
@@ -39,7 +39,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
   form('new', {
     path: dutyPath('new'),
     load: (ctx) => editableKinds(ctx, deps),
-    page: (_, t) => wordsOf('new', t),
+    page: (_, t) => formLabels('new', t),
     fields: openingFields(dutyKinds),
     adapt: ({kinds}) => openingFields(kinds),
     values: ({kinds}, ctx) => ({
@@ -55,7 +55,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
   const ofYear = (name: string) => ({
     path: `${dutyPath(':id')}/${name}`,
     load: (ctx: Ctx) => openedYear(ctx, deps, 'edit'),
-    page: (_: unknown, t: Translate) => wordsOf(name, t),
+    page: (_: unknown, t: Translate) => formLabels(name, t),
   })
   const itemsToAssign = async ({duty}: OpenedYear) =>
     (await standingOfYear(deps.db, duty.id)).filter(({state}) => state !== 'dropped')

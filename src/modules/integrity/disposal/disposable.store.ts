@@ -1,6 +1,6 @@
 // Which dockets can be put on a disposal list, or held by their number. One goes with those that were joined to it.
 import {type Ability, inBatches, type Reader} from '#core'
-import {type Disposable, type Ended, wordsIn} from '#services/disposal'
+import {type Disposable, type Ended, textsIn} from '#services/disposal'
 import type {Day} from '#thai'
 import {identityOf} from '../complainant/complainant.ts'
 import {docketsFor} from '../docket/access.store.ts'
@@ -89,7 +89,7 @@ export const disposableDockets: Disposable = {
     const of = Map.groupBy([...identities, ...Object.values(others).flat()], ({docketId}) => docketId)
     return requestedIds.map((id) => {
       const ids = groupOf(id)
-      return {id, ids, words: ids.flatMap((each) => of.get(each) ?? []).flatMap(wordsIn)}
+      return {id, ids, words: ids.flatMap((each) => of.get(each) ?? []).flatMap(textsIn)}
     })
   },
   takes: {

@@ -59,7 +59,7 @@ export function giftReportRoutes(router: Routes, deps: Deps): void {
     view: 'integrity/gift/form',
     model: reportModel,
   }
-  async function words(title: string, verb: string, t: Translate) {
+  async function formLabels(title: string, verb: string, t: Translate) {
     const law = await giftLaw(deps, db)
     const lead = t('gift.formLead', {baht: law('customaryBaht', clock.today()), days: law('reportDays', clock.today())})
     return {title: t(title), lead, verb: t(verb)}
@@ -71,7 +71,7 @@ export function giftReportRoutes(router: Routes, deps: Deps): void {
     },
     ...shared,
     values: () => ({receivedOn: clock.today()}),
-    page: (_, t) => words('gift.add', 'gift.send', t),
+    page: (_, t) => formLabels('gift.add', 'gift.send', t),
     check: (input) => reportProblems(input, clock.today()),
     run: (tx, _, input) => act.reportGift(tx, deps, input),
     redirect: giftPath,
@@ -93,7 +93,7 @@ export function giftReportRoutes(router: Routes, deps: Deps): void {
         })),
       ),
     version: ({version}) => version,
-    page: (_, t) => words('gift.correct', 'gift.save', t),
+    page: (_, t) => formLabels('gift.correct', 'gift.save', t),
     check: (input, {reportedOn}) => reportProblems(input, reportedOn),
     run: (tx, {id}, input, {version}) => act.correctGift(tx, id, input, version),
     flash: 'gift.said.corrected',

@@ -20,12 +20,12 @@ export const files = field.files({label: 'gift.field.files'})
 
 function itemFields(key: string) {
   // the first item is needed: the form's `check` sees to that, and its `widgets` shows it
-  const words = (name: string) =>
+  const fieldLabel = (name: string) =>
     key === '1' ? {label: `gift.field.${name}`} : {label: `gift.further.${name}`, values: {at: Number(key)}}
   return {
-    what: field.text(240, {optional: true, ...words('what')}),
-    kind: field.select(itemKinds, 'gift.kind', {blank: null, optional: true, ...words('kind')}),
-    value: field.money({}, {optional: true, ...words('value')}),
+    what: field.text(240, {optional: true, ...fieldLabel('what')}),
+    kind: field.select(itemKinds, 'gift.kind', {blank: null, optional: true, ...fieldLabel('kind')}),
+    value: field.money({}, {optional: true, ...fieldLabel('value')}),
   }
 }
 

@@ -133,7 +133,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
 
 const thai = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
-const joinWords = (...words: (string | null | false)[]) => words.filter(Boolean).join(' ')
+const joinTexts = (...texts: (string | null | false)[]) => texts.filter(Boolean).join(' ')
 
 /** The report in the order of the regulation's own form, with the decision under it. */
 export function giftSheet(gift: GiftTable, {office, governor}: {office: string; governor: string}, law: GiftLaw) {
@@ -152,7 +152,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     ],
   }
   const document = {
-    opening: joinWords(
+    opening: joinTexts(
       `ข้าพเจ้า ${reporter}`,
       post && `ตำแหน่ง ${post}`,
       agency && `สังกัด ${agency}`,
@@ -172,7 +172,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     back: giftPath(gift.id),
     signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
     ruling: ruling
-      ? joinWords(thai(`gift.ruling.${ruling}`), gift.rulingWords)
+      ? joinTexts(thai(`gift.ruling.${ruling}`), gift.rulingWords)
       : rulingsOf(gift, law)
           .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
           .join(' '),
@@ -180,6 +180,6 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
     outcome:
       outcome &&
       settledOn &&
-      joinWords(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),
+      joinTexts(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),
   }
 }

@@ -79,7 +79,7 @@ export const discharged = stepKind({
       title: way === 'no-guilt' || way === 'lapsed' ? 'ยุติเรื่องการดำเนินการทางวินัย' : 'งดโทษทางวินัย',
       opening: `ตามที่ได้ดำเนินการทางวินัยแก่ ${say.named(at)} นั้น ผลการพิจารณาปรากฏดังนี้`,
       blocks: say.paragraphs(text),
-      closing: [say.byVirtueOf(sections, say.groundsWords(at)), order, filing.returnText(at, details.effect)]
+      closing: [say.byVirtueOf(sections, say.describeGrounds(at)), order, filing.returnText(at, details.effect)]
         .filter(Boolean)
         .join(' '),
     }

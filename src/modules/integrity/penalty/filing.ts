@@ -97,7 +97,7 @@ export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: R
   return withReturn(at, {becomes, from, positionNumber, salaryBy})
 }
 
-export const fromWords = ({from}: Pick<Effect, 'from'>): string =>
+export const effectiveFromText = ({from}: Pick<Effect, 'from'>): string =>
   from === null ? 'ตั้งแต่วันที่มีคำสั่งนี้' : from === 'month' ? 'ตั้งแต่เดือนที่มีคำสั่งนี้' : `ตั้งแต่วันที่ ${longDay(from)}`
 
 /** What an order says of his return; null where he was not away. */
@@ -108,7 +108,7 @@ export function returnText(now: Now, effect: Effect | undefined): string | null 
     ? `ให้คำสั่ง${suspension.details.removed ? 'ให้ออกจากราชการไว้ก่อน' : 'พักราชการ'} ${citedAs(suspension)} สิ้นผล`
     : null
   const post = effect.positionNumber ? `ในตำแหน่งเลขที่ ${effect.positionNumber}` : 'ในตำแหน่งเดิม'
-  const back = `ให้กลับเข้า${suspension && !suspension.details.removed ? 'ปฏิบัติ' : 'รับ'}ราชการ${post} ${fromWords(effect)}`
+  const back = `ให้กลับเข้า${suspension && !suspension.details.removed ? 'ปฏิบัติ' : 'รับ'}ราชการ${post} ${effectiveFromText(effect)}`
   const stays = effect.becomes === 'out' && !suspension ? null : 'โดยไม่ต้องกลับเข้ารับราชการ เพราะพ้นจากราชการแล้ว'
   return [ends, effect.returns ? `${ends ? 'และ' : ''}${back}` : stays].filter(Boolean).join(' ') || null
 }

@@ -4,7 +4,7 @@ import {basisOf} from '../branch/basis.ts'
 import {resolutionForSigner} from '../resolution/resolved-penalty.ts'
 import type {At, Draft, StepDocument} from '../step/step.ts'
 import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
-import {citedAs, fromWords, returnText} from './filing.ts'
+import {citedAs, effectiveFromText, returnText} from './filing.ts'
 import {type Numbers, numbersOn} from './numbers.ts'
 import * as say from './wording.ts'
 
@@ -37,7 +37,7 @@ export async function penaltyDocument(at: At, {details, words: text}: Draft<'pen
   const old = penaltyOf(at)
   const suspension = suspensionOf(at)
   const wealth = basisOf(at) === 'nacc-unusual-wealth'
-  const grounds = ruling ? [say.rulingText(at, ruling)] : say.groundsWords(at)
+  const grounds = ruling ? [say.rulingText(at, ruling)] : say.describeGrounds(at)
   const cancels = old ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${citedAs(old)} และ` : ''
   // the day of a return does not move a reprimand or a cut (DP-26)
   const from = penalty === 'ภาคทัณฑ์' ? (since ?? null) : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
@@ -47,7 +47,7 @@ export async function penaltyDocument(at: At, {details, words: text}: Draft<'pen
     at.who?.name,
     terms && `ในอัตรา${terms}`,
     say.amountText(details),
-    since && details.cutAMonth !== null ? say.monthsText(details, since) : fromWords({from}),
+    since && details.cutAMonth !== null ? say.monthsText(details, since) : effectiveFromText({from}),
   ]
   return {
     form: 'order',

@@ -69,7 +69,7 @@ export const reportedUp = stepKind({
           เรื่องที่กล่าวหา: matter ?? matterOf(at),
           ผลการดำเนินการ: resultOf(at, decision),
           คำสั่งหรือหนังสือ: citedAs(decision),
-          สั่งตาม: say.groundsWords(at).join(' และ'),
+          สั่งตาม: say.describeGrounds(at).join(' และ'),
         }),
         ...say.paragraphs(text),
       ],

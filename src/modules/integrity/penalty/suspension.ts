@@ -47,7 +47,7 @@ export const suspended = stepKind({
       blocks: say.paragraphs(
         text,
         `และมีเหตุที่จะสั่ง คือ ${why}`,
-        `${say.byVirtueOf('มาตรา 101', [])} จึง${titleOf(removed)}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี ${effect && filing.fromWords(effect)}`,
+        `${say.byVirtueOf('มาตรา 101', [])} จึง${titleOf(removed)}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี ${effect && filing.effectiveFromText(effect)}`,
       ),
       closing: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
     }

@@ -65,7 +65,7 @@ export function rulingText(now: Now, {by, step}: Ruling): string {
 }
 
 /** The finding and the resolution on which a first decision rests. */
-export function groundsWords(now: Now): string[] {
+export function describeGrounds(now: Now): string[] {
   const finding = findingOf(now)
   const resolved = last(now, 'resolved')
   return [

@@ -9,7 +9,7 @@ import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import {concernsOf} from '../docket/guard.ts'
-import {inWords, stepTemplate, withPost} from '../step/paper.ts'
+import {describeSummary, stepTemplate, withPost} from '../step/paper.ts'
 import {unadmitted} from './admission.ts'
 import {unbarredDocketOf} from './item-file.store.ts'
 import {fileOf, itemFilePath} from './resolution.ts'
@@ -71,7 +71,7 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
         letter,
         words: text,
         by,
-        facts: inWords(JSON.parse(said), t).map((fact) => ({...fact, href: null, note: null})),
+        facts: describeSummary(JSON.parse(said), t).map((fact) => ({...fact, href: null, note: null})),
         files: (files.get(id) ?? []).map((file) => ({...file, href: `${path}/files/${file.id}`})),
         paper: paper === null ? null : `${path}/steps/${id}/paper`,
       })),

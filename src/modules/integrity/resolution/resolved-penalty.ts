@@ -6,7 +6,7 @@ import {arabicDigits} from '#thai'
 import type {Details} from '../docket/details.ts'
 import {last, type Whose} from '../docket/standing.ts'
 import {isGrave} from '../penalty/course.ts'
-import {groundsWords} from '../penalty/wording.ts'
+import {describeGrounds} from '../penalty/wording.ts'
 import {thai} from '../step/paper.ts'
 import type {Now} from '../step/step.ts'
 import {carriedFor} from './resolution.ts'
@@ -54,6 +54,10 @@ export function resolutionForSigner(now: Now): {forSigner?: string} {
   const source = text
     ? `ถ้อยคำของมติไม่ได้ระบุโทษไว้ชัดเจนเพียงสถานเดียว เจ้าหน้าที่บันทึกว่า ${reading} โปรดตรวจสอบก่อนลงนาม`
     : `เจ้าหน้าที่บันทึกจากหนังสือแจ้งมติในแฟ้มว่า ${reading} ${recorded.words ?? ''}`
-  const sentences = [groundsWords(now).at(-1), text && `ความว่า "${text}"`, penaltiesResolved(now).length > 1 && source]
+  const sentences = [
+    describeGrounds(now).at(-1),
+    text && `ความว่า "${text}"`,
+    penaltiesResolved(now).length > 1 && source,
+  ]
   return {forSigner: sentences.filter(Boolean).join(' ').trim()}
 }

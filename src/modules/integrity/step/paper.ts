@@ -26,7 +26,7 @@ export const facts = (rows: Record<string, string | null | undefined>): Document
   rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
 })
 
-export const inWords = (summary: StepSummary, t: Translate) =>
+export const describeSummary = (summary: StepSummary, t: Translate) =>
   summary.map(({label, value}) => ({
     label: t(label),
     value: [value]

@@ -10,7 +10,7 @@ import type {Dossier} from '../docket/dossier.ts'
 import type {Opened} from '../docket/lock.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {kindOf, kinds} from '../kinds.ts'
-import {inWords} from './paper.ts'
+import {describeSummary} from './paper.ts'
 import {mayWithdraw, whenOf} from './step.actions.ts'
 
 /** The name of a step, with that of the accused where there are several. */
@@ -58,7 +58,7 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     words: text,
     withdrawnReason,
     by: row.recordedByName,
-    facts: inWords(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
+    facts: describeSummary(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
     files,
     paper: row.paper === null ? null : `${path}/paper`,
     decision: state === 'proposed' && allowed.edit && row.decisionId ? decisionPath(row.decisionId) : null,

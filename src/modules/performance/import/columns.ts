@@ -1,6 +1,6 @@
 // The columns of the workbooks for indicators and results, both for writing and for reading.
 import {translator} from '#core'
-import {listedWords, type Column as TableColumn} from '#lib/tables'
+import {type Column as TableColumn, vocabularyOf} from '#lib/tables'
 import {onePoint} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {directions, targetNames} from '../indicator/indicator.ts'
@@ -10,7 +10,7 @@ export type Column = TableColumn & {width: number}
 
 export const mostRows = 500
 
-const directionLabels = listedWords(
+const directionLabels = vocabularyOf(
   'direction',
   directions.map((value) => ({
     value,

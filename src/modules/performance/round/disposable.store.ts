@@ -39,7 +39,7 @@ async function lastDayOf(db: Reader, {id, acknowledgedBy}: AppraisalRoundTable):
 }
 
 /** The names of those who were appraised and of their superiors, and all that anybody wrote. */
-async function wordsOf(db: Reader, id: string): Promise<string[]> {
+async function textsOf(db: Reader, id: string): Promise<string[]> {
   const forms = formsOf(db, id)
   const shares = sharesOf(db, id)
   const people = valuesIn([
@@ -131,7 +131,7 @@ export const disposableRounds: Disposable = {
   },
   async contents({db}, ids) {
     const contents = []
-    for (const id of ids) contents.push({id, ids: [id], words: await wordsOf(db, id)})
+    for (const id of ids) contents.push({id, ids: [id], words: await textsOf(db, id)})
     return contents
   },
   async lock(tx, id) {

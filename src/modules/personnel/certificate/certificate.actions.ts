@@ -54,7 +54,7 @@ export async function certificateSigners(deps: CertificateDeps, db: Reader, {uni
 }
 
 /** What a certificate would say if it were issued now. */
-export async function certificateWords(db: Reader, row: OfficialRow, request: CertificateRow) {
+export async function certificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
   const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
   const breaks = breaksInFile(row.enteredOn, (await datedRowsOf(db, row.id)).status)
   return certifiedText({row, unit, breaks}, {purpose: request.purpose, withSalary: request.withSalary === 1})
@@ -106,7 +106,7 @@ async function payloadOf(
   request: CertificateRow,
   signer: Signer,
 ): Promise<CertificatePayload> {
-  const text = await certificateWords(tx.db, row, request)
+  const text = await certificateContent(tx.db, row, request)
   const unit = await officeOfUnit(tx.db, row.unitId)
   const post = signer.lines.at(-1) ?? ''
   const office =

@@ -10,8 +10,8 @@ import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import {
   askCertificate,
+  certificateContent,
   certificateSigners,
-  certificateWords,
   mayAskCertificate,
   settleCertificate,
 } from './certificate.actions.ts'
@@ -82,7 +82,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     view: 'personnel/certificate/issue',
     model: async ({row, official}, {page}) => ({
       ...(await page()),
-      text: await certificateWords(deps.db, official, row),
+      text: await certificateContent(deps.db, official, row),
     }),
     check: (input, _, ctx) => [...checkVersion(ctx), ...checkAnswer(input)],
     run: (tx, {row}, input, {version}) => settleCertificate(tx, deps, row.id, {...input, version}),

@@ -3,7 +3,7 @@ import {entryKind} from './entry-kind.ts'
 import {formatEntryField} from './entry-summary.ts'
 
 /** The kind and the stored details of an entry as labels and values, in Thai. */
-export async function entryInWords(name: string, json: string): Promise<string[][]> {
+export async function describeEntryPayload(name: string, json: string): Promise<string[][]> {
   const t = translator('th')
   const details = JSON.parse(json)
   const fields = (entryKind(name)?.fields ?? []).flatMap((field) => {

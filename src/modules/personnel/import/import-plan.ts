@@ -74,12 +74,12 @@ const refuse = ({row, official}: RowRead, why: 'taken' | 'notYours'): Refused =>
   ],
 })
 
-const sameWords = (one: string, other: string) => searchText(one) === searchText(other)
+const isSameText = (one: string, other: string) => searchText(one) === searchText(other)
 
 const comparisons: Partial<Record<ValueField, (stored: string, written: string) => boolean>> = {
   positionNumber: (one, other) => numberKey(one) === numberKey(other),
-  positionTitle: sameWords,
-  education: sameWords,
+  positionTitle: isSameText,
+  education: isSameText,
   phone: samePhone,
 }
 
@@ -88,7 +88,7 @@ function isSame(field: ValueField, stored: OfficialValues, official: OfficialRea
   const one = stored[field]
   const other = official[field]
   if (one === other || typeof one !== 'string' || typeof other !== 'string') return one === other
-  if (field === 'positionTitle' && sameWords(one, other + official.positionLevel)) return true
+  if (field === 'positionTitle' && isSameText(one, other + official.positionLevel)) return true
   return (comparisons[field] ?? sameText)(one, other)
 }
 

@@ -41,7 +41,7 @@ export function differenceRow(row: Difference, locale: Locale): TickRow {
 }
 
 /** As labels and values, in Thai. */
-export async function differenceInWords(db: Reader, row: Difference): Promise<string[][]> {
+export async function describeDifference(db: Reader, row: Difference): Promise<string[][]> {
   const t = translator('th')
   const {cells} = differenceRow(row, {directory: await directoryOn(db), lang: 'th', t})
   const names = row.about === 'unread' ? ['row', 'problem'] : ['about', 'ours', 'theirs']

@@ -1,11 +1,11 @@
 // A table of posts as offices keep it: what its columns are called, and what they hold.
-import {type Column, isNothing, listedWords, type TableForm} from '#lib/tables'
+import {type Column, isNothing, type TableForm, vocabularyOf} from '#lib/tables'
 import {addYears, type Day} from '#thai'
 import {mostRows} from '../workbook/listed.ts'
 import {everydayHeadings as everyday} from '../workbook/officials-form.ts'
 import {kindLabels, levelLabels, mayHaveLevel, titleAndLevel, typeLabels} from '../workbook/position-words.ts'
 import type {Unit} from '../workbook/unit-lookup.ts'
-import {unitWords} from '../workbook/unit-words.ts'
+import {unitVocabularies} from '../workbook/unit-words.ts'
 import {columns, type ImportField, type PostField} from './position-import.ts'
 import {readPositionLevel} from './position-level.ts'
 
@@ -40,7 +40,7 @@ const administered = (value: string, word: string, ...ends: string[]) => ({
   label: `ส่วน${word}`,
   also: ['', 'ส่วน', 'ราชการส่วน', 'ราชการบริหารส่วน'].flatMap((start) => ['', ...ends].map((end) => start + word + end)),
 })
-const administrationLabels = listedWords('administration', [
+const administrationLabels = vocabularyOf('administration', [
   administered('provincial', 'ภูมิภาค'),
   administered('central', 'กลาง', 'ที่ตั้งอยู่ในจังหวัด', 'ในภูมิภาค'),
 ])
@@ -54,7 +54,7 @@ const column = (field: ImportField, kind: Column['kind'], more: Partial<Column<P
 })
 
 export function positionsForm(units: readonly Unit[], today: Day): TableForm<PostField> {
-  const {unit, group} = unitWords(units)
+  const {unit, group} = unitVocabularies(units)
   const applies: Column<PostField>['applies'] = ({kind}) => mayHaveLevel(kind)
   const level = {within: 'positionType', applies} as const
   return {

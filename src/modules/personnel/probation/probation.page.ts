@@ -82,7 +82,7 @@ export function probationsPage(all: readonly Probation[], shown: Probation[], la
       : null,
     items: shown.map((row, at) => ({...itemOf(row, reading), part: partOf(row, shown[at - 1], reading)})),
     units: unitsOf(all, reading),
-    law: lawWords(reading),
+    law: describeLaw(reading),
     next: later && last ? withQuery(probationsPath, [...fields, ['after', writePlace(last)]]) : null,
     total: count(filter.tab),
     empty:
@@ -161,7 +161,7 @@ function unitsOf(all: readonly Probation[], {filter, directory}: Reading) {
 }
 
 /** The law behind the days, and how certain it is. */
-const lawWords = ({law: {firstMonths, all}, t}: Reading) => ({
+const describeLaw = ({law: {firstMonths, all}, t}: Reading) => ({
   citation: all.instrument,
   certainty: isUnsure(all.certainty) ? t(`rules.certainty.${all.certainty}`) : null,
   first: t('personnel.probation.firstMonths', {count: firstMonths}),

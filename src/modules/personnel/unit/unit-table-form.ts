@@ -1,6 +1,6 @@
 // A table of units, in Thai or English: what its columns are called, and what they hold.
 import {translator} from '#core'
-import {listedWords, type TableForm} from '#lib/tables'
+import {type TableForm, vocabularyOf} from '#lib/tables'
 import {type UnitKind, unitKinds} from './unit-kind.ts'
 
 /** Each is its English heading too. */
@@ -15,7 +15,7 @@ const everyday: Record<UnitKind, string[]> = {
   'audit-unit': ['หน่วยงานตรวจสอบภายใน', 'ตรวจสอบภายใน'],
 }
 
-const kindLabels = listedWords(
+const kindLabels = vocabularyOf(
   'unitKind',
   unitKinds.map((value) => {
     const key = `personnel.unit.kinds.${value}`

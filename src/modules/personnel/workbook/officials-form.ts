@@ -5,7 +5,7 @@ import {type ColumnField, columns} from './columns.ts'
 import {isWholeName, nameParts, titleAndName} from './name-parts.ts'
 import {kindLabels, levelLabels, levelOffTitle, mayHaveLevel, statusLabels, typeLabels} from './position-words.ts'
 import type {Unit} from './unit-lookup.ts'
-import {unitWords} from './unit-words.ts'
+import {unitVocabularies} from './unit-words.ts'
 
 /** `besideName` is no column: what stood after a name in its cell. */
 export type TableField = ColumnField | 'wholeName' | 'besideName'
@@ -117,7 +117,7 @@ const youngest = 15
 const oldest = 75
 
 export function officialsForm(units: readonly Unit[], today: Day): TableForm<TableField> {
-  const {unit, group} = unitWords(units)
+  const {unit, group} = unitVocabularies(units)
   const inService: Column<TableField>['fits'] = (day, beside) =>
     day <= addYears(today, 1) && day >= addYears(beside('birthDate') ?? addYears(today, -oldest), youngest)
   const ofCivilServants: Column<TableField>['applies'] = ({personnelType}) => mayHaveLevel(personnelType)

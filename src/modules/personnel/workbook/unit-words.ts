@@ -25,7 +25,7 @@ const bareLine = (text: string) =>
     .replace(/ ?\(?(?:จำนวน|รวม)? ?[\d๐-๙,]+ ?(?:คน|ราย|อัตรา)?\)?$| ?\(ต่อ\)$/, '')
 
 /** `unit` takes an office, or a group that only one office has; `group` one within the row's unit. */
-export function unitWords(units: readonly Unit[]): {unit: Vocabulary; group: Vocabulary} {
+export function unitVocabularies(units: readonly Unit[]): {unit: Vocabulary; group: Vocabulary} {
   const lookup = unitLookup(units)
   const usable = units.filter(({barred}) => !barred)
   const choiceOf = (unit: Unit) => ({

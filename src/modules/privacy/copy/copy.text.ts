@@ -2,7 +2,7 @@
 
 import {type Deps, readAreas, translator} from '#core'
 import {once} from '#lib'
-import {differenceInWords, entryInWords, readableNationalId} from '#modules/personnel'
+import {describeDifference, describeEntryPayload, readableNationalId} from '#modules/personnel'
 import {fieldLabel, type RecordNames, recordKinds, sayValue, subjectOfField} from '#services/history'
 import type {Lang} from '#thai'
 import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
@@ -32,9 +32,9 @@ const isDisclosed = (column: string): boolean =>
   !(ofProgram.test(column) || keysAndOthers.test(column) || ofDockets.includes(column))
 
 const areas = once(() => readAreas('th'))
-const wordsAt = (key: string): unknown =>
+const labelAt = (key: string): unknown =>
   key.split('.').reduce<unknown>((labels, name) => (labels as Record<string, unknown> | undefined)?.[name], areas())
-const isMessage = (key: string) => typeof wordsAt(key) === 'string'
+const isMessage = (key: string) => typeof labelAt(key) === 'string'
 const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 
 const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
@@ -134,14 +134,14 @@ function listIn(value: unknown): unknown {
 
 /** The columns that only their own module can put into words, and those words. */
 async function valuesByModule({db}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
-  if (table === 'officialEntry') return [['kind'], await entryInWords(String(row.kind), String(row.details))]
+  if (table === 'officialEntry') return [['kind'], await describeEntryPayload(String(row.kind), String(row.details))]
   if (table !== 'difference') return [[], []]
-  return [['name', 'about', 'ours', 'theirs'], await differenceInWords(db, row as never)]
+  return [['name', 'about', 'ours', 'theirs'], await describeDifference(db, row as never)]
 }
 
 /** Labels and values of one row. */
-export async function rowInWords(deps: Deps, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
-  const first = Object.keys(wordsAt('held.field') ?? {})
+export async function describeRow(deps: Deps, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
+  const first = Object.keys(labelAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
   const [done, moduleFacts] = await valuesByModule(deps, it, row)
   const columns = Object.keys(row).filter((column) => isDisclosed(column) && !done.includes(column))

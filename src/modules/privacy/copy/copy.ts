@@ -9,7 +9,7 @@ import type {Block} from '#services/live-pages'
 import {leftOut} from '../activity/activity.tables.ts'
 import {documentOf, documentView} from '../paper.ts'
 import {accountsOf, filesAbout, type Person, type Row, rowsAbout} from './copy.store.ts'
-import {namesFor, rowInWords, tableName} from './copy.text.ts'
+import {describeRow, namesFor, tableName} from './copy.text.ts'
 
 type Of = {officialId: string; applicant: string; unitId: string; back: string}
 
@@ -33,7 +33,7 @@ export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant,
   const blocks: Block[] = [{text: t('held.lead', {name: applicant})}]
   if (person.bearer) blocks.push({text: t('held.byBearer')})
   for (const it of tables.toSorted((one, other) => one.rank - other.rank)) {
-    const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => rowInWords(deps, it, row, names)))
+    const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => describeRow(deps, it, row, names)))
     const inLines = rows.map((facts, at) => [String(at + 1), facts.map((fact) => fact.join(': ')).join(' · ')])
     const table =
       rows.length === 1

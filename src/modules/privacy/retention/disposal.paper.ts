@@ -9,8 +9,8 @@ import {
   disposalPath,
   disposalSubject,
   type LineTable,
-  leastInWords,
   listNumber,
+  minimumPeriodText,
   retainedUntil,
 } from './retention.ts'
 
@@ -51,7 +51,7 @@ export const proposedList: ApprovalKind = {
     {id: 'direct', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
   ],
   href: disposalPath,
-  doubt: async (_db, _id, t) => leastInWords(t),
+  doubt: async (_db, _id, t) => minimumPeriodText(t),
   async draw(db, id) {
     const list = await disposalById(db, id)
     if (!list) return null

@@ -7,7 +7,7 @@ import {formatDay} from '#thai'
 import {type Ctx, field, formGroup, listPage, type Routes, translatorFor} from '#web'
 import {ticked} from '#web/fields'
 import {listForDisposal, runOut} from './disposal.actions.ts'
-import {crumbsTo, disposalPath, disposalSubject, leastInWords, mostLines, newDisposalPath} from './retention.ts'
+import {crumbsTo, disposalPath, disposalSubject, minimumPeriodText, mostLines, newDisposalPath} from './retention.ts'
 
 const titleOf = (kind: string, t: Translate) => t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
 
@@ -35,7 +35,7 @@ export function listingRoutes(router: Routes, deps: Deps): void {
     async page({kind, expired}, t) {
       const {years, records} = await expired()
       const lead = t('disposal.new.lead', {years, count: records.length, most: mostLines})
-      return {title: titleOf(kind, t), lead: `${lead} ${leastInWords(t)}`}
+      return {title: titleOf(kind, t), lead: `${lead} ${minimumPeriodText(t)}`}
     },
     view: async ({expired}) => ((await expired()).records.length > 0 ? 'form' : 'list'),
     async model({kind, expired}, {page}, ctx) {

@@ -10,7 +10,7 @@ import {
   disposalSubject,
   kinds,
   law,
-  leastInWords,
+  minimumPeriodText,
   mostYears,
   newDisposalPath,
   passing,
@@ -51,7 +51,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     version: ({own}) => own?.version ?? 0,
     page: ({kind}, t) => ({
       title: t('retention.title', {kind: t(`retention.kind.${kind}`)}),
-      lead: `${t('retention.changing')} ${leastInWords(t)}`,
+      lead: `${t('retention.changing')} ${minimumPeriodText(t)}`,
     }),
     async run(tx, {kind}, input, {version}) {
       const unitId = await lockRetention(tx, deps)
@@ -100,7 +100,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
   )
   show(ctx, deps, 'privacy/retention/periods', {
     ...placeOf('retention', t),
-    law: leastInWords(t),
+    law: minimumPeriodText(t),
     kinds: [...kindRows, ...copies],
   })
 }

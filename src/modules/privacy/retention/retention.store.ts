@@ -49,12 +49,12 @@ function abilities({allow, provinces, units, actor}: Abilities): void {
   }
 }
 
-const kindInWords = (kind: string) => translator('th')(`retention.kind.${kind}`)
+const kindLabel = (kind: string) => translator('th')(`retention.kind.${kind}`)
 
 export const periods = entity('retentionPeriod', {
   subject: periodSubject,
   event: 'privacy.retention',
-  name: namesFrom('retentionPeriod', ({kind}) => kindInWords(kind)),
+  name: namesFrom('retentionPeriod', ({kind}) => kindLabel(kind)),
   known: ['kind'],
   page: {label: 'retention.one', messages: 'retention', href: () => retentionPath, abilities},
 })
@@ -64,7 +64,7 @@ const eventOptions = {subject: disposalSubject, event: 'privacy.disposal'} as co
 export const disposals = entity('disposal', {
   ...eventOptions,
   name: namesFrom('disposal', listNumber),
-  say: {kind: kindInWords},
+  say: {kind: kindLabel},
   page: {
     label: 'disposal.one',
     messages: 'disposal',
@@ -87,7 +87,7 @@ export const holds = entity('legalHold', {
   event: 'privacy.hold',
   name: namesFrom('legalHold', (row) => holdName(row, translator('th'))),
   unlogged: ['recordId', 'placedBy'],
-  say: {kind: kindInWords},
+  say: {kind: kindLabel},
   page: {label: 'hold.one', messages: 'hold', table: 'legal_hold', href: holdPath},
 })
 

@@ -64,7 +64,7 @@ export const mostLines = 500
 export const law = shipped.papers
 
 /** The least period with its source, and how certain that is. Said wherever somebody relies on a period. */
-export const leastInWords = (t: Translate): string =>
+export const minimumPeriodText = (t: Translate): string =>
   t('retention.law', {
     years: law.leastYears,
     instrument: law.instrument,

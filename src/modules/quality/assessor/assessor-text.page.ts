@@ -22,7 +22,7 @@ export const selectionBadge = (state: SelectionState, t: Translate) => ({
   label: t(`assessor.state.${state}`),
 })
 
-export const qualificationWords = (row: Pick<AssessorTable, 'qualifications'>, t: Translate): string[] =>
+export const qualificationLabels = (row: Pick<AssessorTable, 'qualifications'>, t: Translate): string[] =>
   qualificationsOf(row).map((word) => t(`assessor.qualifications.${word}`))
 
 /** Each tie, with what this reader can do about it. */

@@ -6,7 +6,7 @@ import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {assessorPath, assessorSubject, assessorsPath, stateOf, teamPath} from './assessor.ts'
-import {aboveAssessors, qualificationWords, selectionBadge, standingBadge, tieItems} from './assessor-text.page.ts'
+import {aboveAssessors, qualificationLabels, selectionBadge, standingBadge, tieItems} from './assessor-text.page.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
 
@@ -27,7 +27,7 @@ export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader
       name: row.name,
       office: row.office,
       post: row.post,
-      qualifications: qualificationWords(row, t),
+      qualifications: qualificationLabels(row, t),
       badge: standingBadge(tiesOf(row), t),
     })),
     next: null,
@@ -76,7 +76,7 @@ export function assessorPage({row, ties, parts, assessments, history}: AssessorP
     facts: [
       fact('office', row.office),
       fact('post', row.post),
-      fact('qualifications', qualificationWords(row, t).join(', ') || null),
+      fact('qualifications', qualificationLabels(row, t).join(', ') || null),
       fact('declaredOn', day(row.declaredOn)),
       fact('workedUntil', day(row.workedUntil)),
       fact('assessedByUsOn', day(row.assessedByUsOn)),

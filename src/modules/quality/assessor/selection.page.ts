@@ -6,7 +6,7 @@ import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {assessorPath, assessorsPath, stateOf, teamPath} from './assessor.ts'
-import {qualificationWords, selectionBadge, standingBadge} from './assessor-text.page.ts'
+import {qualificationLabels, selectionBadge, standingBadge} from './assessor-text.page.ts'
 import {viewSubject} from './assessor-viewing.ts'
 import type {Chosen} from './selection.ts'
 
@@ -31,7 +31,7 @@ export function teamPage({assessment, chosen}: SelectionPageData, reader: PageRe
         name: assessor.name,
         office: assessor.office,
         role: t(`assessor.role.${part.role}`),
-        qualifications: qualificationWords(assessor, t),
+        qualifications: qualificationLabels(assessor, t),
         reason: part.reason,
         fromDay: part.fromDay,
         toDay: part.toDay,

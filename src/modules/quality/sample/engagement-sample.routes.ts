@@ -16,7 +16,7 @@ const sample = `${assessmentsPath}/:id/sample`
 const cycleYears = 5
 const reason = field.textarea(2000, {rows: 3})
 
-const wordsOf = (name: string, t: Translate) => ({
+const formLabels = (name: string, t: Translate) => ({
   title: t(`assessor.sample.form.${name}.title`),
   lead: t(`assessor.sample.form.${name}.lead`),
   verb: t(`assessor.sample.form.${name}.submit`),
@@ -48,7 +48,7 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
       return {fromDay, toDay, strata, size}
     },
     version: ({before}) => before?.version ?? 0,
-    page: ({before}, t) => (before ? wordsOf('again', t) : {}),
+    page: ({before}, t) => (before ? formLabels('again', t) : {}),
     run: (tx, {id}, input, {version}) => drawForAssessment(tx, id, {...input, version}),
     flash: 'assessor.sample.said.drawn',
   })
@@ -78,8 +78,8 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
       const row = (await sampledOf(db, assessment.id)).find(({id}) => id === params.sampled)
       const engagement = row && (await engagementsById(db, [row.engagementId])).get(row.engagementId)
       if (!row || !engagement) throw notFound()
-      const words = wordsOf(row.stratum === null ? 'drop' : 'replace', t)
-      return {...words, lead: `${engagement.title} ${words.lead}`}
+      const labels = formLabels(row.stratum === null ? 'drop' : 'replace', t)
+      return {...labels, lead: `${engagement.title} ${labels.lead}`}
     },
     run: (tx, {id}, input, {param}) => replaceSampled(tx, id, param('sampled'), input),
     flash: 'assessor.sample.said.replaced',

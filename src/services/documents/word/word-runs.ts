@@ -66,18 +66,18 @@ function spaced(typed: string, {white = 'collapsed'}: Manner): string {
 
 function within(node: DocumentElement, manner: Manner): Piece[] {
   const inner = (more: Partial<Manner> = {}) => pieces(node.children, {...manner, ...more})
-  const words = (text: string): Piece => ({text, bold: manner.bold === true, size: manner.size})
+  const textPiece = (text: string): Piece => ({text, bold: manner.bold === true, size: manner.size})
   switch (node.tag) {
     case 'br':
-      return [words('\n')]
+      return [textPiece('\n')]
     case 'img':
       return [{picture: node.attributes.src ?? ''}]
     case 'strong':
       return inner({bold: true, ...(hasClass(node, 'memo-label') ? {size: sizes.label} : {})})
     case 'span':
       if (hasClass(node, 'memo-blank')) return [{tab: 'dotted', size: manner.size}]
-      if (hasClass(node, 'under')) return [words('\n'), ...inner({bold: false})]
-      return hasClass(node, 'slip-choice') ? [...inner(), words('     ')] : inner()
+      if (hasClass(node, 'under')) return [textPiece('\n'), ...inner({bold: false})]
+      return hasClass(node, 'slip-choice') ? [...inner(), textPiece('     ')] : inner()
     default:
       throw new Error(`A line of a paper cannot hold <${node.tag}>`)
   }

@@ -56,7 +56,7 @@ export function standingBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | '
 }
 
 /** Days until an open finding is due, or since it was. */
-export function dueWords({state, dueOn}: Pick<BoardRow, 'state' | 'dueOn'>, today: string, t: Translate) {
+export function describeDue({state, dueOn}: Pick<BoardRow, 'state' | 'dueOn'>, today: string, t: Translate) {
   if (dueOn === null || !isFollowedUp({state})) return {late: false, words: null}
   const left = daysBetween(today, dueOn)
   return {late: left < 0, words: t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)})}
@@ -125,7 +125,7 @@ function tilesOf({counts, replies, torts}: BoardRead, t: Translate) {
 }
 
 function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: string, t: Translate) {
-  const due = dueWords(row, today, t)
+  const due = describeDue(row, today, t)
   const {reply, tort} = owed(row.id)
   return {
     id: row.id,
@@ -183,12 +183,14 @@ export function boardFilters(
 
 function chipsOf({filter, agencies}: BoardRead, t: Translate) {
   const {what, agency, severity, state, origin} = filter
-  const words: [keyof BoardFilter, string | null][] = [
+  const filterLabels: [keyof BoardFilter, string | null][] = [
     ['what', what ? t(`followUp.what.${what}`, {days: soonDays}) : null],
     ['agency', agency ? (agencies.get(agency)?.name ?? agency) : null],
     ['severity', severity ?? null],
     ['state', state ? t(`finding.state.${state}`) : null],
     ['origin', origin ? t(`followUp.origin.${origin}`) : null],
   ]
-  return words.flatMap(([key, label]) => (label === null ? [] : [{label, href: boardPath(boardFields(filter, key))}]))
+  return filterLabels.flatMap(([key, label]) =>
+    label === null ? [] : [{label, href: boardPath(boardFields(filter, key))}],
+  )
 }

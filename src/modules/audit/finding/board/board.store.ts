@@ -91,8 +91,11 @@ function gradesOf({order, severity}: BoardFilter, severities: readonly string[])
   if (severity !== undefined) return [{severity, rank: 0}]
   if (order !== 'severity') return [{severity: null, rank: 0}]
   const known = severities.slice(0, 9).map((each, rank) => ({severity: each, rank}))
-  const words = [...severities].sort()
-  const gaps = Array.from({length: words.length + 1}, (_, at) => ({above: words[at - 1], below: words[at]}))
+  const sortedSeverities = [...severities].sort()
+  const gaps = Array.from({length: sortedSeverities.length + 1}, (_, at) => ({
+    above: sortedSeverities[at - 1],
+    below: sortedSeverities[at],
+  }))
   return [...known, ...gaps.map((between) => ({severity: null, rank: known.length, between}))]
 }
 

@@ -8,7 +8,7 @@ import {type ReviewParams, reviewMethodOf, reviewMethods} from '../../programme/
 import type {EngagementTable} from '../../tables.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
-import {changesInWords, partInWords} from './edition.text.ts'
+import {describeChanges, describePart} from './edition.text.ts'
 import {amendable, contentOf, editionPath, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
 
 type Locale = Pick<PageReader, 'lang' | 't'>
@@ -27,7 +27,7 @@ const badgeOf = ({state}: FindingEditionTable, t: Translate) => ({
 export function shownEdition(row: FindingEditionTable, {lang, t}: Locale) {
   const {was} = contentOf(row)
   const parts = amendable.flatMap((part) => {
-    const text = partInWords(was, part, lang)
+    const text = describePart(was, part, lang)
     return text === null ? [] : [{label: t(`finding.field.${part}`), words: text}]
   })
   return {
@@ -35,7 +35,7 @@ export function shownEdition(row: FindingEditionTable, {lang, t}: Locale) {
     onDay: row.endedOn ?? row.proposedOn,
     letter: row.letter,
     reason: row.reason,
-    changes: changesInWords(row, lang),
+    changes: describeChanges(row, lang),
     earlier: row.kind === 'amendment' ? {label: t('edition.earlier', {edition: row.edition - 1}), parts} : null,
   }
 }

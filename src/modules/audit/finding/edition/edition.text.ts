@@ -8,22 +8,22 @@ import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
 import {type Amendable, amendable, contentOf, editionPath, type Wording} from './edition.ts'
 
-export function partInWords(wording: Wording, part: Amendable, lang: Lang): string | null {
+export function describePart(wording: Wording, part: Amendable, lang: Lang): string | null {
   const value = wording[part]
   if (typeof value === 'number') return translator(lang)('audit.baht', {amount: formatBaht(value)})
   return part === 'dueOn' && value !== null ? formatDay(value, lang, 'long') : value
 }
 
 /** What an amendment changes, part by part. */
-export function changesInWords(edition: FindingEditionTable, lang: Lang) {
+export function describeChanges(edition: FindingEditionTable, lang: Lang) {
   const t = translator(lang)
   const {was, changes} = contentOf(edition)
   return amendable
     .filter((part) => part in changes)
     .map((part) => ({
       label: t(`finding.field.${part}`),
-      before: partInWords(was, part, lang) ?? t('layout.none'),
-      after: partInWords({...was, ...changes}, part, lang) ?? t('layout.none'),
+      before: describePart(was, part, lang) ?? t('layout.none'),
+      after: describePart({...was, ...changes}, part, lang) ?? t('layout.none'),
     }))
 }
 
@@ -37,7 +37,7 @@ export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Trans
 export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
   heading('เหตุผล'),
   ...lines(edition.reason),
-  ...changesInWords(edition, 'th').flatMap(({label, before, after}) => [
+  ...describeChanges(edition, 'th').flatMap(({label, before, after}) => [
     heading(label),
     ...lines(`เดิม ${before}`),
     ...lines(`แก้ไขเป็น ${after}`),
@@ -57,7 +57,7 @@ export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: strin
   issued
     .filter((each) => each.findingId === findingId && each.kind === 'amendment')
     .flatMap((each) => {
-      const parts = changesInWords(each, 'th').map(({label}) => label)
+      const parts = describeChanges(each, 'th').map(({label}) => label)
       const what = `แก้ไขเพิ่มเติมเป็นฉบับที่ ${each.edition} เมื่อวันที่ ${longDay(each.endedOn)} (${parts.join(', ')})`
       return [...lines(`${what} เหตุผล ${each.reason}`), ...disclosed(each)]
     })

@@ -2,7 +2,8 @@
 import {acceptedFiles} from '#lib/file-kinds'
 import {field, type Versioned} from '#web'
 
-export const wordsField = (form: string, max = 4000) => field.textarea(max, {label: `followUp.form.${form}.words`})
+export const followUpTextField = (form: string, max = 4000) =>
+  field.textarea(max, {label: `followUp.form.${form}.words`})
 
 const onDay = field.date({label: 'followUp.form.onDay'})
 
@@ -12,7 +13,7 @@ const returned = field.money(
   {label: 'followUp.form.returned', help: 'followUp.form.returnedHelp', optional: true},
 )
 
-export const followUpFields = {onDay, words: wordsField('follow-ups', 8000), returned}
+export const followUpFields = {onDay, words: followUpTextField('follow-ups', 8000), returned}
 export type FollowedUp = Versioned<typeof followUpFields>
 
 export const extensionFields = {
@@ -22,7 +23,7 @@ export const extensionFields = {
     help: 'followUp.form.extension.newDueOnHelp',
     optional: true,
   }),
-  words: wordsField('extension'),
+  words: followUpTextField('extension'),
 }
 export type ExtensionDecision = Versioned<typeof extensionFields>
 
@@ -31,7 +32,7 @@ export const verificationFields = {
     label: 'followUp.form.verification.outcome',
   }),
   onDay,
-  words: wordsField('verification', 8000),
+  words: followUpTextField('verification', 8000),
   returned,
   files: field.files({
     label: 'auditee.progressForm.files',

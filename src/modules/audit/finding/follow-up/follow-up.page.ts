@@ -5,7 +5,7 @@ import {formatDay} from '#thai'
 import type {PageReader, Panel} from '#web'
 import {shownAnswer} from '../answer/answer.page.ts'
 import {answerFiles, isConfirmed, mayReply} from '../answer/answer.ts'
-import {dueWords, standingBadge} from '../board/board.page.ts'
+import {describeDue, standingBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
@@ -25,7 +25,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   const linkTo = (action: Action<'Finding'>, end: string, holds: boolean) =>
     holds && can(ability, action, 'Finding', finding) ? `${path}/${end}` : null
   const waiting = notHeard(finding, today)
-  const due = dueWords(finding, today, t)
+  const due = describeDue(finding, today, t)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const fact = (label: string, value: string | null, note: string | null = null) => ({
     label: t(label),

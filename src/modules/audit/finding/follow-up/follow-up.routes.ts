@@ -12,7 +12,7 @@ import {
   reopenFinding,
   verifyFinding,
 } from './follow-up.actions.ts'
-import {extensionFields, followUpFields, verificationFields, wordsField} from './follow-up.fields.ts'
+import {extensionFields, followUpFields, followUpTextField, verificationFields} from './follow-up.fields.ts'
 import {type FindingRow, findingFor, followUpsOf, hasEvidence} from './follow-up.store.ts'
 import {notHeard} from './follow-up.ts'
 
@@ -80,7 +80,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       requireHeard(row)
       if (row.verifiedOn === null) throw conflict('followUp.problem.notVerified')
     },
-    fields: {words: wordsField('closure')},
+    fields: {words: followUpTextField('closure')},
     run: (tx, {id}, input, {version}) => closeFinding(tx, id, {...input, version}),
   })
   form('reopening', {
@@ -89,7 +89,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       if (state !== 'closed') throw conflict('followUp.problem.notClosed')
       if (engagementState === 'closed') throw conflict('followUp.problem.engagementClosed')
     },
-    fields: {words: wordsField('reopening')},
+    fields: {words: followUpTextField('reopening')},
     run: (tx, {id}, input, {version}) => reopenFinding(tx, id, {...input, version}),
   })
 }

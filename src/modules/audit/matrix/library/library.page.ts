@@ -3,7 +3,7 @@ import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {workTabs} from '../../engagement/work-tabs.ts'
 import {withSubject} from '../matrix.ts'
-import {wordsShown} from '../matrix-text.ts'
+import {textsShown} from '../matrix-text.ts'
 import type {MatrixTemplateTable} from '../tables.ts'
 import {type LibraryRow, type libraryFrom, libraryPath, templatePath} from './library.ts'
 
@@ -39,7 +39,7 @@ function itemOf(row: LibraryRow, canEditAny: boolean, {ability, t}: PageReader) 
   const origin = own ? (own.withdrawn === 1 ? 'withdrawn' : 'own') : 'starting'
   return {
     id,
-    ...wordsShown(row, t),
+    ...textsShown(row, t),
     origin: {label: t(`matrix.library.${origin}`), tone: origin === 'own' ? 'info' : 'neutral'},
     edit: canEdit ? (own ? `${templatePath(id)}/edit` : `${libraryPath}/new?like=${id}`) : null,
     turn: canEdit && own ? turn(own, t) : null,

@@ -53,7 +53,7 @@ function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t
   if (enteredOn !== null && (moment === null || enteredOn <= moment.asOf))
     events.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
   for (const row of rows.posting) {
-    const {what, note} = postWords(row, {directory, restsOn}, t)
+    const {what, note} = describePost(row, {directory, restsOn}, t)
     events.push({on: row.validFrom, what, note: noted(note, row, t), quiet: quietOf(row, t)})
   }
   if (may('salary'))
@@ -75,7 +75,7 @@ function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t
   return events.filter(({on, quiet}) => on !== null || quiet !== null)
 }
 
-function postWords(row: PostingRow, {directory, restsOn}: Pick<Story, 'directory' | 'restsOn'>, t: Translate) {
+function describePost(row: PostingRow, {directory, restsOn}: Pick<Story, 'directory' | 'restsOn'>, t: Translate) {
   const post = postName(row)
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
   const what = post === '' ? t('entry.timeline.placed') : t('entry.timeline.posted', {post})

@@ -1,13 +1,13 @@
 // The annex as offices type it. It shows the old place beside the new one, so a column is read as the new one only
 // where its heading says so, or its sender does.
-import {type Column, listedWords, type TableForm, type Vocabulary} from '#lib/tables'
+import {type Column, type TableForm, type Vocabulary, vocabularyOf} from '#lib/tables'
 import {cleanText} from '#thai'
 import {type Columns, mostRows} from '../../workbook/listed.ts'
 import {nameAndId} from '../../workbook/name-parts.ts'
 import {everydayHeadings as everyday} from '../../workbook/officials-form.ts'
 import {levelLabels, levelOffTitle, typeLabels} from '../../workbook/position-words.ts'
 import type {Unit} from '../../workbook/unit-lookup.ts'
-import {unitWords} from '../../workbook/unit-words.ts'
+import {unitVocabularies} from '../../workbook/unit-words.ts'
 import type {AnnexField, ReadField} from './annex.ts'
 
 type ColumnSpec = Omit<Column<ReadField>, 'field' | 'heading'>
@@ -52,13 +52,13 @@ const unlessAsBefore =
       ? {[field]: ''}
       : (split?.(text, beside) ?? null)
 
-const consentLabels = listedWords('consent', [
+const consentLabels = vocabularyOf('consent', [
   {value: 'yes', label: 'มี', also: ['ยินยอม', '✓', '/']},
   {value: 'no', label: 'ไม่มี', also: ['ไม่ยินยอม']},
 ])
 
 export function annexForm({headings, required}: Columns<AnnexField>, units: readonly Unit[]): TableForm<ReadField> {
-  const {unit} = unitWords(units)
+  const {unit} = unitVocabularies(units)
   const specs: Record<AnnexField, ColumnSpec> = {
     nationalId: {kind: 'nationalId', key: true, also: everyday.nationalId},
     name: {kind: 'text', key: true, also: [...everyday.wholeName, 'ชื่อ', ...everyday.firstName], split: nameAndId},

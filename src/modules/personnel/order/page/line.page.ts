@@ -15,7 +15,7 @@ import {orderPath, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {type Belonging, belongingWords} from '../transfer/transfer.ts'
+import {type Belonging, describeBelonging} from '../transfer/transfer.ts'
 
 export type LinesRead = {
   order: OrderTable
@@ -66,7 +66,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
       newPost(line, row ?? {}),
       line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
       powerText(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
-      ...belongingWords(read.belongings.get(line.id), t),
+      ...describeBelonging(read.belongings.get(line.id), t),
       renewalText(line, t),
       pay,
       seesPay ? payText(line, t) : null,

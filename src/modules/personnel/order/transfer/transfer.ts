@@ -61,5 +61,5 @@ function belongingAfter(line: OrderLineTable, {was, posts, ministries}: Move): B
   }
 }
 
-export const belongingWords = (to: Belonging | undefined, t: Translate): string[] =>
+export const describeBelonging = (to: Belonging | undefined, t: Translate): string[] =>
   to ? transferFields.map((name) => t(`order.changeOf.${name}`, {name: to[name] ?? t('order.fact.unknown')})) : []
