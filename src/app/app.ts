@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {noteRequests} from '#modules/privacy'
 import {authenticate, signedIn} from '#services/accounts'
 import {bearer} from '#services/api'
-import {sayFileLimit} from '#services/files'
+import {fileLimitMiddleware} from '#services/files'
 import {
   assets,
   begin,
@@ -37,13 +37,13 @@ export function createApp(deps: Deps): Koa<State> {
   app.use(noteRequests(deps))
   app.use(bearer(deps))
   app.use(sameOrigin(deps.config))
-  app.use(portals(deps, sayFileLimit(deps)))
+  app.use(portals(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
   app.use(body({fileMegabytes: uploadMegabytes}))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
   app.use(publicRoutesOf(deps).routes() as Koa.Middleware<State>)
   app.use(signedIn())
-  app.use(sayFileLimit(deps))
+  app.use(fileLimitMiddleware(deps))
   app.use(pages(deps))
   app.on('error', (err) => deps.log.error({err}))
   return app

@@ -2,7 +2,7 @@
 
 import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
-import {eventText, fieldLabel, sayValue} from '#services/history'
+import {describeValue, eventText, fieldLabel} from '#services/history'
 
 /** Fields that no history shows, and why. */
 const unread: Record<string, string> = {
@@ -49,7 +49,7 @@ export function unreadable({subject, before, after}: {subject: string} & Payload
     fields.flatMap(([field, value]) => {
       if (field in unread || `${subject}.${field}` in unread) return []
       const label = fieldLabel(subject, field, translator(lang), kind)
-      const text = sayValue(field, value, lang, (other) => (kinds.get(other)?.names ? '…' : null), kind)
+      const text = describeValue(field, value, lang, (other) => (kinds.get(other)?.names ? '…' : null), kind)
       return [
         ...(label === null ? [`${lang} trail.fieldOf.${subject}.${field}`] : []),
         ...(text === undefined || isCode(field, text ?? '') ? [`${lang} trail.value.${field}: ${value}`] : []),

@@ -4,7 +4,7 @@ import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
 import {loadEnvironment} from '../start.ts'
-import {answer, type Command, type Exit, readArgs, t, tell, WrongUse, withDeps} from './command.ts'
+import {answer, type Command, type Exit, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
 
 function fileOf(command: string, args: string[]) {
   const {positionals, values} = readArgs(args, {})
@@ -42,7 +42,7 @@ export const restore: Command = {
     } catch (error) {
       const why = whyNot(error)
       if (!why) throw error
-      tell(t(`backup.problem.${why}`, {file, secret: config.secretFile, database: shownUrl(config.databaseUrl)}))
+      printError(t(`backup.problem.${why}`, {file, secret: config.secretFile, database: shownUrl(config.databaseUrl)}))
       return 1
     } finally {
       await deps.db.destroy()

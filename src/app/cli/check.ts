@@ -1,5 +1,5 @@
 import {checkAll} from '#modules/compliance'
-import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse, withDeps} from './command.ts'
+import {answer, type Command, type Exit, printError, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
 
 export const check: Command = {
   usage: {'check [--as-of DAY] [--rule ID] [--full]': 'check'},
@@ -24,7 +24,7 @@ export const check: Command = {
       answer(values.json, found, () =>
         Object.entries(counts).map(([outcome, count]) => `${t(`outcome.${outcome}`)}: ${count}`),
       )
-      if (!found.standing) tell(t('compliance.check.apart', {day: found.asOf}))
+      if (!found.standing) printError(t('compliance.check.apart', {day: found.asOf}))
       return found.outcomes.breached > 0 ? 1 : 0
     })
   },

@@ -70,7 +70,7 @@ export function answer(json: boolean | undefined, document: unknown, lines: () =
   if (text) process.stdout.write(`${text}\n`)
 }
 
-export const tell = (line: string): void => void process.stderr.write(`${line}\n`)
+export const printError = (line: string): void => void process.stderr.write(`${line}\n`)
 
 /** The command line answers in Thai, or in English with `MUKDA_LANG=en` in the environment or in `.env`. */
 export const lang: Lang = loadEnvironment().MUKDA_LANG === 'en' ? 'en' : 'th'

@@ -1,7 +1,7 @@
 import {basename} from 'node:path'
 import {isFull} from '#core'
 import {type ImportReport, importOfficials} from '#modules/personnel'
-import {answer, type Command, lang, readArgs, t, tell, WrongUse, withDeps} from './command.ts'
+import {answer, type Command, lang, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
 import {answersIn, fileBytes, questionLine} from './table-file.ts'
 
 export const importCommand: Command = {
@@ -22,7 +22,7 @@ export const importCommand: Command = {
 }
 
 function progress(done: number, of: number): void {
-  tell(t('import.doing.applying', {done, rows: of}))
+  printError(t('import.doing.applying', {done, rows: of}))
 }
 
 function explainFull(error: unknown): never {

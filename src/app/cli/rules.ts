@@ -14,7 +14,7 @@ import {
 } from '#core/rules/engine'
 import type {Message} from '#lib'
 import {modules} from '../modules.ts'
-import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse} from './command.ts'
+import {answer, type Command, type Exit, printError, readArgs, readDay, t, WrongUse} from './command.ts'
 
 /** The rules as shipped, for the subjects of every module. They need no database. */
 const shippedCatalogue = (): Catalogue =>
@@ -66,17 +66,17 @@ async function evaluate(
 ): Promise<Exit> {
   if (!file) throw new WrongUse('noFacts', {option: '--facts'})
   const input = parse(file === '-' ? await text(process.stdin) : read(file))
-  const say = (message: Message) => t(message.key, message.values)
+  const formatMessage = (message: Message) => t(message.key, message.values)
   if (id === undefined) {
     if (!Array.isArray(input)) throw new WrongUse('notList', {fields: '{rule, asOf, facts}'})
-    const {output, status} = await evalRules(shippedCatalogue(), input, say)
+    const {output, status} = await evalRules(shippedCatalogue(), input, formatMessage)
     answer(json, output, () => output.map(inText))
     return status
   }
   const day = readDay('as-of', asOf)
   if (!day) throw new WrongUse('incomplete', {command: 'rules eval'})
-  const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: input}, say)
-  if ('error' in output) tell(output.error)
+  const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: input}, formatMessage)
+  if ('error' in output) printError(output.error)
   answer(json, output, () => ('error' in output ? [] : [inText(output)]))
   return status
 }

@@ -1,6 +1,6 @@
 import {ConfigError, cliCommand} from '#core'
 import {Refusal} from '#lib'
-import {type Command, type Exit, refusalLines, t, tell, WrongUse} from './command.ts'
+import {type Command, type Exit, printError, refusalLines, t, WrongUse} from './command.ts'
 import {commands} from './commands.ts'
 
 // whatever a command writes is readable by this user alone
@@ -27,15 +27,15 @@ async function main([name, ...args]: string[]): Promise<Exit> {
 
 function reportError(error: unknown, command: Command): Exit {
   if (error instanceof WrongUse) return wrong(error.message, [command])
-  if (error instanceof ConfigError) for (const line of error.wrong) tell(line)
-  else if (error instanceof Refusal) for (const line of refusalLines(error)) tell(line)
-  else tell((error as Error).message || String(error))
+  if (error instanceof ConfigError) for (const line of error.wrong) printError(line)
+  else if (error instanceof Refusal) for (const line of refusalLines(error)) printError(line)
+  else printError((error as Error).message || String(error))
   return error instanceof ConfigError ? 2 : 1
 }
 
 function wrong(why: string, known: Command[]): Exit {
-  tell(why)
-  for (const line of usageOf(known)) tell(line)
+  printError(why)
+  for (const line of usageOf(known)) printError(line)
   return 2
 }
 

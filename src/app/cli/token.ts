@@ -3,7 +3,7 @@ import {accountIdOf} from '#services/accounts'
 import {areasOf, makeToken, tokenFields, usualLastDay} from '#services/api'
 import {parseFields} from '#web'
 import {modules} from '../modules.ts'
-import {answer, type Command, type Exit, readArgs, readDay, t, tell, WrongUse, withDeps} from './command.ts'
+import {answer, type Command, type Exit, printError, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
 
 export const token: Command = {
   usage: {'token add ACCOUNT --name "NAME" --areas AREA,AREA [--write] [--until DAY]': 'tokenAdd'},
@@ -25,7 +25,7 @@ export const token: Command = {
       if (!accountId) throw new WrongUse('noAccount', {name: account})
       const input = parseFields(tokenFields(known, today), {...params, lastDay: until ?? usualLastDay(today)})
       const {id, secret} = await transact(deps, caller, (tx) => makeToken(tx, deps, accountId, input))
-      tell(t('token.ownerIsTold', {account}))
+      printError(t('token.ownerIsTold', {account}))
       answer(values.json, {token: secret, id, account, ...input}, () => [secret])
       return 0
     })

@@ -37,18 +37,18 @@ export function readProvider(env: Record<string, string | undefined>, wrong: str
   const url = URL.parse(presets[named.toLowerCase()]?.issuer ?? named)
   const preset = Object.values(presets).find(({issuer}) => issuer === url?.origin)
   const scopes = env.OIDC_SCOPES || preset?.scopes || 'openid email'
-  const say = (name: string, wants: string, example: string) =>
+  const reportProblem = (name: string, wants: string, example: string) =>
     wrong.push(`${name} is not ${wants}. Example: ${name}=${example}`)
   if (!url || !isIssuer(url))
-    say(
+    reportProblem(
       'OIDC_ISSUER',
       "thaid, thaid-sandbox or the provider's https address without /.well-known/",
       'https://sso.example.go.th',
     )
-  if (!clientId) say('OIDC_CLIENT_ID', 'set, which sign-on needs', 'mukda')
-  if (!clientSecret) say('OIDC_CLIENT_SECRET', 'set, which sign-on needs', 'what-the-provider-gave')
+  if (!clientId) reportProblem('OIDC_CLIENT_ID', 'set, which sign-on needs', 'mukda')
+  if (!clientSecret) reportProblem('OIDC_CLIENT_SECRET', 'set, which sign-on needs', 'what-the-provider-gave')
   if (!scopes.split(' ').includes('openid'))
-    say('OIDC_SCOPES', 'a list with openid, separated by spaces', '"openid email"')
+    reportProblem('OIDC_SCOPES', 'a list with openid, separated by spaces', '"openid email"')
   if (!url || !clientId || !clientSecret) return null
   return {
     issuer: url.href,

@@ -35,14 +35,14 @@ export const isSame = (left: Pick<Leaf, 'fact' | 'operator'>, right: Pick<Leaf, 
   left.fact === right.fact && left.operator === right.operator
 
 function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): string {
-  const say = translator(lang)
+  const t = translator(lang)
   const facts = missing.facts.map((name) => rule.subject.facts[name]?.label[lang] ?? name)
   const years = missing.holidayYears.map((year) => String(lang === 'th' ? year + 543 : year))
   const parts = [
-    ...(facts.length > 0 ? [say('rules.sentence.missingFacts', {facts: facts.join(', ')})] : []),
-    ...(years.length > 0 ? [say('rules.sentence.missingHolidays', {years: years.join(', ')})] : []),
+    ...(facts.length > 0 ? [t('rules.sentence.missingFacts', {facts: facts.join(', ')})] : []),
+    ...(years.length > 0 ? [t('rules.sentence.missingHolidays', {years: years.join(', ')})] : []),
   ]
-  return [say('rules.sentence.undecided'), ...parts].join(' ')
+  return [t('rules.sentence.undecided'), ...parts].join(' ')
 }
 
 function named(name: string, evaluation: Evaluation): Known {
@@ -64,13 +64,13 @@ function daysLate(fact: string, reasons: readonly Reason[]): number | null {
 
 /** A value as people read it: days in full, `ใช่` and `ไม่ใช่`, numbers with separators, codes by their names. */
 export function inText(value: Known, lang: Lang, fact?: Fact): string {
-  const say = translator(lang)
-  if (value === null) return say('rules.sentence.none')
-  if (typeof value === 'boolean') return say(value ? 'rules.sentence.yes' : 'rules.sentence.no')
+  const t = translator(lang)
+  if (value === null) return t('rules.sentence.none')
+  if (typeof value === 'boolean') return t(value ? 'rules.sentence.yes' : 'rules.sentence.no')
   if (typeof value === 'number') return value.toLocaleString('en', {maximumFractionDigits: 20})
   if (typeof value !== 'string') return value.map((each) => inText(each, lang, fact)).join(', ')
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (isInstant(value)) return formatInstant(value, lang)
   const key = fact?.valueKeys?.[value]
-  return key ? say(key) : value
+  return key ? t(key) : value
 }

@@ -11,9 +11,9 @@ import type {Telling} from './engagement-deeds.ts'
 import type {KitName} from './engagement-kits.ts'
 
 /** `none`: the agency has no control. The first rows go with the procedures of the kit, in their order. */
-type Told = readonly [starting: string, result: TestResult | 'none']
+type DemoMatrixRow = readonly [starting: string, result: TestResult | 'none']
 
-const matrices: Record<KitName, readonly Told[]> = {
+const matrices: Record<KitName, readonly DemoMatrixRow[]> = {
   contract: [
     ['procurement-3', 'effective'],
     ['construction-2', 'failed'],

@@ -12,9 +12,9 @@ import {actingOn} from '../acting.ts'
 import {textFile} from './text-file.ts'
 
 /** A step: its kind, how many days after the finding's issue, and what its form says. */
-type Told = [kind: StepKind, after: number, form: Record<string, string>]
+type DemoTortStep = [kind: StepKind, after: number, form: Record<string, string>]
 
-function storyOf({amount}: Tort, day: (after: number) => string): Told[] {
+function storyOf({amount}: Tort, day: (after: number) => string): DemoTortStep[] {
   const liable = {amount: formatBaht(amount / 2), persons: 'ประธานและกรรมการตรวจรับพัสดุ รวม 3 คน คนละส่วนเท่ากัน'}
   return [
     ['reported', 6, {letter: 'มห 0017.6/701', amount: formatBaht(amount), occurredOn: day(-210)}],
@@ -38,7 +38,7 @@ export async function torts(deps: Deps): Promise<void> {
       const finding = await findings.one(tx.db, tx.ability, tort.id)
       const issuedOn = finding?.issuedOn ?? today
       const day = (after: number) => formatDay(addDays(issuedOn, after), 'th', 'numeric')
-      const madeGood: Told[] = [
+      const madeGood: DemoTortStep[] = [
         ['closed', 60, {words: 'เรียกคืนจากคู่สัญญาหรือผู้รับเงินได้ หัวหน้าหน่วยงานเห็นว่าไม่ได้เกิดจากการกระทำของเจ้าหน้าที่'}],
       ]
       for (const [kind, after, form] of tort.amount >= 500_000_00 ? storyOf(tort, day) : madeGood) {

@@ -19,10 +19,10 @@ const acts = {
   'handed-over': ({tx, deps, matter: {id, version}}: On) =>
     handOver(tx, deps, id, {category: 'duty', against: 'เจ้าหน้าที่ผู้รับคำขอ ไม่ทราบชื่อ', named: [], version}),
   /** Of an open one. */
-  progress: async (on: On) => say(on, 'progress', await usualText({...on.deps, db: on.tx.db}, on.matter)),
+  progress: async (on: On) => tellPetitioner(on, 'progress', await usualText({...on.deps, db: on.tx.db}, on.matter)),
   withdrawn: (on: On) => close(on, 'withdrawn'),
   /** Of one that the centre has, or whose answer it has checked. */
-  result: (on: On) => say(on, 'result', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
+  result: (on: On) => tellPetitioner(on, 'result', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
   helped: async ({tx, deps, matter}: On) =>
     matter.replyWay === 'none' ? undefined : noteHelped(tx, deps, matter.id, {helped: 'yes', words: null}),
   solved: (on: On) => close(on, 'solved', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
@@ -49,7 +49,7 @@ function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text
   })
 }
 
-async function say({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
+async function tellPetitioner({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
   const channel = channelOf(matter)
   const text = matter.state === 'closed' ? await usualText({...deps, db: tx.db}, matter) : usual
   if (channel)

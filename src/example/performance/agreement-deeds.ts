@@ -16,7 +16,7 @@ import {sendReport, writeReport} from '#modules/performance/report/report.action
 import {reportsOf} from '#modules/performance/report/report.store.ts'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearStart} from '#thai'
-import {type DemoIndicator, labels, type Told} from './agreement-indicators.ts'
+import {type DemoIndicator, labels, type ReportedValue} from './agreement-indicators.ts'
 import {as, onDay} from './calibration-on-day.ts'
 
 const units = (value: number): number => Math.round(value * oneUnit)
@@ -62,7 +62,7 @@ export async function reported(
   deps: Deps,
   account: string,
   {id, period, sends}: {id: string; period: number; sends: boolean},
-  rows: readonly {name: string; value: Told; note?: string | undefined}[],
+  rows: readonly {name: string; value: ReportedValue; note?: string | undefined}[],
 ): Promise<void> {
   await as(deps, account, async (tx) => {
     const known = new Map((await indicatorsOf(tx.db, id)).map((each) => [each.name, each.id]))

@@ -3,7 +3,7 @@
 import type {Direction} from '#modules/performance/tables.ts'
 
 /** `null`: there is no data, and `note` says why. `undefined`: nothing has been reported yet. */
-export type Told = number | null | undefined
+export type ReportedValue = number | null | undefined
 
 export type DemoIndicator = {
   name: string
@@ -13,9 +13,9 @@ export type DemoIndicator = {
   targets: number[]
   dataSource: string
   /** Last year's results after 6, 9 and 12 months. */
-  last: Told[]
+  last: ReportedValue[]
   /** This year's result after 3 months. */
-  now: Told
+  now: ReportedValue
   note?: string
 }
 
@@ -116,7 +116,7 @@ type DemoAgency = {
    * The province's indicators that this agency carries, each with its weight in the agency's agreement and its own
    * results.
    */
-  carries: {name: string; weight: number; last: Told[]; now: Told}[]
+  carries: {name: string; weight: number; last: ReportedValue[]; now: ReportedValue}[]
   own: DemoIndicator[]
 }
 

@@ -32,18 +32,18 @@ async function lastYear(deps: Deps, year: number): Promise<void> {
     if (then > deps.clock.today()) return
     for (const [place, {id, account}] of offices.entries()) {
       const {carries = [], own = []} = agencies[place] ?? {}
-      await reported(onDay(deps, then), account, {id, period, sends: true}, toldBy([...carries, ...own], at))
+      await reported(onDay(deps, then), account, {id, period, sends: true}, reportedValues([...carries, ...own], at))
     }
     await reported(
       onDay(deps, addDays(then, 4)),
       'hr-head',
       {id: province, period, sends: true},
-      toldBy(ofProvince, at),
+      reportedValues(ofProvince, at),
     )
   }
 }
 
-const toldBy = (rows: readonly Pick<DemoIndicator, 'name' | 'last'>[], at: number) =>
+const reportedValues = (rows: readonly Pick<DemoIndicator, 'name' | 'last'>[], at: number) =>
   rows.map(({name, last}) => ({name, value: last[at]}))
 
 /** After the first quarter one agency has reported everything, one a part and one nothing. */

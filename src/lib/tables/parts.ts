@@ -40,8 +40,8 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const parts = wanted.filter(({missing, doubled}) => missing.length + doubled.length === 0)
   const read = [...new Set(parts.map(({sheet}) => sheet))]
   for (const part of parts) part.sheetAt = read.indexOf(part.sheet)
-  for (const part of wanted) for (const each of part.matched) tellColumn(part, each, form, asking)
-  if (parts.length > 0) tellUnread(sheets, all, parts, form, asking)
+  for (const part of wanted) for (const each of part.matched) reportColumn(part, each, form, asking)
+  if (parts.length > 0) reportUnread(sheets, all, parts, form, asking)
   const isLacking = parts.length === 0 && (wanted.length > 0 || likely.length === 0)
   return {parts, sheets: read.map(({name}) => name), problems: isLacking ? lacksOf(wanted[0], needed) : []}
 }
@@ -100,7 +100,7 @@ function heedTitles({titles, sheet, given: input, records, matched}: Part, {colu
 const rivalNames = (part: Part | undefined, column: Column): string =>
   (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
 
-function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {
+function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {
   const {id, label, column} = each
   const name = label || columnName(each.at)
   const lacking = part.missing.filter((lacked) => rivalNames(part, lacked) === '')
@@ -134,7 +134,7 @@ function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Ask
 }
 
 /** A cover is passed over without a word; a sheet that may hold records is not. */
-function tellUnread(
+function reportUnread(
   sheets: readonly Sheet[],
   all: readonly Part[],
   parts: readonly Part[],

@@ -72,15 +72,15 @@ const sum = (counts: readonly YearCount[]): number => counts.reduce((all, {count
 /** A note about where the page's figures come from; null when none is needed. */
 function noticeOf({t}: Reading, {year, source, checkedAt}: Year, {firstOn}: Reach) {
   const values = {year, firstOn: firstOn ?? '', checkedAt: checkedAt ?? ''}
-  const say = (key: string) => ({
+  const callout = (key: string) => ({
     tone: 'info',
     title: t(`compliance.year.${key}.title`, values),
     text: t(`compliance.year.${key}.text`, values),
     items: [],
   })
-  if (source === 'none') return say(firstOn === null ? 'never' : 'unreached')
-  if (source === 'checked') return say('checked')
-  return firstOn !== null && firstOn > fiscalYearStart(year) ? say('began') : null
+  if (source === 'none') return callout(firstOn === null ? 'never' : 'unreached')
+  if (source === 'checked') return callout('checked')
+  return firstOn !== null && firstOn > fiscalYearStart(year) ? callout('began') : null
 }
 
 /** All rules with results or changes, in the order of the catalogue. */

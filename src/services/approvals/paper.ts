@@ -49,12 +49,12 @@ export type ApprovalRequest = {
  */
 export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
   const said: Record<string, string> = {}
-  const say = (id: string, nameNow: string): string => {
+  const frozenName = (id: string, nameNow: string): string => {
     const name = frozen[id] ?? nameNow
     said[id] = name
     return name
   }
-  return {say, said}
+  return {say: frozenName, said}
 }
 
 /** `signature`: one side's signature under something that all sides sign, such as an agreement. */

@@ -72,12 +72,12 @@ function clipped(text: string): string {
  * unless all its items are shown.
  */
 export function fitted(news: readonly BriefingNews[], t: Translate) {
-  const say = ({key, values}: Message) => t(key, values)
+  const formatMessage = ({key, values}: Message) => t(key, values)
   const parts = briefingSections.map((part) => {
     const own = news.filter((each) => each.part === part && each.count > 0)
     const items = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
-      const label = say(text)
-      return {part, label, short: clipped(label), note: say(note), href, count}
+      const label = formatMessage(text)
+      return {part, label, short: clipped(label), note: formatMessage(note), href, count}
     })
     return {part, own, lines: items, count: total(own)}
   })

@@ -3,7 +3,7 @@ import {conflict, hashToken, newToken} from '#lib'
 import {lacksDemandedFactor} from '#services/accounts'
 import {changeFeed, insertFeed, lockedFeed} from './feed.store.ts'
 
-const tell = (tx: Tx, accountId: string, verb: string) =>
+const recordEvent = (tx: Tx, accountId: string, verb: string) =>
   tx.record({type: `identity.account.calendar-${verb}`, subject: 'Account', subjectId: accountId})
 
 /** Replaces any earlier feed URL. @returns the token, which is never stored @throws Refusal conflict */
@@ -15,7 +15,7 @@ export async function makeFeed(tx: Tx, accountId: string, version: number): Prom
   const made = {tokenHash: hashToken(token), madeAt: tx.now, usedAt: null, version: version + 1}
   if (feed) await changeFeed(tx.db, accountId, made)
   else await insertFeed(tx.db, {...made, accountId, digest: null, revision: 0})
-  tell(tx, accountId, feed?.tokenHash ? 'renewed' : 'made')
+  recordEvent(tx, accountId, feed?.tokenHash ? 'renewed' : 'made')
   // `transact` would store a plain string as the form's redirect target, so the token is wrapped in an object.
   return {token}
 }
@@ -24,5 +24,5 @@ export async function revokeFeed(tx: Tx, accountId: string): Promise<void> {
   const feed = await lockedFeed(tx.db, accountId)
   if (!feed?.tokenHash) return
   await changeFeed(tx.db, accountId, {tokenHash: null, version: feed.version + 1})
-  tell(tx, accountId, 'revoked')
+  recordEvent(tx, accountId, 'revoked')
 }

@@ -21,7 +21,7 @@ type Writing = {lang: Lang; site: string | null; now: string}
 function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventData {
   const t = translator(lang)
   // the format allows no control characters but line ends, and some readers obey U+2028 or END: even within a text
-  const say = ({key, values}: Message) =>
+  const formatMessage = ({key, values}: Message) =>
     t(key, values)
       .replace(/\r\n?|[\u2028\u2029]/g, '\n')
       .replace(/[^\P{Cc}\n]/gu, ' ')
@@ -29,7 +29,7 @@ function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventDat
   const {day, lastDay = day, startsAt, status = 'confirmed'} = entry
   const start = new Date(startsAt ? `${day}T${startsAt}:00+07:00` : day)
   const url = site === null ? null : site + entry.href
-  const title = say((lang === 'en' && entry.english) || entry.label)
+  const title = formatMessage((lang === 'en' && entry.english) || entry.label)
   return {
     id: `${entry.key}@mukda`,
     sequence: entry.sequence ?? 0,
@@ -39,8 +39,8 @@ function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventDat
     allDay: !startsAt,
     // not every calendar shows the status
     summary: `${entry.status ? `${t(`calendar.status.${status}`)} ` : entry.kind === 'deadline' ? `${t('calendar.due')} ` : ''}${title}`,
-    description: [entry.note && say(entry.note), url].filter(Boolean).join('\n') || null,
-    location: entry.place ? say(entry.place) : null,
+    description: [entry.note && formatMessage(entry.note), url].filter(Boolean).join('\n') || null,
+    location: entry.place ? formatMessage(entry.place) : null,
     url,
     status: status.toUpperCase() as ICalEventStatus,
     transparency: (entry.kind === 'deadline' || status === 'cancelled'

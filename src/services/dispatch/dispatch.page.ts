@@ -56,13 +56,13 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
   return [{view: 'dispatch/_panel', model: {papers: rows}}]
 }
 
-const toldForMs = 14 * 86_400_000
+const shownForMs = 14 * 86_400_000
 const patienceMs = 3_600_000
 
 /** Tasks for the sender's mail that failed, or has waited for an hour. */
 export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock}, {actor}) => {
   const ago = (ms: number) => new Date(Date.parse(clock.now()) - ms).toISOString()
-  const links = (await untaken(db, actor.accountId ?? '', ago(toldForMs))).filter(
+  const links = (await untaken(db, actor.accountId ?? '', ago(shownForMs))).filter(
     (link) => stateOf(link) === 'failed' || (stateOf(link) === 'waiting' && link.recordedAt < ago(patienceMs)),
   )
   return [...Map.groupBy(links, ({href}) => href)].map(([href, some]) => ({

@@ -7,7 +7,7 @@ import type {Middleware} from '#web'
 /** As `partials/form/file` writes it. Nothing that people type can look like this, because it is escaped. */
 const place = '<span data-megabytes>'
 
-export const sayFileLimit = ({db, clock}: Deps): Middleware =>
+export const fileLimitMiddleware = ({db, clock}: Deps): Middleware =>
   async function fillInLimit(ctx, next) {
     await next()
     const page = ctx.body

@@ -2,7 +2,7 @@
 import {type Ability, type EventTable, type Payload, type Reader, type RecordKind, translator} from '#core'
 import type {Lang} from '#thai'
 import {readableOf} from './reach.store.ts'
-import {fieldLabel, idsIn, type RecordNames, sayValue} from './text.ts'
+import {describeValue, fieldLabel, idsIn, type RecordNames} from './text.ts'
 import {readableAmong} from './trail-list.store.ts'
 
 export type Change = {field: string; label: string; before: string | null; after: string | null}
@@ -23,7 +23,7 @@ export function changesOf(
   // Fields of `after` come first, because they begin with the unchanged ones that say what the change is about.
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): Change[] => {
     const label = may(field) ? fieldLabel(event.subject, field, t, kind) : null
-    const [was, is] = [before, after].map((fields) => sayValue(field, fields[field], lang, names, kind))
+    const [was, is] = [before, after].map((fields) => describeValue(field, fields[field], lang, names, kind))
     const isShown = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)
     return isShown ? [{field, label, before: was, after: is}] : []
   })

@@ -122,7 +122,7 @@ const isNothing = (value: unknown): boolean =>
   Array.isArray(value) ? value.length === 0 : value === null || value === undefined || value === '' || value === '[]'
 
 /** A value as people read it: undefined when it cannot be shown as text, null when there is no value. */
-export function sayValue(
+export function describeValue(
   field: string,
   value: unknown,
   lang: Lang,
@@ -133,25 +133,31 @@ export function sayValue(
   if (isNothing(value)) return null
   if (hasOwn(kind, field, value)) return t(`${kind.messages}.${field}.${value}`)
   if (isSealed(field)) return t('trail.sealed')
-  if (Array.isArray(value)) return sayList(field, value, lang, names, kind)
+  if (Array.isArray(value)) return describeList(field, value, lang, names, kind)
   if (typeof value === 'boolean' || yesOrNo.has(field)) return t(value ? 'layout.yes' : 'layout.no')
-  if (typeof value === 'number') return sayNumber(field, value, lang)
-  return typeof value === 'string' ? sayText(field, value, lang, names) : undefined
+  if (typeof value === 'number') return describeNumber(field, value, lang)
+  return typeof value === 'string' ? describeText(field, value, lang, names) : undefined
 }
 
-function sayList(field: string, values: unknown[], lang: Lang, names: RecordNames, kind: Worded): string | undefined {
+function describeList(
+  field: string,
+  values: unknown[],
+  lang: Lang,
+  names: RecordNames,
+  kind: Worded,
+): string | undefined {
   const texts = values
-    .map((value) => sayValue(field, value, lang, names, kind))
+    .map((value) => describeValue(field, value, lang, names, kind))
     .filter((each) => typeof each === 'string')
   return texts.length === values.length ? texts.join(', ') : undefined
 }
 
-function sayNumber(field: string, value: number, lang: Lang): string {
+function describeNumber(field: string, value: number, lang: Lang): string {
   if (moneyFields.test(field)) return `${formatBaht(value)} ${translator(lang)('form.moneyUnit')}`
   return plainNumbers.test(field) ? String(value) : value.toLocaleString('en')
 }
 
-function sayText(field: string, value: string, lang: Lang, names: RecordNames): string | undefined {
+function describeText(field: string, value: string, lang: Lang, names: RecordNames): string | undefined {
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (instantForm.test(value) && !Number.isNaN(Date.parse(value))) return formatInstant(value, lang)
   if (idPattern.test(value)) return names(subjectOfField(field) ?? '', value) ?? undefined

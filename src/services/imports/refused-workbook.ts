@@ -22,10 +22,10 @@ type Written = {heading: string; width: number; cell(row: RefusedRow): WrittenCe
  * those of the file, so that it can be sent again after correction; the columns with reasons are ignored then.
  */
 export function refusedWorkbook(table: PlainTable, refused: readonly RefusedRow[], lang: Lang): Promise<Uint8Array> {
-  const say = translator(lang)
-  const columns = writtenColumns(table, refused, say)
+  const t = translator(lang)
+  const columns = writtenColumns(table, refused, t)
   return writeWorkbook({
-    sheet: say('workbook.refused.sheet'),
+    sheet: t('workbook.refused.sheet'),
     headings: columns.map(({heading}) => heading),
     widths: columns.map(({width}) => width),
     wrap: true,
@@ -37,13 +37,13 @@ export function refusedWorkbook(table: PlainTable, refused: readonly RefusedRow[
 function writtenColumns(
   {headings, columns, cells, sheets}: PlainTable,
   refused: readonly RefusedRow[],
-  say: Translate,
+  t: Translate,
 ): Written[] {
   const withReasons = new Set(refused.flatMap(({problems}) => problems.map(({column}) => column)))
   const reasons = (column: string): Written => ({
-    heading: say('workbook.refused.reason', {column}),
+    heading: t('workbook.refused.reason', {column}),
     width: reasonWidth,
-    cell: ({problems}) => reasonsAt(problems, column, say),
+    cell: ({problems}) => reasonsAt(problems, column, t),
   })
   const written = headings.flatMap((heading, at): Written[] => {
     if (isOurs(heading)) return []
@@ -52,23 +52,23 @@ function writtenColumns(
     return column && withReasons.delete(column) ? [cell, reasons(column)] : [cell]
   })
   const number: Written = {
-    heading: say('workbook.refused.row'),
+    heading: t('workbook.refused.row'),
     width: cellWidth,
     cell: ({row}) => (sheets.length > 1 ? rowsNamed([row], sheets) : row),
   }
   return [...written, ...[...withReasons].map(reasons), number]
 }
 
-const reasonsAt = (problems: readonly Reason[], column: string, say: Translate): WrittenCell =>
+const reasonsAt = (problems: readonly Reason[], column: string, t: Translate): WrittenCell =>
   problems
     .filter((problem) => problem.column === column)
-    .map(({problem, hint}) => [problem, hint].flatMap((each) => (each ? [say(each.key, each.values)] : [])).join('\n'))
+    .map(({problem, hint}) => [problem, hint].flatMap((each) => (each ? [t(each.key, each.values)] : [])).join('\n'))
     .join('\n') || null
 
 /** Whether an earlier workbook of refused rows added this column. These are written anew. */
 const isOurs = (heading: string): boolean =>
   langs.some((lang) => {
-    const say = translator(lang)
-    const [before = ''] = say('workbook.refused.reason', {column: '\n'}).split('\n')
-    return heading === say('workbook.refused.row') || heading.startsWith(before)
+    const t = translator(lang)
+    const [before = ''] = t('workbook.refused.reason', {column: '\n'}).split('\n')
+    return heading === t('workbook.refused.row') || heading.startsWith(before)
   })

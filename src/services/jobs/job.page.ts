@@ -17,7 +17,8 @@ const stateOf = (state: JobState, t: Translate) => ({word: state, label: t(`job.
 
 const read = <T>(json: string | null): T | null => (json === null ? null : (JSON.parse(json) as T))
 
-const say = (message: Message | null | undefined, t: Translate) => (message ? t(message.key, message.values) : null)
+const formatMessage = (message: Message | null | undefined, t: Translate) =>
+  message ? t(message.key, message.values) : null
 
 /** Links lead only to addresses of this installation. */
 const ownPath = (location: string | undefined) => (location && /^\/(?!\/)/.test(location) ? location : null)
@@ -64,16 +65,16 @@ export function jobPage(job: Whole, mine: boolean, lang: Lang) {
       ...(job.finishedAt ? [fact('finishedAt', job.finishedAt)] : []),
     ],
     mine,
-    said: say(result?.said, t),
+    said: formatMessage(result?.said, t),
     location: ownPath(result?.location),
-    open: say(result?.open, t) ?? t('job.open'),
-    error: mine ? say(read<Message>(job.error), t) : null,
+    open: formatMessage(result?.open, t) ?? t('job.open'),
+    error: mine ? formatMessage(read<Message>(job.error), t) : null,
     result,
   }
 }
 
 function noteOf(job: Whole, t: Translate): string | null {
   const message = progressHere(job.id)?.said ?? read<Message>(job.said)
-  if (message) return say(message, t)
+  if (message) return formatMessage(message, t)
   return job.state === 'waiting' && job.attempts > 0 ? t('job.tryingAgain', {count: job.attempts}) : null
 }

@@ -18,7 +18,7 @@ export const notifications: Module = {
     subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notice/_card', model: {}}] : [],
   listeners: (deps) => [noteChanges(deps)],
   jobs: {
-    [lookJob]: lazy(async () => (await import('./notify.ts')).tellOfChanges),
+    [lookJob]: lazy(async () => (await import('./notify.ts')).notifyOfChanges),
     [digestJob]: lazy(async () => (await import('./notify.ts')).sendDigests),
   },
   start: planDigests,

@@ -38,7 +38,7 @@ function isNews({key, count, latest}: Waiting, known: Known): boolean {
  * waits. The first mail (`before` is null) sums up everything, so that a backlog is one mail.
  * @param due the paces whose time it is
  */
-export function toTell(all: readonly Waiting[], before: Known | null, choices: Choices, due: readonly Pace[]) {
+export function toNotify(all: readonly Waiting[], before: Known | null, choices: Choices, due: readonly Pace[]) {
   const known = before ?? {}
   const paceOf = ({kind}: Waiting) => choices[kind]
   const wanted = all.filter((it) => paceOf(it) !== 'never')

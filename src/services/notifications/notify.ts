@@ -7,7 +7,7 @@ import {addDays, type Day, weekdayOf} from '#thai'
 import {pagesFirst} from '#web'
 import {changesMade, concernedBy, forgetChanges} from './concerned.store.ts'
 import {type Addressee, choicesOf, lockNotified, reachableOf, saveNotified, withoutDigest} from './notice.store.ts'
-import {type Known, type Pace, toTell, usual, type Waiting} from './notice.ts'
+import {type Known, type Pace, toNotify, usual, type Waiting} from './notice.ts'
 import {planDigests} from './planning.ts'
 import {letterOf} from './text.ts'
 import {waitingFor} from './waiting.ts'
@@ -15,12 +15,12 @@ import {waitingFor} from './waiting.ts'
 /** This many people are notified in one transaction. */
 const atOnce = 10
 
-export const tellOfChanges: JobRunner = async (deps, run) => {
+export const notifyOfChanges: JobRunner = async (deps, run) => {
   const changes = await changesMade(deps.db)
   const ids = hasMail(deps) && changes.length > 0 ? await concernedBy(deps, changes) : []
   await inBatches(
     ids,
-    async (some) => run.signal.aborted || tell(deps, run, await reachableOf(deps.db, some), null),
+    async (some) => run.signal.aborted || notify(deps, run, await reachableOf(deps.db, some), null),
     atOnce,
   )
   if (run.signal.aborted) return null
@@ -39,7 +39,7 @@ export const sendDigests: JobRunner = async (deps, run) => {
   while (!run.signal.aborted && performance.now() < until) {
     const people = await withoutDigest(deps.db, today, atOnce)
     if (people.length === 0) return {}
-    await tell(deps, run, people, today)
+    await notify(deps, run, people, today)
   }
   return null
 }
@@ -52,7 +52,7 @@ function pacesDue(morning: Day | null, last: Day | null): Pace[] {
 }
 
 /** The mail is queued in the transaction that records what it reports, so nobody is notified twice. */
-async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
+async function notify(deps: Deps, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
   if (people.length === 0) return
   const ids = people.map(({id}) => id)
   const found = new Map<string, Waiting[] | null>()
@@ -66,7 +66,7 @@ async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], 
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? usual
       const notice =
-        waiting && toTell(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
+        waiting && toNotify(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
       const known = notice?.known ? JSON.stringify(notice.known) : was
       if (known !== was || morning)
         await saveNotified(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)

@@ -13,7 +13,7 @@ export async function addHoliday(tx: Tx, {day, name, reason}: NewHoliday): Promi
   const known = await holidayEntryOf(tx, day)
   if (known && !known.removed) throw invalidField('day', 'setting.holiday.problem.already', {name: known.nameTh})
   const [latest] = await changesOfDay(tx.db, day)
-  await say(tx, day, 'added', name, reason, latest?.version ?? 0)
+  await recordChange(tx, day, 'added', name, reason, latest?.version ?? 0)
 }
 
 /** Removes a holiday: offices are open on that day. */
@@ -22,7 +22,7 @@ export async function removeHoliday(tx: Tx, day: Day, {reason, version}: Holiday
   const row = await holidayEntryOf(tx, day)
   if (!row) throw notFound()
   if (row.removed) throw changedMeanwhile(row)
-  await say(tx, day, 'removed', row.source === 'office' ? row.nameTh : null, reason, version)
+  await recordChange(tx, day, 'removed', row.source === 'office' ? row.nameTh : null, reason, version)
 }
 
 /** Undoes a removal: the day is a holiday again, with its old name. */
@@ -32,7 +32,7 @@ export async function restoreHoliday(tx: Tx, day: Day, {reason, version}: Holida
   if (!row) throw notFound()
   if (!row.removed) throw changedMeanwhile(row)
   const own = row.source === 'office'
-  await say(tx, day, own ? 'added' : 'restored', own ? row.nameTh : null, reason, version)
+  await recordChange(tx, day, own ? 'added' : 'restored', own ? row.nameTh : null, reason, version)
 }
 
 async function holidayEntryOf(tx: Tx, day: Day): Promise<HolidayEntry | null> {
@@ -42,8 +42,8 @@ async function holidayEntryOf(tx: Tx, day: Day): Promise<HolidayEntry | null> {
 
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
-async function say(tx: Tx, day: Day, verb: HolidayVerb, name: string | null, reason: string, version: number) {
-  await sayAll(tx, [{...setBy(tx), id: newId(), day, verb, name, reason, version: version + 1}])
+async function recordChange(tx: Tx, day: Day, verb: HolidayVerb, name: string | null, reason: string, version: number) {
+  await insertChanges(tx, [{...setBy(tx), id: newId(), day, verb, name, reason, version: version + 1}])
   tx.record({
     ...happened[verb],
     subject: 'Holiday',
@@ -59,7 +59,7 @@ const happened: Record<HolidayVerb, {type: string}> = {
   restored: {type: 'settings.holiday.restored'},
 }
 
-async function sayAll(tx: Tx, rows: HolidayChangeTable[]): Promise<void> {
+async function insertChanges(tx: Tx, rows: HolidayChangeTable[]): Promise<void> {
   if (rows.length === 0) return
   try {
     await addChanges(tx.db, rows)
@@ -87,7 +87,7 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
     const version = (latest.get(day)?.version ?? 0) + 1
     return {...setBy(tx), id: newId(), day, verb, name, reason: input.reason, version}
   }
-  await sayAll(tx, [
+  await insertChanges(tx, [
     ...days.map(({day, name}) => word(day, 'added', name)),
     ...gone.map((row) => word(row.day, 'removed', row.source === 'office' ? row.nameTh : null)),
   ])

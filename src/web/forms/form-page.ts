@@ -66,7 +66,7 @@ function meanwhile(
 ): {text: string; href: null}[] {
   if (version === undefined || formState.values === null || Number(formState.values.version) === version) return []
   const typed = formState.values
-  const say = ({options = []}: FieldDefinition, value: FormValues[string]) =>
+  const formatValue = ({options = []}: FieldDefinition, value: FormValues[string]) =>
     [value ?? []]
       .flat()
       .map((each) => options.find((option) => option.value === each)?.label ?? each)
@@ -74,7 +74,7 @@ function meanwhile(
   return fields
     .filter(({name}) => name in now && String(now[name] ?? '') !== String(typed[name] ?? ''))
     .map((field) => ({
-      text: `${t(field.label, field.values)}${t('layout.colon')}${say(field, now[field.name])}`,
+      text: `${t(field.label, field.values)}${t('layout.colon')}${formatValue(field, now[field.name])}`,
       href: null,
     }))
 }

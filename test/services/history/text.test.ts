@@ -2,7 +2,7 @@ import {readdirSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {actorText, langs, translator} from '#core'
-import {fieldLabel, sayValue} from '#services/history'
+import {describeValue, fieldLabel} from '#services/history'
 
 const typesIn = (text: string) =>
   [...text.matchAll(/\btype: '([a-z-]+\.[a-z-]+\.[a-z-]+)'/g)].map(([, type = '']) => type)
@@ -37,7 +37,7 @@ test('who acted is called by name, the system and the command line by what they 
 test('a value is said as people read it, or not at all', (t) => {
   const names = (subject: string, id: string) =>
     subject === 'Unit' && id === '01ARZ3NDEKTSV4RRFFQ69G5FAV' ? 'สำนักงานคลังจังหวัดมุกดาหาร' : null
-  const say = (field: string, value: unknown) => sayValue(field, value, 'th', names)
+  const say = (field: string, value: unknown) => describeValue(field, value, 'th', names)
   t.is(say('salary', 2547000), '25,470 บาท')
   t.is(say('fiscalYear', 2570), '2570')
   t.is(say('size', 1234567), '1,234,567')
@@ -51,8 +51,8 @@ test('a value is said as people read it, or not at all', (t) => {
   t.is(say('names', ['ก', 'ข']), 'ก, ข')
   t.is(say('inner', {secret: 1}), undefined)
   t.is(say('name', ''), null)
-  t.is(sayValue('state', 'draft', 'en', names, {messages: 'finding'}), 'Draft')
-  t.is(sayValue('title', 'draft', 'en', names, {messages: 'finding'}), 'draft')
+  t.is(describeValue('state', 'draft', 'en', names, {messages: 'finding'}), 'Draft')
+  t.is(describeValue('title', 'draft', 'en', names, {messages: 'finding'}), 'draft')
   t.is(fieldLabel('Import', 'changed', translator('en')), 'Changed')
   t.is(fieldLabel('Check', 'changed', translator('en')), 'Results that changed')
   t.is(fieldLabel('Setting', 'secretInternal', translator('th')), null)

@@ -1,6 +1,6 @@
 // That a mail could not be sent tells the administrator that something happened: of secrets he is told nothing.
 import test from 'ava'
-import {toTell, usual} from '#services/notifications/notice.ts'
+import {toNotify, usual} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {heldMeeting} from '../../support/meetings.ts'
@@ -31,8 +31,8 @@ onceOf(test)('a first mail that a secret sets off is secret, though it sums up e
   const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
   const paper = {...one, key: 'a', kind: 'decide', unlisted: true} as const
   const chore = {...one, key: 'b', kind: 'other', unlisted: false} as const
-  t.like(toTell([paper, chore], null, usual, ['now']), {news: {length: 2}, secret: true})
-  t.like(toTell([paper, chore], null, usual, ['now', 'day']), {news: {length: 2}, secret: false})
+  t.like(toNotify([paper, chore], null, usual, ['now']), {news: {length: 2}, secret: true})
+  t.like(toNotify([paper, chore], null, usual, ['now', 'day']), {news: {length: 2}, secret: false})
 })
 
 for (const [kind, shown] of [

@@ -64,7 +64,7 @@ function compile(version: Version): Closures {
   const values = new WeakMap<Reference, Ask<Value>>()
   return {
     holds: (condition, around) => answers.get(condition)!(around),
-    reasons: (condition, around) => tellers.get(condition)!.map((tell) => tell(around)),
+    reasons: (condition, around) => tellers.get(condition)!.map((explain) => explain(around)),
     value(reference, around) {
       const known = values.get(reference)
       if (known) return known(around)

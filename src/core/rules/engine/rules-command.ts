@@ -34,7 +34,7 @@ export type MadeEvaluation = Evaluation & {missed?: true}
 export type RefusedEvaluation = {rule: string | null; error: string}
 
 /** Translates a message into the language of whoever asks. */
-type Say = (message: Message) => string
+type FormatMessage = (message: Message) => string
 
 export const listRules = (catalogue: Catalogue): RuleListing[] =>
   [...catalogue.rules.values()].map(({id, subject, severity, title, citation, versions}) => ({
@@ -61,9 +61,9 @@ export async function testRules(catalogue: Catalogue): Promise<Answer<CasesResul
 export async function evalRule(
   catalogue: Catalogue,
   params: {rule: string; asOf: unknown; facts: unknown},
-  say: Say,
+  formatMessage: FormatMessage,
 ): Promise<Answer<MadeEvaluation | RefusedEvaluation>> {
-  const output = await answered(catalogue, params, say)
+  const output = await answered(catalogue, params, formatMessage)
   return {output, status: statusOf([output])}
 }
 
@@ -74,23 +74,27 @@ export async function evalRule(
 export async function evalRules(
   catalogue: Catalogue,
   list: readonly unknown[],
-  say: Say,
+  formatMessage: FormatMessage,
 ): Promise<Answer<(MadeEvaluation | RefusedEvaluation)[]>> {
   const output: (MadeEvaluation | RefusedEvaluation)[] = []
-  for (const element of list) output.push(await answered(catalogue, element, say))
+  for (const element of list) output.push(await answered(catalogue, element, formatMessage))
   return {output, status: statusOf(output)}
 }
 
-async function answered(catalogue: Catalogue, element: unknown, say: Say): Promise<MadeEvaluation | RefusedEvaluation> {
-  if (!isObject(element)) return {rule: null, error: say({key: 'rules.input.notAsking'})}
+async function answered(
+  catalogue: Catalogue,
+  element: unknown,
+  formatMessage: FormatMessage,
+): Promise<MadeEvaluation | RefusedEvaluation> {
+  if (!isObject(element)) return {rule: null, error: formatMessage({key: 'rules.input.notAsking'})}
   const {rule, asOf, facts} = element
-  if (typeof rule !== 'string') return {rule: null, error: say({key: 'rules.input.noRule'})}
+  if (typeof rule !== 'string') return {rule: null, error: formatMessage({key: 'rules.input.noRule'})}
   try {
     const evaluation = await evaluate(catalogue, rule, {asOf: asOf as Day, facts, calendar: shippedCalendar()})
     return isMissed(ruleOf(catalogue, rule), evaluation) ? {...evaluation, missed: true} : evaluation
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    return {rule, error: error.problems.map(({message}) => say(message)).join(' ')}
+    return {rule, error: error.problems.map(({message}) => formatMessage(message)).join(' ')}
   }
 }
 

@@ -65,9 +65,9 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
   if (reference === '') throw conflict('analysis.problem.noReference')
   const [first] = chosen
   const name = first && chosen.length === 1 ? nameOf(first.kind, t) : t('analysis.tests.title')
-  const each = (say: (result: LedgerResultTable) => string) =>
+  const each = (describe: (result: LedgerResultTable) => string) =>
     chosen
-      .map((result) => (isSample(result.kind) ? say(result) : `${nameOf(result.kind, t)}: ${say(result)}`))
+      .map((result) => (isSample(result.kind) ? describe(result) : `${nameOf(result.kind, t)}: ${describe(result)}`))
       .join('\n')
       .slice(0, 40_000)
   const {title, fileName: file, rowCount} = ledger

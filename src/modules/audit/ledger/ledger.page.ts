@@ -35,7 +35,7 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
   const {engagement, ledger, job, isOpen, reading, files, history} = read
   const {t} = reader
   const href = ledgerPath(ledger)
-  const say = ({key, values}: Message) => t(key, values)
+  const formatMessage = ({key, values}: Message) => t(key, values)
   const isRead = ledger.state !== 'reading'
   const failed = job?.state === 'failed' && job.error
   const removal = {action: `${href}/removal`, label: t('ledger.remove'), what: t('ledger.removeWhat')}
@@ -50,9 +50,14 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
     total: ledger.total,
     progress:
       job && isUnderWay(job)
-        ? {id: 'progress', label: t('ledger.doing.label'), percent: job.percent, note: job.said && say(job.said)}
+        ? {
+            id: 'progress',
+            label: t('ledger.doing.label'),
+            percent: job.percent,
+            note: job.said && formatMessage(job.said),
+          }
         : null,
-    failed: failed ? {tone: 'attention', title: t('ledger.failed'), text: say(failed), items: []} : null,
+    failed: failed ? {tone: 'attention', title: t('ledger.failed'), text: formatMessage(failed), items: []} : null,
     reading,
     tie: isOpen && isRead ? `${href}/confirmation` : null,
     tests: ledger.state === 'confirmed' ? `${href}/tests` : null,

@@ -11,7 +11,13 @@ import {isMember} from '../team/team.store.ts'
 import {dueDays} from './due-days.ts'
 import {periodLeft} from './period.store.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
-import {earlierProgramme, papersOfProcedure, placeProcedure, procedures, tellOfProgramme} from './procedure.store.ts'
+import {
+  earlierProgramme,
+  papersOfProcedure,
+  placeProcedure,
+  procedures,
+  recordProgrammeEvent,
+} from './procedure.store.ts'
 import {draftersOf, labelsOf, type ProcedureTexts, sameProcedure} from './procedure.ts'
 import {approveWhereFree} from './programme-review.actions.ts'
 
@@ -89,7 +95,7 @@ export async function moveProcedure(
   await placeProcedure(tx.db, row.id, other.position)
   await placeProcedure(tx.db, other.id, row.position)
   const after = {auditSubject: row.subject, direction: to}
-  tellOfProgramme(tx, engagement, 'procedure-moved', {after})
+  recordProgrammeEvent(tx, engagement, 'procedure-moved', {after})
 }
 
 /** @throws Refusal conflict: it has working papers */
@@ -149,7 +155,7 @@ export async function appendMissing(
 ): Promise<void> {
   const count = await appendProcedures(tx, engagement, some)
   if (count === 0) throw conflict('programme.problem.allThere')
-  tellOfProgramme(tx, engagement, verb, {after: {...from, count}})
+  recordProgrammeEvent(tx, engagement, verb, {after: {...from, count}})
 }
 
 /**

@@ -14,7 +14,7 @@ export const procedures = withEvents('auditProcedure', {
 })
 
 /** An event about the programme as a whole. */
-export const tellOfProgramme = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: EventExtras) =>
+export const recordProgrammeEvent = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: EventExtras) =>
   procedures.tell(tx, {engagementId: id, unitId}, verb, more)
 
 /** Leaves the version alone, so that somebody who is editing the text meanwhile can still save it. */

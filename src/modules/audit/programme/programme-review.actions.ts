@@ -11,7 +11,7 @@ import {comeInto} from '../engagement/step.actions.ts'
 import type {EngagementTable, SignOffMethod, SignOffTable} from '../engagement/tables.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
-import {tellOfProgramme} from './procedure.store.ts'
+import {recordProgrammeEvent} from './procedure.store.ts'
 import {contentOf} from './programme.ts'
 import {checklist, editionOf, fingerprint, programmeState, requireReviewMethod} from './programme-review.ts'
 import {requestedProgrammeReview} from './review-people.ts'
@@ -44,7 +44,7 @@ export async function submitProgramme(tx: Tx, id: string): Promise<void> {
   if (state === 'returned') throw conflict('programme.problem.unchangedSinceReturn')
   await sign(tx, file, {role: 'preparer', way: 'own', checklist: null, note: null})
   const after = {edition: editionOf(file), count: file.procedures.length}
-  tellOfProgramme(tx, engagement, 'submitted', {after})
+  recordProgrammeEvent(tx, engagement, 'submitted', {after})
 }
 
 export type Review = {note: string | null; checks: string[]; content: string}
@@ -62,7 +62,7 @@ export async function reviewProgramme(tx: Tx, id: string, {note, checks, content
   const gone = way === 'second-look' ? JSON.stringify(checklist) : null
   await sign(tx, file, {role: 'reviewer', way, checklist: gone, note})
   const after = {edition: editionOf(file), way}
-  tellOfProgramme(tx, engagement, 'approved', {after, ...(note ? {reason: note} : {})})
+  recordProgrammeEvent(tx, engagement, 'approved', {after, ...(note ? {reason: note} : {})})
   await approveWhereFree(tx, engagement)
 }
 
@@ -73,7 +73,7 @@ export async function reviewProgramme(tx: Tx, id: string, {note, checks, content
 export async function returnProgramme(tx: Tx, id: string, {note, content}: Return): Promise<void> {
   const {engagement, file, way} = await reviewed(tx, id, content)
   await sign(tx, file, {role: 'returner', way, checklist: null, note})
-  tellOfProgramme(tx, engagement, 'returned', {after: {edition: editionOf(file), way}, reason: note})
+  recordProgrammeEvent(tx, engagement, 'returned', {after: {edition: editionOf(file), way}, reason: note})
 }
 
 /** The programme as its reviewer saw it, and the way in which he may sign or return it. */

@@ -177,7 +177,7 @@ const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
 
 /** Items of the plan without an engagement, and engagements with person-days still to be placed. */
 function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
-  const say = (months: readonly number[]) => months.map((month) => t(`audit.month.${month}`)).join(' ')
+  const formatMonths = (months: readonly number[]) => months.map((month) => t(`audit.month.${month}`)).join(' ')
   const place = (key: string, id: string) => (leads ? `${schedulePath}/slots/new?year=${year}&${key}=${id}` : null)
   return [
     ...toPlace
@@ -186,7 +186,7 @@ function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: 
         title: row.title,
         href: engagementPath(row.id) as string | null,
         under: nameOf(row, t),
-        months: say(row.months),
+        months: formatMonths(row.months),
         personDays: row.personDays,
         left: row.personDays - row.placed,
         place: place('engagement', row.id),
@@ -195,7 +195,7 @@ function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: 
       title: item.what,
       href: null,
       under: t('schedule.notOpened', {agency: item.agencyName}),
-      months: say(JSON.parse(item.months) as number[]),
+      months: formatMonths(JSON.parse(item.months) as number[]),
       personDays: item.personDays,
       left: item.personDays,
       place: place('item', item.lineageId),

@@ -29,7 +29,7 @@ export async function tasks({db, clock}: Deps, {actor, ability}: Caller): Promis
   ).flat()
 }
 
-const say = (key: string, values: Record<string, string> = {}) => ({key: `myWork.${key}`, values})
+const message = (key: string, values: Record<string, string> = {}) => ({key: `myWork.${key}`, values})
 
 /** Its day is that of its state: the first in the schedule, the last, or the end of the agency's time to answer. */
 async function engagements(me: Me): Promise<Task[]> {
@@ -38,8 +38,8 @@ async function engagements(me: Me): Promise<Task[]> {
     const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
     const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
     return {
-      label: say('leads', {title}),
-      about: say(`stage.${dueOn === null ? 'plain' : stage}`, {state}),
+      label: message('leads', {title}),
+      about: message(`stage.${dueOn === null ? 'plain' : stage}`, {state}),
       href: engagementPath(id),
       dueOn,
     }
@@ -48,8 +48,8 @@ async function engagements(me: Me): Promise<Task[]> {
 
 async function procedures(me: Me): Promise<Task[]> {
   return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn}) => ({
-    label: say('procedure', {subject}),
-    about: say('within', {title}),
+    label: message('procedure', {subject}),
+    about: message('within', {title}),
     href: `${programmePath(engagementId)}#procedure-${id}`,
     dueOn,
   }))
@@ -62,8 +62,8 @@ async function notes(me: Me): Promise<Task[]> {
     const wrote = note.notedBy === me.accountId
     if (answeredAt === null ? wrote || !handsOf(note).includes(me.accountId) : !wrote) return []
     return {
-      label: say(answeredAt === null ? 'note' : 'noteAnswered', {reference, title}),
-      about: say('within', {title: note.engagementTitle}),
+      label: message(answeredAt === null ? 'note' : 'noteAnswered', {reference, title}),
+      about: message('within', {title: note.engagementTitle}),
       href: `${paperPath({engagementId, id: paperId})}#note-${id}`,
       dueOn: null,
       cameOn: bangkokDay(answeredAt ?? notedAt),
@@ -83,8 +83,9 @@ async function answers(me: Me): Promise<Task[]> {
   return came
     .filter(({engagementId}) => onTeam(engagementId))
     .map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
-      label: say(stance === 'agree' ? 'answer' : 'objection', {title}),
-      about: engagementTitle === null ? {key: `followUp.source.${source}`} : say('within', {title: engagementTitle}),
+      label: message(stance === 'agree' ? 'answer' : 'objection', {title}),
+      about:
+        engagementTitle === null ? {key: `followUp.source.${source}`} : message('within', {title: engagementTitle}),
       href: `${findingPath(id)}#follow-up`,
       dueOn: null,
       cameOn: confirmedOn ?? me.today,
@@ -93,8 +94,8 @@ async function answers(me: Me): Promise<Task[]> {
 
 async function editions(me: Me): Promise<Task[]> {
   return (await editionsProposed(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
-    label: say(kind, {title}),
-    about: say('within', {title: engagementTitle}),
+    label: message(kind, {title}),
+    about: message('within', {title: engagementTitle}),
     href: editionPath(id),
     dueOn: null,
     cameOn: proposedOn,
@@ -105,8 +106,8 @@ async function editions(me: Me): Promise<Task[]> {
 /** The whole unit owes them. */
 async function replies(me: Me): Promise<Task[]> {
   return (await repliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
-    label: say('reply', {title}),
-    about: say('letter', {source, letter: sourceLetter ?? ''}),
+    label: message('reply', {title}),
+    about: message('letter', {source, letter: sourceLetter ?? ''}),
     href: `${findingPath(id)}#letter`,
     dueOn: replyDueOn,
   }))
@@ -125,8 +126,8 @@ async function torts(me: Me): Promise<Task[]> {
     const reassigns = can(me.ability, 'reassign', 'TortCase', {unitId: tort.unitId, findingId: tort.id})
     if (!his && !watches && !reassigns) return []
     return {
-      label: say('tort', {title: tort.title}),
-      about: reassigns ? {key: 'tort.impairedTodo'} : say('tortNext', {next: tort.next ?? 'closing'}),
+      label: message('tort', {title: tort.title}),
+      about: reassigns ? {key: 'tort.impairedTodo'} : message('tortNext', {next: tort.next ?? 'closing'}),
       href: tortPath(tort.id),
       dueOn: due?.on ?? null,
       secret: true,

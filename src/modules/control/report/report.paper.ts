@@ -22,8 +22,8 @@ function formOne(report: ReportTable, merged: Merged, review: ReviewTable | unde
   const {fiscalYear, addressee, conclusion} = report
   const {province, rows, missing, inadequate} = merged
   const open = rows.filter(({improvement}) => improvement !== null)
-  const listed = (part: number, say: (row: SheetRow) => string) =>
-    open.map((row, at) => text(`${part}.${at + 1} ${say(row)}`))
+  const listed = (part: number, describe: (row: SheetRow) => string) =>
+    open.map((row, at) => text(`${part}.${at + 1} ${describe(row)}`))
   const remaining = [
     text(`${inadequate ? 'ในการนี้' : 'อย่างไรก็ดี'} มีความเสี่ยงและได้กำหนดปรับปรุงการควบคุมภายในในปีงบประมาณถัดไป สรุปได้ดังนี้`),
     heading('1. ความเสี่ยงที่มีอยู่ที่ต้องกำหนดปรับปรุงการควบคุมภายใน'),

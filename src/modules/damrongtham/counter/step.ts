@@ -77,8 +77,8 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
     adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : unread(step.fields(it))),
     values: ({step, it}: Loaded<Case>) => step.values?.(it),
     page({name}: Loaded<Case>, t: Translate) {
-      const say = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
-      return {title: say('title'), lead: say('lead'), verb: say('submit')}
+      const stepText = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
+      return {title: stepText('title'), lead: stepText('lead'), verb: stepText('submit')}
     },
     check: (input: Partial<Input<Fields>>, {step, it}: Loaded<Case>) =>
       (step.offered(it) && step.check?.(input, it, deps)) || [],

@@ -127,10 +127,14 @@ async function editableKinds(ctx: Ctx, {db}: Deps) {
 
 async function listChanges({deps, duty, t}: OpenedYear, list: List): Promise<string[]> {
   const {added, kept, gone} = differences(await itemsOf(deps.db, duty.id), list)
-  const say = (what: string) => (item: {code: string; title: string}) =>
+  const describeChange = (what: string) => (item: {code: string; title: string}) =>
     t(`duty.change.${what}`, {code: item.code, title: item.title})
   const changed = kept.flatMap(({otherwise, listed}) => (otherwise ? [listed] : []))
-  const changes = [...added.map(say('added')), ...changed.map(say('changed')), ...gone.map(say('gone'))]
+  const changes = [
+    ...added.map(describeChange('added')),
+    ...changed.map(describeChange('changed')),
+    ...gone.map(describeChange('gone')),
+  ]
   if (list.head.more !== duty.more) changes.push(t('duty.change.more'))
   return changes.length > 0 ? changes : [t('duty.change.none')]
 }

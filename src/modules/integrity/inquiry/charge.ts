@@ -7,7 +7,7 @@ import type {Step} from '../docket/dossier.ts'
 import {last} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
-import {served, servingAsks, servingSays} from '../step/serving.ts'
+import {served, servingAsks, servingSummary} from '../step/serving.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
 import {servedSince} from './informing.ts'
 import {within} from './members.ts'
@@ -106,7 +106,7 @@ export const chargeServed = stepKind({
     return {way, knownOn, answerBy: await personsLastDay(at, addDays(knownOn, days))}
   },
   says: (at, draft, answers) => [
-    ...servingSays(at, draft, answers),
+    ...servingSummary(at, draft, answers),
     {label: 'inquiry.charge-served.answerBy', value: dayed(draft.details.answerBy ?? draft.details.knownOn)},
   ],
 })

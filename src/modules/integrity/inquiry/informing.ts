@@ -3,7 +3,7 @@ import {text} from '#services/approvals'
 import type {Step} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
-import {served, servingAsks, servingSays} from '../step/serving.ts'
+import {served, servingAsks, servingSummary} from '../step/serving.ts'
 import {type At, next, type StepDocument, stepKind} from '../step/step.ts'
 import {within} from './members.ts'
 import {numberOf} from './numbers.ts'
@@ -89,7 +89,7 @@ export const orderServed = stepKind({
   earliest: (now) => latestOrder(sitting(now)).onDay,
   asks: servingAsks,
   details: (_at, input, refuse) => served('order', input, refuse),
-  says: servingSays,
+  says: servingSummary,
   async paper(at, {onDay, details}, {witness, posted}) {
     const cited = orderCited((await provinceOf(at)).province, latestOrder(sitting(at)))
     return {

@@ -35,18 +35,19 @@ function opinionOn(at: At, who: AccusedTable, input: Record<string, unknown>, re
   const place = placeOf(at, who)
   const [guilt, section, penalty] = ['guilt', 'section', 'penalty'].map((name) => input[`${name}${place}`])
   const opinion = {accusedId: who.id, guilt, section, penalty} as Opinion
-  const say = (name: string, key: string) => refuse(`${name}${place}`, `inquiry.problem.${key}`)
+  const reportProblem = (name: string, key: string) => refuse(`${name}${place}`, `inquiry.problem.${key}`)
   if (guilt === 'none') {
-    if (penalty !== null) say('penalty', 'penaltyWithoutGuilt')
+    if (penalty !== null) reportProblem('penalty', 'penaltyWithoutGuilt')
     return {...opinion, section: null}
   }
-  if (hearingOf({...at, who}).stage !== 'heard') say('guilt', 'notHeard')
-  if (section === null) say('section', 'noSection')
+  if (hearingOf({...at, who}).stage !== 'heard') reportProblem('guilt', 'notHeard')
+  if (section === null) reportProblem('section', 'noSection')
   const misfit = opinion.section && sectionProblem(opinion.section, guilt === 'serious')
   if (misfit) refuse(`section${place}`, misfit.key, misfit.values)
   if (opinion.penalty !== null && isGrave(opinion.penalty) !== (guilt === 'serious'))
-    say('penalty', `penaltyFor.${guilt}`)
-  if (penalty === null && guilt === 'serious' && sitting(at).order.details.serious) say('penalty', 'penaltyFor.serious')
+    reportProblem('penalty', `penaltyFor.${guilt}`)
+  if (penalty === null && guilt === 'serious' && sitting(at).order.details.serious)
+    reportProblem('penalty', 'penaltyFor.serious')
   return opinion
 }
 

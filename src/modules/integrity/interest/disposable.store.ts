@@ -17,7 +17,7 @@ async function isAffirmed(db: Reader, {officialId, declaredOn}: InterestTable): 
 }
 
 /** What the events say when an interest is declared, and when it ends. */
-const toldBy = [
+const eventFields = [
   ['party', 'nature', 'heldBy', 'agencyId', 'words', 'declaredOn'],
   ['party', 'givenUpOn'],
 ] as const
@@ -36,7 +36,7 @@ async function eventsOf(db: Reader, row: InterestTable): Promise<string[]> {
     .orderBy('event.id')
     .execute()
   const others = (await ownInterests(db, [row.officialId])).filter(({id}) => id !== row.id)
-  return toldBy.flatMap((names) => {
+  return eventFields.flatMap((names) => {
     const isLike = (logged: Partial<InterestTable> = {}) => names.every((name) => (logged[name] ?? null) === row[name])
     return others.some(isLike) ? [] : events.filter(({body}) => isLike(JSON.parse(body).after)).map(({id}) => id)
   })

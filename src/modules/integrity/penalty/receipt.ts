@@ -1,6 +1,6 @@
 // The order of a penalty reaches the official. His days for an appeal count from then.
 import {facts, longDay, pen, thai} from '../step/paper.ts'
-import {served, servingAsks, servingSays} from '../step/serving.ts'
+import {served, servingAsks, servingSummary} from '../step/serving.ts'
 import {next, stepKind} from '../step/step.ts'
 import {isGone, owedToRuling, penaltyOf, servingOf} from './course.ts'
 import {citedAs} from './filing.ts'
@@ -17,7 +17,7 @@ export const penaltyServed = stepKind({
   own: ['onDay', 'files'],
   asks: servingAsks,
   details: (_at, input, refuse) => served('order', input, refuse),
-  says: servingSays,
+  says: servingSummary,
   paper(at, {details: {way, knownOn}, onDay}, {witness, posted}) {
     const order = penaltyOf(at)
     const signers = [

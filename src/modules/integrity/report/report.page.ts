@@ -27,7 +27,7 @@ function progressOf({state, caseOn}: DocketTable) {
 }
 
 /** What was told in his own docket since he wrote; of one that it was joined to, the result since. Never another's name. */
-async function toldOn(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
+async function toldToComplainant(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
   const dossiers = await dossiersOf(db, chain)
   const ids = new Set([...chain.map(({id}) => id), ...(await idsJoinedTo(db, chain.at(-1)?.id ?? ''))])
   const writers = (await Promise.all([...ids].map((id) => complainantsOf(db, id)))).flat()
@@ -75,7 +75,7 @@ export async function progressPage(
       items: [],
     },
     atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
-    told: await toldOn(db, keys, sender, chain, t),
+    told: await toldToComplainant(db, keys, sender, chain, t),
     refused: refusedNotice(sent.formState, t),
     isOpen: !isEnd(now.state),
     // what he typed comes back even when it can no longer be added

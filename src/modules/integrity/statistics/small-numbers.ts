@@ -51,9 +51,9 @@ export function withoutSmall(figures: Figures, least: number): Figures {
   const all = category.total ?? 0
   const corrupt = corruption.total ?? 0
   // the complaints of corruption are published, so the total would tell how few the others are
-  const isTold = corrupt >= least && isSmall(all - corrupt, least)
+  const isRevealed = corrupt >= least && isSmall(all - corrupt, least)
   const shown = <K extends string>(shares: Shares<K>, known?: number) =>
-    isTold || isSmall(all, least) ? blank(shares) : sharesShown(shares, least, known)
+    isRevealed || isSmall(all, least) ? blank(shares) : sharesShown(shares, least, known)
   const outcomes = shown(outcome)
   const punished = outcomes.rows.find(({name}) => name === 'punished')?.count ?? null
   return {

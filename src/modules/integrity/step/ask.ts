@@ -24,10 +24,10 @@ export type Answers<A extends Asks> = {[Name in keyof A]: NonNullable<A[Name]> e
 
 type More = Partial<field.Widget> & Pick<Ask, 'first'>
 
-const ask = <T>({widget, schema}: field.Field<T>, say: Ask<T>['say'], {first, ...more}: More = {}): Ask<T> => ({
+const ask = <T>({widget, schema}: field.Field<T>, describe: Ask<T>['say'], {first, ...more}: More = {}): Ask<T> => ({
   widget: {...widget, ...more},
   schema,
-  say,
+  say: describe,
   ...(first !== undefined && {first}),
 })
 

@@ -35,7 +35,7 @@ export function served(
 }
 
 /** For `says`. */
-export const servingSays = (_at: unknown, {details}: {details: Served}, answers: StepSummary): StepSummary => [
+export const servingSummary = (_at: unknown, {details}: {details: Served}, answers: StepSummary): StepSummary => [
   ...answers,
   {label: 'serving.knownOn', value: {key: 'docket.day', values: {day: details.knownOn}}},
 ]

@@ -124,9 +124,9 @@ export async function weighIndicators(
   const problem = notWholeAt(rows, weightsTotal(rows))
   if (problem) throw invalid([problem])
   await saveDraft(tx, draft, rows)
-  const say = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')
-  const before = {weight: say(draft.indicators)}
-  const after = {weight: say(rows)}
+  const formatWeights = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')
+  const before = {weight: formatWeights(draft.indicators)}
+  const after = {weight: formatWeights(rows)}
   agreements.tell(tx, draft.agreement, 'weighed', {before, after})
 }
 

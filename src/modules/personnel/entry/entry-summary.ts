@@ -69,11 +69,13 @@ const formerOf = ({details}: Pick<Entry, 'details'>): string =>
 
 /** The days of an entry in words, such as `1 Jan` or `1 Jan to 5 Jan`; null if none is known. */
 export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'>, {t, lang}: Locale): string | null {
-  const say = (day: string) => formatDay(day, lang, 'short')
+  const formatShortDay = (day: string) => formatDay(day, lang, 'short')
   if (validFrom !== null && validTo !== null)
-    return validFrom === validTo ? say(validFrom) : `${say(validFrom)} – ${say(validTo)}`
+    return validFrom === validTo
+      ? formatShortDay(validFrom)
+      : `${formatShortDay(validFrom)} – ${formatShortDay(validTo)}`
   if (validTo !== null) return t('entry.until', {day: validTo})
-  return validFrom === null ? null : say(validFrom)
+  return validFrom === null ? null : formatShortDay(validFrom)
 }
 
 /** The state of an entry, only where a reader might otherwise take it for valid today. */

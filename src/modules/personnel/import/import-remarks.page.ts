@@ -5,7 +5,7 @@ import type {CellProblem, Remark} from '#lib/tables'
 import {clearedKey} from './import-cleared.ts'
 import type {ImportTable} from './tables.ts'
 
-export const say = (message: Message, t: Translate): string => t(message.key, message.values)
+export const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
 
 export const fileCallouts = (row: ImportTable, t: Translate) => ({
   unreadable: row.state === 'unreadable' ? unreadableOf(row, t) : null,
@@ -23,7 +23,7 @@ export const clearedIn = (row: ImportTable): Remark[] => warningsOf(row).filter(
 function unreadableOf({problems}: ImportTable, t: Translate) {
   const found = JSON.parse(problems ?? '[]') as CellProblem[]
   const items = found.map(({problem, hint}) => ({
-    text: [problem, hint].flatMap((each) => (each ? [say(each, t)] : [])).join(' '),
+    text: [problem, hint].flatMap((each) => (each ? [formatMessage(each, t)] : [])).join(' '),
     href: null,
   }))
   return {tone: 'attention', title: t('import.page.unreadable'), text: null, items}
@@ -38,7 +38,7 @@ const mostRemarks = 30
 function remarksOf(found: readonly Remark[], tone: string, title: string, t: Translate) {
   if (found.length === 0) return null
   const items = found.slice(0, mostRemarks).map(({row = 0, problem}) => ({
-    text: [problem.key === 'workbook.row.noOfficial' && t('import.touched.rowHidden', {row}), say(problem, t)]
+    text: [problem.key === 'workbook.row.noOfficial' && t('import.touched.rowHidden', {row}), formatMessage(problem, t)]
       .filter(Boolean)
       .join(t('layout.colon')),
     href: null,

@@ -27,15 +27,15 @@ export type Reporting = {report: ImportReport; add(planned: readonly Planned[]):
 
 /** Collects a report: first from the reading, then from the rows, a batch at a time. */
 export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, t: Translate): Reporting {
-  const say = (message: Message | null) => (message ? t(message.key, message.values) : '')
+  const formatMessage = (message: Message | null) => (message ? t(message.key, message.values) : '')
   const problemOf = ({row, column, value, problem, hint}: CellProblem) => ({
     row,
     column,
     value,
-    problem: say(problem),
-    hint: say(hint),
+    problem: formatMessage(problem),
+    hint: formatMessage(hint),
   })
-  const warningOf = ({problem, ...where}: Remark) => ({...where, problem: say(problem)})
+  const warningOf = ({problem, ...where}: Remark) => ({...where, problem: formatMessage(problem)})
   const report: ImportReport = {
     read: reading.read,
     created: 0,

@@ -99,7 +99,7 @@ type Shown = {state: ImportState; sheets: readonly string[]; namesOf: UnitNames;
 /** One row. National ids are always masked. A new official has a page only once he is imported. */
 function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {state, sheets, namesOf, lang}: Shown) {
   const t = translator(lang)
-  const say = (message: Message | null | undefined) => (message ? t(message.key, message.values) : null)
+  const formatMessage = (message: Message | null | undefined) => (message ? t(message.key, message.values) : null)
   const exists = outcome === 'created' ? state === 'applied' : outcome !== 'refused'
   return {
     sheet: null,
@@ -117,10 +117,13 @@ function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {st
     problems: (content.problems ?? []).map(({column, value, problem, hint}) => ({
       column,
       value: column === idColumn ? masked(value) : value,
-      problem: say(problem),
-      hint: say(hint),
+      problem: formatMessage(problem),
+      hint: formatMessage(hint),
     })),
-    warnings: (content.warnings ?? []).map(({column, problem}) => ({column: column ?? null, problem: say(problem)})),
+    warnings: (content.warnings ?? []).map(({column, problem}) => ({
+      column: column ?? null,
+      problem: formatMessage(problem),
+    })),
   }
 }
 

@@ -8,7 +8,7 @@ import {formModel} from '#web'
 import {ordersPath} from '../order/order.ts'
 import {type ImportState, type ImportVerb, importPath, importsPath, mayIn} from './import.ts'
 import type {TooMany} from './import-moves.ts'
-import {clearedIn, fileCallouts, say} from './import-remarks.page.ts'
+import {clearedIn, fileCallouts, formatMessage} from './import-remarks.page.ts'
 import type {ImportTable} from './tables.ts'
 
 const tones = {
@@ -69,7 +69,7 @@ export function importPage(seen: ImportSeen) {
     counts: countsOf(row),
     underWay,
     progress: underWay && job ? progressOf(job, t) : null,
-    failed: job?.state === 'failed' && job.error ? say(job.error, t) : null,
+    failed: job?.state === 'failed' && job.error ? formatMessage(job.error, t) : null,
     ...fileCallouts(row, t),
     touched: touchedOf(seen),
     orderNeeded: orderNeededOf(seen),
@@ -100,7 +100,7 @@ const progressOf = ({state, percent, said}: JobProgress, t: Translate) => ({
   id: 'progress',
   label: t(state === 'waiting' ? 'import.doing.waiting' : 'import.doing.working'),
   percent,
-  note: said ? say(said, t) : null,
+  note: said ? formatMessage(said, t) : null,
 })
 
 function touchedOf({row, touched, t}: ImportSeen) {

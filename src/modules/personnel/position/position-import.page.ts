@@ -43,7 +43,7 @@ type Seen = {
 export function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
   const content = JSON.parse(row.content) as CheckedPosts
   const path = positionImportPath(row.id)
-  const say = ({key, values}: Message) => t(key, values)
+  const formatMessage = ({key, values}: Message) => t(key, values)
   const views: Record<'refused' | 'accepted', (ReadPost | RefusedPost)[]> = {
     refused: content.refused,
     accepted: content.accepted,
@@ -67,7 +67,7 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
     reading,
     progress:
       underWay && job ? {id: 'progress', label: t('positionImport.adding'), percent: job.percent, note: null} : null,
-    failed: job?.state === 'failed' && job.error ? say(job.error) : null,
+    failed: job?.state === 'failed' && job.error ? formatMessage(job.error) : null,
     apply: mayApply
       ? confirmButton(
           {

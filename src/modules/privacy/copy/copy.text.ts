@@ -3,7 +3,7 @@
 import {type Deps, readAreas, translator} from '#core'
 import {once} from '#lib'
 import {describeDifference, describeEntryPayload, readableNationalId} from '#modules/personnel'
-import {fieldLabel, type RecordNames, recordKinds, sayValue, subjectOfField} from '#services/history'
+import {describeValue, fieldLabel, type RecordNames, recordKinds, subjectOfField} from '#services/history'
 import type {Lang} from '#thai'
 import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
 
@@ -120,7 +120,7 @@ function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: Re
       .join(', ')
   const keyPrefix = codes[`${it.table}.${column}`]
   if (keyPrefix && isMessage(`${keyPrefix}.${value}`)) return t(`${keyPrefix}.${value}`)
-  const text = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(deps, it))
+  const text = describeValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(deps, it))
   return text ?? null
 }
 

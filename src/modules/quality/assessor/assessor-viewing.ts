@@ -26,7 +26,7 @@ export const assessorsSeen: Passes = (deps) =>
     if (!account || !ofTheOffice.test(ctx.path)) return next()
     const assessmentId = assessmentOf(caller.actor, ctx.path)
     if (assessmentId === null) {
-      await tellWhoseTimeIsOver(deps, caller)
+      await refuseOutsideTerm(deps, caller)
       return next()
     }
     await next()
@@ -80,7 +80,7 @@ const recordsIn = (path: string): Record<string, string> =>
   )
 
 /** Tells former assessors since when their time is over, and future ones when it begins. @throws Refusal forbidden */
-async function tellWhoseTimeIsOver(deps: Deps, {actor, ability}: Caller): Promise<void> {
+async function refuseOutsideTerm(deps: Deps, {actor, ability}: Caller): Promise<void> {
   if (actor.accountId === null || actor.officialId !== null) return
   if (canSome(ability, 'read', 'AnnualAuditPlan') || canSome(ability, 'read', 'Engagement')) return
   const part = await lastPartOf(deps.db, actor.accountId)

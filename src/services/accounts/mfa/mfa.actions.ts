@@ -6,7 +6,7 @@ import {newRecoveryCodes, offeredKey, recoveryHash, sealKey, stepOf} from './cod
 import {changeSession, insertFactors, isDemanded, removeFactors, type Session} from './mfa.store.ts'
 import {devicesIn, freshMinutes, isWithin, mostPasskeys} from './mfa.ts'
 import {type Asking, passkeyIn} from './passkey.ts'
-import {lockFor, type Proven, proven, tell} from './proof.actions.ts'
+import {lockFor, type Proven, proven, recordEvent} from './proof.actions.ts'
 import type {Factor} from './tables.ts'
 
 /** `codes`: the recovery codes that come with a first factor, shown once. */
@@ -40,7 +40,7 @@ export async function addApp(tx: Tx, keys: Keys, session: Session, code: string)
   await changeSession(tx.db, session.id, {appVersion: (session.appVersion ?? 0) + 1})
   const replaces = before.some(({kind}) => kind === 'app')
   if (replaces) await endSessions(tx.db, accountId, session.id)
-  tell(tx, accountId, replaces ? 'app-replaced' : 'app-added')
+  recordEvent(tx, accountId, replaces ? 'app-replaced' : 'app-added')
   return added(tx, session, before)
 }
 
@@ -58,7 +58,7 @@ export async function addPasskey(
   await insertFactors(tx.db, [newFactor(tx, session.accountId, {kind: 'passkey', name, ...made})]).catch((error) => {
     throw isDuplicate(error) ? conflict('factor.problem.known') : error
   })
-  tell(tx, session.accountId, 'passkey-added', {after: {name}})
+  recordEvent(tx, session.accountId, 'passkey-added', {after: {name}})
   return added(tx, session, before)
 }
 
@@ -76,7 +76,7 @@ async function giveCodes(tx: Tx, accountId: string): Promise<string[]> {
     tx.db,
     codes.map((code) => newFactor(tx, accountId, {kind: 'recovery', lookupHash: recoveryHash(accountId, code)})),
   )
-  tell(tx, accountId, 'codes-made')
+  recordEvent(tx, accountId, 'codes-made')
   return codes
 }
 
@@ -99,5 +99,5 @@ export async function removeFactor(tx: Tx, session: Session, id: string): Promis
   if (isLast && (await isDemanded(tx.db, accountId, tx.today))) throw conflict('factor.problem.last')
   await removeFactors(tx.db, accountId, isLast ? {} : {id})
   await endSessions(tx.db, accountId, session.id)
-  tell(tx, accountId, `${found.kind}-removed`, found.name ? {before: {name: found.name}} : {})
+  recordEvent(tx, accountId, `${found.kind}-removed`, found.name ? {before: {name: found.name}} : {})
 }

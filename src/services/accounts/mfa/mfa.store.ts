@@ -4,7 +4,7 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {grantsInForce} from '../role-grant.store.ts'
 import type {SessionTable} from '../tables.ts'
-import {resetsToTell} from './reset.store.ts'
+import {resetsToShow} from './reset.store.ts'
 import type {Factor} from './tables.ts'
 
 export const factorsOf = (db: Reader, accountId: string): Promise<Factor[]> =>
@@ -30,7 +30,7 @@ export const lacksDemandedFactor = async (db: Reader, accountId: string, day: Da
 export const stopsAtGate = async (db: Reader, accountId: string, {now, today}: {now: string; today: Day}) =>
   (await factorsOf(db, accountId)).length > 0 ||
   (await isDemanded(db, accountId, today)) ||
-  (await resetsToTell(db, accountId, now)).some(({seenAt}) => seenAt === null)
+  (await resetsToShow(db, accountId, now)).some(({seenAt}) => seenAt === null)
 
 export const insertFactors = (db: Writer, rows: Factor[]) => db.insertInto('accountFactor').values(rows).execute()
 

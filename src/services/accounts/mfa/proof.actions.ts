@@ -23,7 +23,7 @@ import type {Factor} from './tables.ts'
 /** `token` is the session's new token, when this proof completed its sign-in. */
 export type Proven = {token: string | null; said?: Message}
 
-export const tell = (tx: Tx, accountId: string, verb: string, more: object = {}): void =>
+export const recordEvent = (tx: Tx, accountId: string, verb: string, more: object = {}): void =>
   tx.record({type: `identity.factor.${verb}`, subject: 'Account', subjectId: accountId, ...more})
 
 /** The factors of a session's account, locked. @throws Refusal conflict when another request has changed the session */
@@ -38,7 +38,7 @@ export async function proven(tx: Tx, session: Session): Promise<Proven> {
   const token = session.awaitsSecond ? newToken() : null
   const passed = token && {awaitsSecond: 0, tokenHash: hashToken(token)}
   await changeSession(tx.db, session.id, {provenAt: tx.now, lastSeenAt: tx.now, ...passed})
-  if (token && (await seeResets(tx.db, session.accountId, tx.now))) tell(tx, session.accountId, 'reset-seen')
+  if (token && (await seeResets(tx.db, session.accountId, tx.now))) recordEvent(tx, session.accountId, 'reset-seen')
   return {token}
 }
 
@@ -87,7 +87,7 @@ async function spend(tx: Tx, factors: Factor[], code: string): Promise<Message> 
   const found = codes.find(({accountId, lookupHash}) => lookupHash === recoveryHash(accountId, code))
   if (!found) throw invalidField('code', 'factor.problem.wrongRecovery')
   await removeFactors(tx.db, found.accountId, {id: found.id})
-  tell(tx, found.accountId, 'recovery-used')
+  recordEvent(tx, found.accountId, 'recovery-used')
   return {key: 'factor.said.recovered', values: {left: codes.length - 1}}
 }
 

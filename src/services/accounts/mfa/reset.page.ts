@@ -5,12 +5,12 @@ import {accountNames} from '../account.store.ts'
 import {nameOf} from '../role-grant.page.ts'
 import {factorsOf, isDemanded} from './mfa.store.ts'
 import {devicesIn} from './mfa.ts'
-import {resetsToTell, waitingResetOf} from './reset.store.ts'
+import {resetsToShow, waitingResetOf} from './reset.store.ts'
 
 /** A callout for a reset that waits, and for each that took effect lately: who, when, why, and who agreed. */
 export async function resetNotices({db, clock}: Deps, accountId: string, t: Translate, advice: string | null) {
   const waiting = await waitingResetOf(db, accountId, clock.now())
-  const resets = [...(waiting ? [waiting] : []), ...(await resetsToTell(db, accountId, clock.now()))]
+  const resets = [...(waiting ? [waiting] : []), ...(await resetsToShow(db, accountId, clock.now()))]
   const names = await accountNames(
     db,
     resets.flatMap(({createdBy, confirmedBy}) => [createdBy, confirmedBy]),

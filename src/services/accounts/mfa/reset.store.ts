@@ -29,7 +29,7 @@ export const visibleReset = (db: Reader, ability: Ability, id: string) =>
     .executeTakeFirst()
 
 /** Resets that the owner has not seen yet, or first saw within `shownDays`. */
-export function resetsToTell(db: Reader, accountId: string, now: string): Promise<Reset[]> {
+export function resetsToShow(db: Reader, accountId: string, now: string): Promise<Reset[]> {
   const since = new Date(Date.parse(now) - shownDays * 86_400_000).toISOString()
   return resets(db)
     .where('accountId', '=', accountId)
@@ -53,7 +53,7 @@ export async function settleReset(db: Writer, id: string, changes: Partial<Reset
 
 /** Notes that the owner was shown his resets; false when there was none new to him. */
 export async function seeResets(db: Writer, accountId: string, now: string): Promise<boolean> {
-  const unseen = (await resetsToTell(db, accountId, now)).flatMap(({id, seenAt}) => (seenAt ? [] : [id]))
+  const unseen = (await resetsToShow(db, accountId, now)).flatMap(({id, seenAt}) => (seenAt ? [] : [id]))
   if (unseen.length === 0) return false
   await db.updateTable('accountFactorReset').set({seenAt: now}).where('id', 'in', unseen).execute()
   return true

@@ -77,7 +77,7 @@ export async function checkAnnex(
     row: read[at]?.row as AnnexRow,
     problems: problems[at]?.map(atCell) ?? [],
   }))
-  const isPresent = ({line}: {line: OrderLineTable}) => saysTheSame(line, inDraft.get(line.officialId))
+  const isPresent = ({line}: {line: OrderLineTable}) => hasSameContent(line, inDraft.get(line.officialId))
   const fitting = wanted.filter((each) => each.problems.length === 0).map(({line}) => line)
   // the lines of a correction are checked on the day it takes effect
   const found = undoes(order.kind) ? [] : await problemsOfLines(db, order, [...lines, ...fitting], officials)
@@ -103,7 +103,7 @@ const twice = (row: string): RowProblem => ({
 
 const ownOfLine = new Set<string>(['id', 'backId', 'place'])
 
-const saysTheSame = (line: OrderLineTable, other: OrderLineTable | undefined): boolean =>
+const hasSameContent = (line: OrderLineTable, other: OrderLineTable | undefined): boolean =>
   other !== undefined &&
   Object.entries(line).every(([name, value]) => ownOfLine.has(name) || value === other[name as keyof OrderLineTable])
 

@@ -47,7 +47,7 @@ export async function redo(tx: Tx, input: Redo): Promise<LineProblem[]> {
   if (problems.length > 0) return problems
   await redoPower(tx, input)
   if (order.state === 'applied') await writeAnew(tx, order, right)
-  await tell(tx, input, before)
+  await recordEvents(tx, input, before)
   for (const line of right) if (backOn(line) !== null) await takeEffect(tx, line.officialId)
   return []
 }
@@ -102,7 +102,11 @@ async function redoPower(tx: Tx, {order, wrong, right}: Redo): Promise<void> {
 }
 
 /** One event for each file. Mistyped pay is told here, because not every reader of the order may see it. */
-async function tell(tx: Tx, {order, wrong, right, reason}: Redo, files: Awaited<ReturnType<typeof lockOfficials>>) {
+async function recordEvents(
+  tx: Tx,
+  {order, wrong, right, reason}: Redo,
+  files: Awaited<ReturnType<typeof lockOfficials>>,
+) {
   const [was, is] = [wrong, right].map((lines) => new Map(lines.map((line) => [line.officialId, line.toSalary])))
   for (const [id, next] of await lockOfficials(tx.db, [...files.keys()])) {
     const {before, after} = fieldsChanged(files.get(id) ?? next, next)

@@ -42,8 +42,8 @@ const modelOf = <Item>(items: Item[], t: Translate) => {
 }
 
 /** The order behind each dated row or entry, by the id of the row. */
-const byRow = (orders: readonly OrderKnown[], say: (order: IssuedOrder) => string): Map<string, string> =>
-  new Map(orders.flatMap(({order}) => [order.lineId, order.backId].map((id) => [id, say(order)] as const)))
+const byRow = (orders: readonly OrderKnown[], describe: (order: IssuedOrder) => string): Map<string, string> =>
+  new Map(orders.flatMap(({order}) => [order.lineId, order.backId].map((id) => [id, describe(order)] as const)))
 
 export const ordersByRow = (orders: readonly OrderKnown[], t: Translate) =>
   byRow(orders, (order) => t('order.restsOn', {order: nameOf(order, t), issuer: order.issuer}))
