@@ -68,7 +68,7 @@ export type Reach = Map<string, string[]>
 /** The key under which `Reach` holds the province of a grant. */
 export const provinceOfGrant = (grantId: string): string => `province of ${grantId}`
 
-export function buildAbility(parts: DefineAbilities[], actor: Actor, reach: Reach, ties: Ties = {}): Ability {
+export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach: Reach, ties: Ties = {}): Ability {
   const {can, cannot, rules} = new AbilityBuilder<Untyped>(createMongoAbility)
   const granted = (wanted: Role[]) => actor.grants.filter((grant) => wanted.includes(grant.role))
   const define: Abilities = {
@@ -92,7 +92,7 @@ export function buildAbility(parts: DefineAbilities[], actor: Actor, reach: Reac
   }
   // whoever can start a command here holds the database and its keys anyway; the trail says it was the console
   if (actor.kind === 'console' || actor.kind === 'system') can('manage', 'all')
-  else for (const part of parts) part(define)
+  else for (const part of definitions) part(define)
   // a prohibition holds whatever another module allows: in CASL the last rule decides
   const last = rules.toSorted((one, other) => Number(one.inverted ?? false) - Number(other.inverted ?? false))
   return createMongoAbility<Untyped>(last, {conditionsMatcher})

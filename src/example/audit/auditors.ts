@@ -19,7 +19,7 @@ export async function auditors(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const act = actingOn(deps, today)
   const as = (account: string, deed: (tx: Tx, self: string) => Promise<void>) =>
-    act(account, (tx, _parts, self) => deed(tx, self))
+    act(account, (tx, _deps, self) => deed(tx, self))
   const ids = new Map<string, string>()
   for (const account of ['chief-auditor', 'auditor', 'auditor-2'])
     ids.set(account, (await actorNamed(deps, account)).officialId ?? '')

@@ -32,7 +32,7 @@ const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable,
 async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
   const as = actingOn(deps, on)
   const done = {outcome: 'done', onDay: on, words: `${remedy}แล้ว`, version} as const
-  const chiefs = await as('chief-auditor', async (tx, _parts, self) => {
+  const chiefs = await as('chief-auditor', async (tx, _deps, self) => {
     await followUpAction(tx, id, done, [])
     return ownerId === self
   })

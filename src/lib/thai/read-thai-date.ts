@@ -11,7 +11,7 @@ export type ReadDate = {ok: true; day: Day} | {ok: false; problem: Message}
 export type DateWay = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
 
 /** `year` as it was written; `era` is พ.ศ. or ค.ศ. without dots, or ''. */
-type Parts = {day: number; month: number; year: string; era: string}
+type DateParts = {day: number; month: number; year: string; era: string}
 
 const time = /(?:T| ?เวลา ?| )(?:[01]?\d|2[0-4])[:.][0-5]\d(?:[:.][0-5]\d(?:[.,]\d+)?)?(?: ?(?:น\.?|[AaPp][Mm]))?$/
 const zonedIso = /^(\d{4}-\d\d-\d\d)T(?:[01]\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d+)?)?(?:Z|[+-](?:0\d|1[0-4]):?[0-5]\d)$/
@@ -87,7 +87,7 @@ function readNamed([, day, between = '', year = '']: RegExpExecArray, format: Da
     : refused('unknownMonth', {month: between.trim()})
 }
 
-function readParts(parts: Parts, {era}: DateWay): ReadDate {
+function readParts(parts: DateParts, {era}: DateWay): ReadDate {
   if (parts.month < 1 || parts.month > 12) return refused('noSuchMonth', {month: parts.month})
   const longest = daysInMonth(2000, parts.month)
   if (parts.day < 1 || parts.day > 31) return refused('noSuchDay', {day: parts.day})
@@ -102,7 +102,7 @@ function readParts(parts: Parts, {era}: DateWay): ReadDate {
 }
 
 /** The Christian year meant by a written one; null when it fits neither era, or not the one that is named. */
-function christianYear({year, era}: Parts): number | null {
+function christianYear({year, era}: DateParts): number | null {
   if (year.length !== 4) return null
   const value = Number(year)
   const buddhist = value >= leastBuddhist
@@ -111,14 +111,14 @@ function christianYear({year, era}: Parts): number | null {
   return christian <= greatestChristian && (buddhist || christian >= leastChristian) ? christian : null
 }
 
-const dayIn = (year: number, {day, month}: Parts): ReadDate | null =>
+const dayIn = (year: number, {day, month}: DateParts): ReadDate | null =>
   day <= daysInMonth(year, month) ? {ok: true, day: dayFrom(year, month, day)} : null
 
 /**
  * The refusal of a two-digit year. It offers both readings, each within the hundred years from 1943 to 2042, and
  * chooses neither.
  */
-function ambiguous(parts: Parts): ReadDate {
+function ambiguous(parts: DateParts): ReadDate {
   const buddhist = dayIn(withCentury(parts.year, true), parts)
   const christian = dayIn(withCentury(parts.year, false), parts)
   if (!buddhist?.ok || !christian?.ok) return refused('twoDigitYear', {year: parts.year})

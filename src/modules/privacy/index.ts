@@ -34,7 +34,7 @@ export const privacy: Module = {
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: plainDeadline},
   tasks: lazy(async () => (await import('./tasks.ts')).privacyTasks),
-  panels: async (_parts, {actor}, {subject, id}) =>
+  panels: async (_deps, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataLinks(id)}] : [],
   disposables: {
     'data-request': async () => (await import('./request/disposable.store.ts')).disposableRequests,

@@ -73,7 +73,7 @@ function clipped(text: string): string {
  */
 export function fitted(news: readonly BriefingNews[], t: Translate) {
   const formatMessage = ({key, values}: Message) => t(key, values)
-  const parts = briefingSections.map((part) => {
+  const sections = briefingSections.map((part) => {
     const own = news.filter((each) => each.part === part && each.count > 0)
     const items = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
       const label = formatMessage(text)
@@ -81,17 +81,17 @@ export function fitted(news: readonly BriefingNews[], t: Translate) {
     })
     return {part, own, lines: items, count: total(own)}
   })
-  let room = mostLines - parts.length
+  let room = mostLines - sections.length
   const shown = new Set<object>()
   for (const {line, at, lines, count} of inTurns(
-    parts.map((part) => part.lines.map((item, at) => ({...part, line: item, at}))),
+    sections.map((part) => part.lines.map((item, at) => ({...part, line: item, at}))),
   )) {
     const needs = (widthOf(line.short) > lineLetters ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
     if (needs > room || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
     room -= needs
     shown.add(line)
   }
-  return parts.map(({part, own, lines, count}) => {
+  return sections.map(({part, own, lines, count}) => {
     const items = lines.filter((item) => shown.has(item))
     const more = count - total(items)
     return {

@@ -17,7 +17,7 @@ export const briefing: Module = {
   abilities({allow, has}) {
     if (has('governor', 'deputy-governor')) allow('read', 'Monday')
   },
-  tiles: async (_parts, {ability}) =>
+  tiles: async (_deps, {ability}) =>
     can(ability, 'read', 'Monday', {})
       ? [{label: {key: 'monday.title'}, count: null, href: '/monday', tone: 'neutral', icon: 'clipboard'}]
       : [],

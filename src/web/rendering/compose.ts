@@ -50,7 +50,7 @@ const smallPart = /\{\{> ([\w-]+(?:\/[\w-]+)+) (\w+(?:\.\w+)*)\}\}/g
 const value = /\{\{(\w+)\}\}/g
 
 /** Writes out partials that only show values of one object, such as a badge, because every row of a list has one. */
-const withSmallParts = (source: string, sources: Sources): string =>
+const withSmallPartials = (source: string, sources: Sources): string =>
   source.replace(smallPart, (call, path, name) => {
     const part = sources.get(path)
     if (name === 'this' || part === undefined || part.replace(value, '').includes('{{') || part.includes('{{this}}'))
@@ -60,6 +60,6 @@ const withSmallParts = (source: string, sources: Sources): string =>
 
 /** The source of one template in one language, ready to compile. */
 export const compose = (source: string, sources: Sources, t: Translate): string =>
-  withSmallParts(withPartials(inLayout(withOther(source, sources), sources), sources, 5), sources)
+  withSmallPartials(withPartials(inLayout(withOther(source, sources), sources), sources, 5), sources)
     .replace(fixedWord, (_, key) => Handlebars.escapeExpression(t(key)))
     .replace(staticFile, (_, name) => assetUrl(name))

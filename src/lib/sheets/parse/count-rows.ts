@@ -1,14 +1,14 @@
 // Refuses a large file with too many rows before its cells are read. A row counts here only if it surely has a value;
 // the others are counted while the file is read.
 import {tooManyRows} from '#lib/sheets'
-import type {Parts} from './zip-parts.ts'
+import type {ZipParts} from './zip-parts.ts'
 
 /** Less than this is read to its end in a moment. */
 const worthCounting = 2 * 1024 * 1024
 const rowEnd = '</row>'
 
 /** Sheets are inflated an extra time only if, going on as they begin, they come near the limit. */
-export async function checkRowTags(parts: Parts, sheets: readonly string[], most: number): Promise<void> {
+export async function checkRowTags(parts: ZipParts, sheets: readonly string[], most: number): Promise<void> {
   if (sheets.reduce((sum, sheet) => sum + parts.size(sheet), 0) < worthCounting) return
   let expected = 0
   for (const sheet of sheets)
@@ -19,7 +19,7 @@ export async function checkRowTags(parts: Parts, sheets: readonly string[], most
   if (expected > most * 0.9) await countRowTags(parts, sheets, most)
 }
 
-async function countRowTags(parts: Parts, sheets: readonly string[], most: number): Promise<void> {
+async function countRowTags(parts: ZipParts, sheets: readonly string[], most: number): Promise<void> {
   let rows = 0
   for (const sheet of sheets) {
     let rest = ''

@@ -1,7 +1,7 @@
 // Finds the parts of a workbook: the worksheets, the shared texts and the styles.
 import {Refusal} from '#lib'
 import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
-import type {Parts} from './zip-parts.ts'
+import type {ZipParts} from './zip-parts.ts'
 
 export type WorkbookParts = {
   sheets: {name: string; part: string; hidden: boolean}[]
@@ -14,7 +14,7 @@ export type WorkbookParts = {
 type Relation = {id: string; type: string; target: string}
 
 /** Follows the relations from the package to its workbook. @throws Refusal invalid where there is none */
-export async function findParts(parts: Parts): Promise<WorkbookParts> {
+export async function findParts(parts: ZipParts): Promise<WorkbookParts> {
   const workbook = (await readRelations(parts, '')).find((relation) => relation.type === 'officeDocument')?.target
   if (!workbook || !parts.has(workbook)) throw notAWorkbook()
   const relations = await readRelations(parts, workbook)
@@ -35,7 +35,7 @@ export async function findParts(parts: Parts): Promise<WorkbookParts> {
 const notAWorkbook = () => new Refusal('invalid', {key: 'sheet.otherZip'})
 
 /** The relations of a part (`''` is the package). Targets are full part names; of a type only the last word is kept. */
-async function readRelations(parts: Parts, of: string): Promise<Relation[]> {
+async function readRelations(parts: ZipParts, of: string): Promise<Relation[]> {
   const folder = of.slice(0, of.lastIndexOf('/') + 1)
   const part = `${folder}_rels/${of.slice(folder.length)}.rels`
   if (!parts.has(part)) return []

@@ -3,7 +3,7 @@ import {crc32, createInflateRaw} from 'node:zlib'
 import {type Entry, fromBufferPromise} from 'yauzl'
 import {corrupt, encrypted, inflatesTooFar} from '#lib/sheets'
 
-export type Parts = {
+export type ZipParts = {
   /** In small letters. */
   names: readonly string[]
   /** The inflated size that the file states: good for a guess, never for a limit. */
@@ -21,7 +21,7 @@ const mostParts = 10_000
 const pieceBytes = 48 * 1024
 
 /** Opens a zip file. Nothing is inflated before it is read. */
-export async function openParts(bytes: Uint8Array, mostInflated: number): Promise<Parts> {
+export async function openParts(bytes: Uint8Array, mostInflated: number): Promise<ZipParts> {
   const found = await listParts(bytes)
   let inflated = 0
   const count = (piece: Uint8Array) => {

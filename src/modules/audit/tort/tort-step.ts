@@ -11,7 +11,7 @@ export type Part = 'letter' | 'occurredOn' | 'outcome' | 'amount' | 'persons' | 
 export type StepInput = Pick<TortStepTable, 'onDay' | Part>
 
 /** Besides its day and files. True: it is required. */
-export const partsOf: Record<StepKind, Partial<Record<Part, boolean>>> = {
+export const fieldsOfStep: Record<StepKind, Partial<Record<Part, boolean>>> = {
   reported: {letter: true, amount: true, occurredOn: false, nextDueOn: false, words: false},
   committee: {letter: true, nextDueOn: false, words: false},
   inquiry: {letter: true, persons: false, nextDueOn: false, words: false},

@@ -1,17 +1,17 @@
 // The fields of a step, which depend on its kind.
 import {field} from '#web'
 import type {StepKind} from './tables.ts'
-import {outcomes, type Part, partsOf} from './tort-step.ts'
+import {fieldsOfStep, outcomes, type Part} from './tort-step.ts'
 
 /** What the kind does not have is null, and so is its value. */
 export function stepFieldsOf(kind: StepKind) {
-  const parts = partsOf[kind]
+  const parts = fieldsOfStep[kind]
   const absent = Object.keys(stepFields).filter((name) => name !== 'onDay' && !(name in parts))
   return {...allFields(kind), ...Object.fromEntries(absent.map((name) => [name, null]))}
 }
 
 function allFields(kind: StepKind) {
-  const parts = partsOf[kind]
+  const parts = fieldsOfStep[kind]
   const need = (part: Part) => ({optional: !parts[part]})
   const pays = kind === 'order' || kind === 'payment'
   return {

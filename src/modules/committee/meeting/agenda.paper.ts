@@ -34,7 +34,7 @@ export function secrecyMark(items: readonly Pick<AgendaItemTable, 'secrecy' | 's
 export const agenda: DocumentTemplate = {
   name: 'agenda',
   view: 'committee/meeting/print',
-  async draw(_parts, db, id) {
+  async draw(_deps, db, id) {
     const row = await meetingById(db, id)
     if (!row) return null
     const items = (await allItems(db, id)).filter(({toldOn}) => row.state === 'draft' || toldOn !== null)

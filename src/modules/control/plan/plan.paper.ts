@@ -76,7 +76,7 @@ export const isAhead = (which: Which, plan: PlanTable, risks: readonly RiskTable
 const sheet = (which: Which): DocumentTemplate => ({
   name: matters[which],
   view: sheetView,
-  async draw(_parts, db, id) {
+  async draw(_deps, db, id) {
     const plan = await planById(db, id)
     const risks = await risksOf(db, id)
     if (!plan) return null

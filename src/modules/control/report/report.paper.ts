@@ -89,7 +89,7 @@ const titleOf = (form: number, {fiscalYear}: ReportTable, {province}: Merged) =>
 const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
   name: `control-form-${form}`,
   view: sheetView,
-  async draw(_parts, db, id) {
+  async draw(_deps, db, id) {
     const report = await reportById(db, id)
     const merged = report && mergedOf(report)
     if (!report || !merged) return null
@@ -108,7 +108,7 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
 const reviewSheet: DocumentTemplate = {
   name: 'control-form-6',
   view: sheetView,
-  async draw(_parts, db, id) {
+  async draw(_deps, db, id) {
     const report = await reportById(db, id)
     const review = await reviewOf(db, id)
     const merged = report && mergedOf(report)

@@ -72,7 +72,7 @@ export function reportDocument(
 const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
   name: `centre-report-${kind}`,
   view: 'damrongtham/report/print',
-  async draw(_parts, db, id) {
+  async draw(_deps, db, id) {
     const sent = await sentReportById(db, id)
     if (!sent) return null
     const office = await readSetting(db, 'office.name', sent.sentOn)

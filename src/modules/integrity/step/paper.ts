@@ -99,7 +99,7 @@ async function draw(db: Reader, stepId: string) {
 export const stepTemplate: DocumentTemplate = {
   name: 'docket-paper',
   view: 'integrity/step/paper',
-  draw: (_parts, db, stepId) => draw(db, stepId),
+  draw: (_deps, db, stepId) => draw(db, stepId),
   unkept: async () => [],
 }
 

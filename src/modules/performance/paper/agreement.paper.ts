@@ -25,7 +25,7 @@ const side = (name: string, post: string, as: string, signedOn: Day | null) => (
 export const agreementSheet: DocumentTemplate = {
   name: 'performance-agreement',
   view: 'performance/paper/agreement',
-  async draw(_parts, db, id, on) {
+  async draw(_deps, db, id, on) {
     const found = await agreementOnPaper(db, id)
     if (!found) return null
     const {officialId, unitId, makerName} = found.agreement

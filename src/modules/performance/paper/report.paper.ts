@@ -35,7 +35,7 @@ function asSent(report: AgreementReportTable, agreement: AgreementTable) {
 export const reportSheet: DocumentTemplate = {
   name: 'agreement-report',
   view: 'performance/paper/report',
-  async draw(_parts, db, id, on) {
+  async draw(_deps, db, id, on) {
     const report = await reportById(db, id)
     const found = report && (await agreementOnPaper(db, report.agreementId))
     if (!found) return null

@@ -18,13 +18,13 @@ export type RowFilter = {view: View; column: string; after: number; sought: stri
 export type RowsRead = {filter: RowFilter; rows: OpenedRow[]; more: boolean}
 export type OpenedRow = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'> & {content: RowContent}
 
-type Parts = {db: Reader; keys: Pick<Keys, 'file'>}
+type RowDeps = {db: Reader; keys: Pick<Keys, 'file'>}
 type Query = Record<string, unknown>
 
 const pageSize = 50
 
 /** One page of rows in the order of the sheet, for the query of the address. */
-export async function readRows({db, keys}: Parts, row: ImportTable, query: Query): Promise<RowsRead> {
+export async function readRows({db, keys}: RowDeps, row: ImportTable, query: Query): Promise<RowsRead> {
   const {id} = row
   const filter = readFilter(row, query)
   const touched = filter.view === 'warned' ? warned : columnsOf(filter)
@@ -85,7 +85,7 @@ const open = (
 const rowsAtOnce = 1000
 
 /** All refused rows with their problems. */
-export async function refusedRows({db, keys}: Parts, {id}: Pick<ImportTable, 'id'>) {
+export async function refusedRows({db, keys}: RowDeps, {id}: Pick<ImportTable, 'id'>) {
   const rows: OpenedRow[] = []
   for (let after = 0; ; ) {
     const some = await rowsOf(db, id, {outcomes: ['refused'], touched: 0, after, limit: rowsAtOnce})

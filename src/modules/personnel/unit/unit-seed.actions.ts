@@ -13,7 +13,7 @@ import {type UnitField, unitsForm} from './unit-table-form.ts'
 export type Seeded = {added: number; known: number}
 
 /** A table of units has no preview: it is taken whole or not at all. @throws Refusal forbidden */
-export async function unitsIntake(_parts: Deps, {ability}: Caller): Promise<Intake<UnitField>> {
+export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<Intake<UnitField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
     // the first table comes before any province, so the answers are those of the installation

@@ -36,7 +36,7 @@ export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Transl
     people: peopleOf(read, t),
     parts: {
       title: t('personnel.unit.parts'),
-      rows: partsOf(read, t),
+      rows: subunitsOf(read, t),
       none: t('personnel.unit.noParts'),
     },
     states: describeStates(states, named, lang, t),
@@ -120,7 +120,7 @@ function peopleOf({unit, units, people}: UnitRead, t: Translate) {
 }
 
 /** The units that belong to this one, and those that belong elsewhere but report to it. */
-function partsOf({unit, units, people}: UnitRead, t: Translate) {
+function subunitsOf({unit, units, people}: UnitRead, t: Translate) {
   const open = units.filter((each) => each.closedOn === null && each.id !== unit.id)
   const own = open.filter(({parentId}) => parentId === unit.id)
   const answering = open.filter(({parentId, reportsToId}) => parentId !== unit.id && reportsToId === unit.id)

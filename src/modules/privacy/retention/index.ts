@@ -18,7 +18,7 @@ export const retention: Module = {
   records: {...periods.record, ...disposals.record, ...holds.record},
   approvalKinds: {[disposalMatter]: async () => (await import('./disposal.paper.ts')).proposedList},
   jobs: {[destroyJob]: lazy(async () => (await import('./disposal.actions.ts')).destroyListed)},
-  tiles: async (_parts, {ability}) =>
+  tiles: async (_deps, {ability}) =>
     canSome(ability, 'edit', disposalSubject) && !canSome(ability, 'edit', periodSubject)
       ? [{label: {key: 'retention.many'}, count: null, href: retentionPath, tone: 'neutral', icon: 'trash'}]
       : [],

@@ -46,7 +46,7 @@ export const traffic: Module = {
   records: logs.record,
   ruleSubjects: [logRuleSubject],
   jobs: {[forgetJob]: lazy(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
-  tiles: async (_parts, {ability}) =>
+  tiles: async (_deps, {ability}) =>
     canSome(ability, 'take', logSubject)
       ? [{label: {key: 'traffic.one'}, count: null, href: trafficPath, tone: 'neutral', icon: 'download'}]
       : [],

@@ -24,13 +24,13 @@ export const externalAssessmentRuleSubject: RuleSubject = {
     const rows = await externalAssessments(db, which)
     const ids = rows.map(({id}) => id)
     const rated = await standardsRated(db, ids)
-    const parts = staying(await selectionsOf(db, ids))
-    const assessors = await assessorsById(db, [...new Set(parts.map(({assessorId}) => assessorId))])
+    const selections = staying(await selectionsOf(db, ids))
+    const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
     const completed = new Map(rows.map(({id, completedOn}) => [id, completedOn]))
     const teams = new Map<string, Chosen[]>()
     for (const [unitId, own] of Map.groupBy(assessors, (each) => each.unitId)) {
       const records = await tieRecords(db, unitId, own, day)
-      for (const part of parts) {
+      for (const part of selections) {
         const assessor = own.find(({id}) => id === part.assessorId)
         if (!assessor) continue
         // what happened after an assessment was completed does not change how its assessors are judged

@@ -18,13 +18,13 @@ export const reportedOf = async (db: Reader, row: QualityAssessmentTable): Promi
 })
 
 async function teamOf(db: Reader, id: string): Promise<Reported['team']> {
-  const parts = staying(await selectionsOf(db, [id]))
+  const selections = staying(await selectionsOf(db, [id]))
   const chosen = await assessorsById(
     db,
-    parts.map(({assessorId}) => assessorId),
+    selections.map(({assessorId}) => assessorId),
   )
   return chosen.map((each) => ({
     ...each,
-    leads: parts.some((part) => part.assessorId === each.id && part.role === 'lead'),
+    leads: selections.some((part) => part.assessorId === each.id && part.role === 'lead'),
   }))
 }

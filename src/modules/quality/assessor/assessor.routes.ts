@@ -11,7 +11,7 @@ import {assessorPage, assessorsPage} from './assessor.page.ts'
 import {assessors, visibleAssessors} from './assessor.store.ts'
 import {assessorPath, assessorSubject, assessorsPath, qualificationsOf} from './assessor.ts'
 import {aboveAssessors} from './assessor-text.page.ts'
-import {partsOf} from './selection.store.ts'
+import {selectionsOfAssessor} from './selection.store.ts'
 import type {AssessorTable} from './tables.ts'
 import {tiesOn} from './tie.store.ts'
 
@@ -92,7 +92,7 @@ async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {
   const details = {
     row,
     ties: (await tiesOn(deps.db, row.unitId, [row], reader.today)).get(row.id) ?? [],
-    parts: await partsOf(deps.db, row.id),
+    parts: await selectionsOfAssessor(deps.db, row.id),
     assessments: await visibleAssessments(deps.db, reader.ability),
     history: await timelineFor(deps, ctx.state.caller, assessorSubject, row.id, reader.lang),
   }

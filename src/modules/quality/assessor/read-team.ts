@@ -12,10 +12,10 @@ export async function readTeam(
   {id, unitId}: Pick<QualityAssessmentTable, 'id' | 'unitId'>,
   today: Day,
 ): Promise<Chosen[]> {
-  const parts = await selectionsOf(db, [id])
-  const assessors = await assessorsById(db, [...new Set(parts.map(({assessorId}) => assessorId))])
+  const selections = await selectionsOf(db, [id])
+  const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
   const ties = await tiesOn(db, unitId, assessors, today)
-  return parts.flatMap((part) => {
+  return selections.flatMap((part) => {
     const assessor = assessors.find((each) => each.id === part.assessorId)
     return assessor ? [{part, assessor, ties: ties.get(assessor.id) ?? []}] : []
   })

@@ -24,7 +24,7 @@ export const selectionsOf = async (db: Reader, assessmentIds: readonly string[])
         .execute()
 
 /** All parts of one assessor, latest first. */
-export const partsOf = (db: Reader, assessorId: string): Promise<AssessmentAssessorTable[]> =>
+export const selectionsOfAssessor = (db: Reader, assessorId: string): Promise<AssessmentAssessorTable[]> =>
   db
     .selectFrom('assessmentAssessor')
     .selectAll()

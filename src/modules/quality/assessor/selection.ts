@@ -23,8 +23,8 @@ export const obstaclesOf = (kind: string, assessor: AssessorTable, ties: readonl
 export type Chosen = {part: AssessmentAssessorTable; assessor: AssessorTable; ties: readonly Tie[]}
 
 /** Those whose part was not ended. Only they count for the result. */
-export const staying = <P extends Pick<AssessmentAssessorTable, 'endedOn'>>(parts: readonly P[]): P[] =>
-  parts.filter(({endedOn}) => endedOn === null)
+export const staying = <P extends Pick<AssessmentAssessorTable, 'endedOn'>>(selections: readonly P[]): P[] =>
+  selections.filter(({endedOn}) => endedOn === null)
 
 /** The facts for the rules of law; none until somebody has been chosen. */
 export function teamFacts(kind: string, team: readonly Chosen[]) {

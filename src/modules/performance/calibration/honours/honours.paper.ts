@@ -10,7 +10,7 @@ import {publishedGrades} from './honours.ts'
 export const honoursList: DocumentTemplate = {
   name: 'appraisal-honours',
   view: 'performance/calibration/honours-print',
-  async draw(_parts, db, roundId, on) {
+  async draw(_deps, db, roundId, on) {
     const round = await roundById(db, roundId)
     const honours = await honoursOf(db, roundId)
     if (!round || !honours) return null

@@ -7,7 +7,7 @@ import {type Directory, type Grouping, groupings, scoresPath, spreadPath, tabsOf
 import type {Reading} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {ScreeningShown} from '../screening/index.ts'
-import {partsOf, type ScoreCount, type Spread, spreadOf} from './spread.ts'
+import {type ScoreCount, type Spread, segmentsOf, spreadOf} from './spread.ts'
 import {spreadChart} from './spread-chart.ts'
 
 /** The most assessors a page shows; those furthest from the mean come first. */
@@ -130,7 +130,7 @@ export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Re
       count,
       mean: score(mean),
       difference: differenceOf(mean, all.mean),
-      parts: partsOf(grades).map((part, band) => ({...part, band})),
+      parts: segmentsOf(grades).map((part, band) => ({...part, band})),
       grades: grades.flatMap((of, at) => (of > 0 ? `${bands[at]?.grade} ${of}` : [])).join(' · '),
     })),
     more:

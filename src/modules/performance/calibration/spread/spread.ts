@@ -32,7 +32,7 @@ export function spreadOf(counts: readonly Counted[], bands: readonly Band[]): Sp
  * Shares of the total in percent, rounded to hundredths, as bars side by side. Rounding never makes them exceed the
  * whole.
  */
-export function partsOf(counts: readonly number[]): {x: number; width: number}[] {
+export function segmentsOf(counts: readonly number[]): {x: number; width: number}[] {
   const total = counts.reduce((sum, count) => sum + count, 0)
   const at = (count: number) => (total === 0 ? 0 : Math.round((count * 10_000) / total) / 100)
   let before = 0
