@@ -10,7 +10,7 @@ import {responsesOf} from '#modules/audit/finding/follow-up/follow-up.store.ts'
 import {useAsEvidence} from '#modules/audit/paper/evidence.actions.ts'
 import {sentFiles} from '#modules/audit/paper/evidence-sent.store.ts'
 import {standing, type Telling} from './engagement-deeds.ts'
-import {judgedAgain} from './engagement-matrix.ts'
+import {reassessControls} from './engagement-matrix.ts'
 
 const usualReply = 'ผู้ตรวจสอบพิจารณาคำชี้แจงแล้ว ยังไม่มีหลักฐานที่ทำให้ข้อเท็จจริงเปลี่ยนไป จึงคงข้อตรวจพบและข้อเสนอแนะไว้'
 
@@ -41,7 +41,7 @@ export function revised(scenario: Telling, at: number, day: number): void {
   put(day + 1, 'chief-auditor', (tx, deps) =>
     issueEdition(tx, deps, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
   )
-  if (!found) put(day + 1, 'auditor', (tx) => judgedAgain(tx, scenario))
+  if (!found) put(day + 1, 'auditor', (tx) => reassessControls(tx, scenario))
 }
 
 /** What the agency has delivered so far becomes evidence of the paper. */

@@ -67,7 +67,7 @@ export async function matrixPlanned(tx: Tx, {story, ids}: Telling): Promise<void
 }
 
 /** The control of a withdrawn finding has failed all the same: another finding on it stands. */
-export async function judgedAgain(tx: Tx, {ids}: Telling): Promise<void> {
+export async function reassessControls(tx: Tx, {ids}: Telling): Promise<void> {
   const findings = await findingsInFile(tx.db, ids.engagement)
   for (const row of await matrixOf(tx.db, ids.engagement))
     if (isInDoubt(row, findings)) {

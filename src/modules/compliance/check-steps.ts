@@ -53,10 +53,10 @@ export type Check = Law & {
 }
 
 /** Which results a step is about. */
-export type Judged = {subject: string; rules: readonly string[]; stretch: Stretch}
+export type ResultScope = {subject: string; rules: readonly string[]; stretch: Stretch}
 
 /** Writes what was found and returns how many results changed. */
-export type SaveResults = (tx: Tx, of: Judged, found: Found[]) => Promise<number>
+export type SaveResults = (tx: Tx, of: ResultScope, found: Found[]) => Promise<number>
 
 /** What one step did. */
 type Stepped = {changed: number; records: number; judged: number}
@@ -88,8 +88,8 @@ export async function walk(
     const {through}: {through: string | null} = await step(countedFor(check, ruleSubject), async (tx) => {
       const records = await factsFor(check, tx, ruleSubject, {after: from, limit})
       const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
-      const found = await judgedOf(check, ruleSubject, rules, records)
-      const changed = await saveResults(tx, judgedBy(ruleSubject, rules, {after: from, through}), found)
+      const found = await evaluateAndYield(check, ruleSubject, rules, records)
+      const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {after: from, through}), found)
       return {through, changed, records: records.length, judged: records.length * rules.length}
     })
     if (through === null) return
@@ -110,8 +110,8 @@ export async function walkAmong(
     const some = ids.slice(from, from + limit)
     await step(countedFor(check, ruleSubject), async (tx) => {
       const records = await factsFor(check, tx, ruleSubject, {ids: some})
-      const found = await judgedOf(check, ruleSubject, rules, records)
-      const changed = await saveResults(tx, judgedBy(ruleSubject, rules, {ids: some}), found)
+      const found = await evaluateAndYield(check, ruleSubject, rules, records)
+      const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {ids: some}), found)
       return {changed, records: records.length, judged: records.length * rules.length}
     })
   }
@@ -130,13 +130,13 @@ async function factsFor(
 }
 
 /** Pages get another turn before the results are written. */
-async function judgedOf(check: Check, ...of: [RuleSubject, readonly Rule[], readonly RuleRecord[]]) {
+async function evaluateAndYield(check: Check, ...of: [RuleSubject, readonly Rule[], readonly RuleRecord[]]) {
   const found = await judge(check, ...of)
   await setImmediate()
   return found
 }
 
-const judgedBy = ({subject}: RuleSubject, rules: readonly Rule[], stretch: Stretch): Judged => ({
+const resultScopeOf = ({subject}: RuleSubject, rules: readonly Rule[], stretch: Stretch): ResultScope => ({
   subject: subject.name,
   rules: rules.map(({id}) => id),
   stretch,

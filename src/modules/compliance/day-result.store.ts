@@ -1,13 +1,13 @@
 import {inBatches, insertMany, type Reader, upsert, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import type {Counted, Judged} from './check-steps.ts'
+import type {Counted, ResultScope} from './check-steps.ts'
 import {within} from './result.store.ts'
 import type {Difference, Found} from './result.ts'
 import type {RuleResultOfDayTable} from './tables.ts'
 
 /** The results of these records and rules from an earlier check of that day. */
-export const storedOfDay = (db: Reader, day: Day, {subject, rules, stretch}: Judged) =>
+export const storedOfDay = (db: Reader, day: Day, {subject, rules, stretch}: ResultScope) =>
   db
     .selectFrom('ruleResultOfDay')
     .select(['id', 'subjectId', 'ruleId', 'digest'])

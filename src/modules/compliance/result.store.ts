@@ -99,8 +99,8 @@ async function resultsById(db: Reader, ids: string[]): Promise<RuleResultTable[]
 function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): RuleResultPastTable {
   const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
   const {dueOn, nextOn, grounds, asOf: foundOn} = row
-  const judged = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, grounds}
-  const copied = {subject, subjectId, ruleId, unitId, label, ...judged, asOf: foundOn}
+  const evaluated = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, grounds}
+  const copied = {subject, subjectId, ruleId, unitId, label, ...evaluated, asOf: foundOn}
   return {id: newId(), ...copied, became, endedOn: asOf, recordedAt: now}
 }
 
@@ -118,7 +118,7 @@ export async function recordsToLookAt(db: Reader, subject: string, asOf: Day, ru
 }
 
 /** All pairs of subject and rule with stored results. */
-export const judgedPairs = (db: Reader) =>
+export const evaluatedPairs = (db: Reader) =>
   db.selectFrom('ruleResult').select(['subject', 'ruleId']).distinct().execute()
 
 /** Ids of at most `limit` results of a rule that no longer judges this subject. */

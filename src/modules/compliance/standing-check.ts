@@ -18,7 +18,7 @@ import {
   walkAmong,
 } from './check-steps.ts'
 import {
-  judgedPairs,
+  evaluatedPairs,
   recordsToLookAt,
   resultsOfPair,
   standingCounts,
@@ -78,9 +78,11 @@ const saveCurrentResults =
 /** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
 async function forgetRules(check: Check): Promise<void> {
   const {deps, catalogue, asOf} = check
-  const judged = new Map(ruleSubjectsOf(deps.modules).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
-  for (const pair of await judgedPairs(deps.db)) {
-    if (judged.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
+  const rulesBySubject = new Map(
+    ruleSubjectsOf(deps.modules).map((each) => [each.subject.name, rulesOf(catalogue, each)]),
+  )
+  for (const pair of await evaluatedPairs(deps.db)) {
+    if (rulesBySubject.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {
       const {changed} = await step(check, async (tx) => {
         const gone = await resultsOfPair(tx.db, pair, resultsInOne)

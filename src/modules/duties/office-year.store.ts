@@ -8,12 +8,12 @@ import {ethicsYearOf} from './ethics/ethics.store.ts'
 import {reportsItself} from './ethics/ethics.work.ts'
 import {opennessFacts} from './openness/year-facts.ts'
 
-const judged = (db: Reader) =>
+const dutiesToEvaluate = (db: Reader) =>
   db.selectFrom('duty').where('kind', 'in', ['ethics', 'openness']).where('destroyedOn', 'is', null).orderBy('id')
 
 /** There are two a year, so all are looked at again. */
-export const judgedYears = async (db: Reader): Promise<string[]> =>
-  (await judged(db).select('id').execute()).map(({id}) => id)
+export const yearsToEvaluate = async (db: Reader): Promise<string[]> =>
+  (await dutiesToEvaluate(db).select('id').execute()).map(({id}) => id)
 
 async function factsOf(db: Reader, duty: DutyTable) {
   const {unitId, fiscalYear} = duty
@@ -31,7 +31,7 @@ async function factsOf(db: Reader, duty: DutyTable) {
 }
 
 export const yearFacts: RuleSubject['facts'] = async ({db}, which) => {
-  const all = judged(db).selectAll()
+  const all = dutiesToEvaluate(db).selectAll()
   const some =
     'ids' in which
       ? all.where('id', 'in', ['', ...which.ids])

@@ -43,6 +43,6 @@ export const yearRuleSubject: RuleSubject = {
   facts: lazy(async () => (await import('./office-year.store.ts')).yearFacts),
   touchedBy: {
     hears: [dutySubject, itemSubject, 'GiftPolicy'],
-    ids: lazy(async () => (await import('./office-year.store.ts')).judgedYears),
+    ids: lazy(async () => (await import('./office-year.store.ts')).yearsToEvaluate),
   },
 }

@@ -22,7 +22,7 @@ import {complaintRecords, giftRecords} from './records-begin.store.ts'
 import {reportPortal} from './report/report.portal.ts'
 import {matterListener} from './resolution/listener.ts'
 import {matterTies} from './resolution/withheld.ts'
-import {docketRuleSubjects, judgedRecords} from './rule-subject/rule-subject.ts'
+import {docketRuleSubjects, ruleSubjectRecords} from './rule-subject/rule-subject.ts'
 import {subjects} from './rule-subject/subjects.ts'
 import {mayCount, statisticsPath} from './statistics/statistics.ts'
 import {integrityTies} from './ties.ts'
@@ -48,7 +48,7 @@ export const integrity: Module = {
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
   records: {
     ...docketRecords,
-    ...judgedRecords,
+    ...ruleSubjectRecords,
     ...gifts.record,
     ...policies.record,
     ...interests.record,

@@ -12,7 +12,7 @@ import {receiptRoutes} from './inquiry/receipt.routes.ts'
 import {interestRoutes} from './interest/interest.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
-import {judgedRoutes} from './rule-subject/rule-subject.routes.ts'
+import {ruleSubjectRoutes} from './rule-subject/rule-subject.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
@@ -23,7 +23,7 @@ export const routes: DefinePages = (router, deps) => {
   ownRoutes(router, deps)
   stepRoutes(router, deps)
   clockRoutes(router, deps)
-  judgedRoutes(router, deps)
+  ruleSubjectRoutes(router, deps)
   complaintRoutes(router, deps)
   complainantRoutes(router, deps)
   receiptRoutes(router, deps)

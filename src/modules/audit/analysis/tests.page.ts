@@ -92,8 +92,8 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
 export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t: Translate) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
   if (result.hitCount > 0) return {tone: 'attention', label: t('analysis.state.found')}
-  const isJudged = !summaryOf(result).said?.some(({key}) => key === 'analysis.remark.tooFew')
-  if (!isJudged) return {tone: 'neutral', label: t('analysis.state.tooFew')}
+  const isEvaluated = !summaryOf(result).said?.some(({key}) => key === 'analysis.remark.tooFew')
+  if (!isEvaluated) return {tone: 'neutral', label: t('analysis.state.tooFew')}
   const {tested, rows} = coverageOf(ledger, result, t)
   if (tested === rows) return {tone: 'good', label: t('analysis.found.none')}
   return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}

@@ -70,10 +70,10 @@ export async function chartersToJudge(
     .select('unit.name as unitName')
     .orderBy('auditCharter.id')
     .execute()
-  const judged = new Map<string, (typeof rows)[number]>()
+  const toEvaluate = new Map<string, (typeof rows)[number]>()
   for (const row of rows)
-    if (row.state === 'approved' || judged.get(row.unitId)?.state !== 'approved') judged.set(row.unitId, row)
-  const found = [...judged.values()].sort((a, b) => (a.id < b.id ? -1 : 1))
+    if (row.state === 'approved' || toEvaluate.get(row.unitId)?.state !== 'approved') toEvaluate.set(row.unitId, row)
+  const found = [...toEvaluate.values()].sort((a, b) => (a.id < b.id ? -1 : 1))
   if ('ids' in which) return found.filter(({id}) => which.ids.includes(id))
   return found.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
 }

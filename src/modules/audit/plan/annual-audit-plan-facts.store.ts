@@ -21,7 +21,7 @@ export async function planFacts(db: Reader, which: Which): Promise<PlanFacts[]> 
   const plans = await plansToJudge(db, which)
   if (plans.length === 0) return []
   const units = [...new Set(plans.map(({unitId}) => unitId))]
-  const editions = judgedEditions(
+  const editions = editionsToEvaluate(
     await editionsOf(
       db,
       plans.map(({id}) => id),
@@ -79,13 +79,13 @@ const editionsOf = (db: Reader, planIds: string[]): Promise<PlanEditionTable[]> 
   db.selectFrom('planEdition').selectAll().where('planId', 'in', planIds).orderBy('number').execute()
 
 /** The edition in force or, if there is none, the draft. */
-function judgedEditions(editions: PlanEditionTable[]): Map<string, PlanEditionTable> {
-  const judged = new Map<string, PlanEditionTable>()
+function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditionTable> {
+  const toEvaluate = new Map<string, PlanEditionTable>()
   for (const edition of editions) {
-    const known = judged.get(edition.planId)
-    if (edition.state === 'approved' || known?.state !== 'approved') judged.set(edition.planId, edition)
+    const known = toEvaluate.get(edition.planId)
+    if (edition.state === 'approved' || known?.state !== 'approved') toEvaluate.set(edition.planId, edition)
   }
-  return judged
+  return toEvaluate
 }
 
 /** By plan, the high-risk items within the unit's remit that are neither in the edition nor left out with a reason. */

@@ -1,7 +1,14 @@
 import type {Subject} from '#core/rules'
 
 /** The kinds that the rules know. Kinds without a law of their own are `other`. */
-export const judgedKinds = ['ocsc-subcommittee', 'good-governance', 'ethics', 'audit', 'fact-finding', 'other'] as const
+export const evaluatedKinds = [
+  'ocsc-subcommittee',
+  'good-governance',
+  'ethics',
+  'audit',
+  'fact-finding',
+  'other',
+] as const
 const chairRoles = ['governor', 'inspector', 'other'] as const
 const expertFields = ['human-resources', 'management', 'law'] as const
 
@@ -14,8 +21,8 @@ export const committeeSubject: Subject = {
   facts: {
     kind: {
       type: 'text',
-      values: judgedKinds,
-      valueKeys: keysOf(judgedKinds, 'judgedKind'),
+      values: evaluatedKinds,
+      valueKeys: keysOf(evaluatedKinds, 'judgedKind'),
       label: {th: 'ประเภทของคณะกรรมการ', en: 'kind of committee'},
     },
     chairRole: {

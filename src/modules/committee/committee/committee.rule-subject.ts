@@ -5,7 +5,7 @@ import {type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
 import {committeePath, standsOn} from './committee.ts'
-import {committeeSubject, judgedKinds} from './committee-facts.ts'
+import {committeeSubject, evaluatedKinds} from './committee-facts.ts'
 import {seatsOf} from './member.store.ts'
 import {sitsOn} from './member.ts'
 import {civilServantsAmong} from './member-record.store.ts'
@@ -13,7 +13,7 @@ import {lastTerm, termsInRow, termYears, vacanciesOn} from './standing.ts'
 
 const most = (numbers: readonly number[]): number => Math.max(0, ...numbers)
 
-const kindOf = (kind: string) => judgedKinds.find((each) => each === kind) ?? 'other'
+const kindOf = (kind: string) => evaluatedKinds.find((each) => each === kind) ?? 'other'
 
 /** A seat that was filled late is no vacancy any more, but counts until its term is over. */
 function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {

@@ -4,7 +4,7 @@ import {inBatches, type Reader} from '#core'
 import type {Which} from '../meeting/meeting-facts.store.ts'
 
 /** With what was decided, and where: enough to know whether a third was a quorum. */
-export async function resolutionsJudged(db: Reader, which: Which) {
+export async function resolutionsToEvaluate(db: Reader, which: Which) {
   const query = db
     .selectFrom('resolution')
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')

@@ -2,7 +2,7 @@ import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {recalledOf} from '../room/sitting.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
-import {countReasons, resolutionsJudged} from './resolution-facts.store.ts'
+import {countReasons, resolutionsToEvaluate} from './resolution-facts.store.ts'
 import {resolutionFacts} from './resolution-facts.ts'
 
 /** Who votes in secret gives no reasons, and where nobody objected nobody dissents. */
@@ -14,7 +14,7 @@ export const resolutionRuleSubject: RuleSubject = {
   record: resolutionSubject,
   keeper: 'committee-secretary',
   async facts({db}, which, on = null) {
-    const rows = (await resolutionsJudged(db, which)).filter(({resolvedOn}) => on === null || resolvedOn <= on)
+    const rows = (await resolutionsToEvaluate(db, which)).filter(({resolvedOn}) => on === null || resolvedOn <= on)
     const reasons = await countReasons(
       db,
       rows.map(({id}) => id),

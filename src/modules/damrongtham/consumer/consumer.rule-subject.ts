@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
-import {disputeIds, disputesJudged, meetingsOf} from './consumer.store.ts'
+import {disputeIds, disputesToEvaluate, meetingsOf} from './consumer.store.ts'
 import {disputeSubject, drops, notices, noticesMissing} from './consumer.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
@@ -30,7 +30,7 @@ export const disputeRuleSubject: RuleSubject = {
   record: disputeSubject,
   keeper: 'centre-head',
   async facts({db}, which, on = null) {
-    const rows = await disputesJudged(db, which)
+    const rows = await disputesToEvaluate(db, which)
     const meetings = await meetingsOf(
       db,
       rows.map(({id}) => id),

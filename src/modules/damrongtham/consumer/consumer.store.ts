@@ -73,7 +73,7 @@ export const numberedDispute = (db: Reader, id: string) => withNumber(db).where(
 
 export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof numberedDispute>>>
 
-export function disputesJudged(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+export function disputesToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
   const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).orderBy('matter.id')
   if ('ids' in which) return all.where('matter.id', 'in', ['', ...which.ids]).execute()
   return all

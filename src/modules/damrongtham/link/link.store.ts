@@ -217,7 +217,7 @@ export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
     .execute()
 
 /** What was given up before it went out binds nobody. */
-export function judgedLinks(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+export function linksToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
   const query = db
     .selectFrom('link')
     .select(['id', 'unitId', 'letter', 'agencyName', 'state', 'exempt', 'asked', 'reminders'])

@@ -1,6 +1,6 @@
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {judgedLinks} from './link.store.ts'
+import {linksToEvaluate} from './link.store.ts'
 import {linkPath, linkSubject} from './link.ts'
 import {linkFacts} from './link-facts.ts'
 
@@ -12,7 +12,7 @@ export const linkRuleSubject: RuleSubject = {
   // Nobody reads the results of a hidden link.
   mayMend: (ability, record) => can(ability, 'edit', linkSubject, {...record, hidden: 0}),
   facts: async ({db}, which) =>
-    (await judgedLinks(db, which)).map((link) => ({
+    (await linksToEvaluate(db, which)).map((link) => ({
       id: link.id,
       label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
       unitId: link.unitId,

@@ -51,7 +51,7 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
 
 type Like = Awaited<ReturnType<typeof mattersLike>>[number]
 type Verdict = {is: 'added' | 'known'} | {is: 'tied'; matterId: string}
-type Judged = {given: RowInput; verdict: Verdict; problems: Problem[]}
+type EvaluatedRow = {given: RowInput; verdict: Verdict; problems: Problem[]}
 type Known = {keys: Set<string | null>; like: Like[]; today: Day; lists: Lists}
 
 const known = {is: 'known'} as const
@@ -77,7 +77,7 @@ async function judgeRows(tx: Tx, deps: Deps, outside: Outside, {rows}: Table<Fie
     lists,
   }
   const seen = new Set<string>()
-  return read.map(({given: input, problems}): Judged => {
+  return read.map(({given: input, problems}): EvaluatedRow => {
     const wrong = (field: Field, name: string) => {
       problems.push({field, message: {key: `outside.problem.${name}`}})
       return known
@@ -146,7 +146,7 @@ function checkNew(input: RowInput, {today, lists}: Known, wrong: Wrong): void {
 
 const longestTitle = 120
 
-async function takeRows(tx: Tx, deps: Deps, outside: Outside, rows: readonly Judged[], lists: Lists) {
+async function takeRows(tx: Tx, deps: Deps, outside: Outside, rows: readonly EvaluatedRow[], lists: Lists) {
   const {unitId, systemName} = outside
   const counts = {added: 0, tied: 0, known: 0}
   const usual = lists.channels.find((channel) => channel.includes(systemName)) ?? systemName

@@ -2,7 +2,7 @@ import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
-import {delaysOf, requestsJudged} from './permission.store.ts'
+import {delaysOf, requestsToEvaluate} from './permission.store.ts'
 import {requestPath, requestSubject} from './permission.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
@@ -33,7 +33,7 @@ export const requestRuleSubject: RuleSubject = {
   record: requestSubject,
   keeper: 'centre-head',
   async facts({db}, which, on = null) {
-    const rows = await requestsJudged(db, which)
+    const rows = await requestsToEvaluate(db, which)
     const delays = await delaysOf(
       db,
       rows.map(({id}) => id),

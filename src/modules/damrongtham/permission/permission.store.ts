@@ -112,7 +112,7 @@ export async function requestsUnderWay(db: Reader, ability: Ability) {
   return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
 }
 
-export function requestsJudged(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+export function requestsToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
   const all = db.selectFrom('permissionRequest').selectAll().orderBy('id')
   if ('ids' in which) return all.where('id', 'in', ['', ...which.ids]).execute()
   return all

@@ -115,7 +115,7 @@ export function checkResults({rows = [], reason}: Partial<Input<typeof resultFie
   return corrects && reason === null ? [problemAt('reason', 'form.required')] : []
 }
 
-type Judged = Pick<Participant, 'result' | 'certificate'>
+type ParticipantResult = Pick<Participant, 'result' | 'certificate'>
 
 /** Records or corrects the results, also after the year is closed. Whoever has no result stays as he is. */
 export async function recordResults(tx: Tx, id: string, input: Versioned<typeof resultFields>): Promise<void> {
@@ -124,11 +124,11 @@ export async function recordResults(tx: Tx, id: string, input: Versioned<typeof 
   const people = await participantsFor(tx.db, tx.ability, 'judge', id)
   const problems = checkResults(input, people)
   if (problems.length > 0) throw invalid(problems)
-  const judged = new Map<string, Judged>()
+  const results = new Map<string, ParticipantResult>()
   for (const {key, result, certificate} of input.rows)
-    if (result && people.some((it) => it.id === key)) judged.set(key, {result, certificate})
+    if (result && people.some((it) => it.id === key)) results.set(key, {result, certificate})
   await courses.change(tx, course, {state: 'held', cost: input.cost}, 'judged')
-  await settle(tx, course, await participantsOf(tx.db, id), judged, input.reason)
+  await settle(tx, course, await participantsOf(tx.db, id), results, input.reason)
 }
 
 /** Who these officials were on the first day of the course, or are today if it is still to come. */
@@ -140,15 +140,21 @@ export async function postsAt(tx: Tx, {startsOn}: Course, ids: string[]) {
 }
 
 /** Brings posts, results and the entries in the files into step with the course. */
-async function settle(tx: Tx, course: Course, all: Participant[], judged: Map<string, Judged>, why: string | null) {
+async function settle(
+  tx: Tx,
+  course: Course,
+  all: Participant[],
+  results: Map<string, ParticipantResult>,
+  why: string | null,
+) {
   const ids = all.map(({officialId}) => officialId)
   const posts = await postsAt(tx, course, ids)
   const filed = []
   for (const was of all) {
-    const changes = {...posts.get(was.officialId), ...judged.get(was.id)}
+    const changes = {...posts.get(was.officialId), ...results.get(was.id)}
     const is = {...was, ...changes}
     if (differs(was, changes))
-      await participants.change(tx, was, changes, judged.has(was.id) ? 'judged' : 'changed', why ? {reason: why} : {})
+      await participants.change(tx, was, changes, results.has(was.id) ? 'judged' : 'changed', why ? {reason: why} : {})
     filed.push({...is, passed: is.result === 'passed'})
   }
   const organiser = course.organiser ?? thai(`course.provider.${course.provider}`)

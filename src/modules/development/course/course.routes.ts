@@ -55,7 +55,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   const isOpen = stands && !closed
   const free = Math.max(0, course.places - all.filter(takesPlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
-  const isJudged = course.state === 'held' && all.every(({result}) => result !== 'named')
+  const hasAllResults = course.state === 'held' && all.every(({result}) => result !== 'named')
   const link = (name: string, icon: string, may: boolean, text = name) =>
     may ? [{label: t(`course.form.${text}.title`), href: `${path}/${name}`, icon}] : []
   const [next = null, ...more] = [
@@ -63,7 +63,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
       'results',
       'check',
       canEdit && stands && course.endsOn <= today && all.length > 0,
-      isJudged ? 'mendResults' : 'results',
+      hasAllResults ? 'mendResults' : 'results',
     ),
     ...link('participants', 'plus', isOpen && free > 0 && canSome(ability, 'name', participantSubject)),
     ...link('edit', 'pencil', canEdit && isOpen),

@@ -24,7 +24,7 @@ import {checkStep, fieldsOfView, stepFields} from './decoration.fields.ts'
 import {certaintyOf, heads, listedRow, tableOf} from './decoration.page.ts'
 import {yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
-import {isJudged, type Listed, listOf, thisYear, views} from './list.ts'
+import {isEvaluatedYear, type Listed, listOf, thisYear, views} from './list.ts'
 import {termsOf} from './reach.ts'
 
 export function decorationRoutes(router: Routes, deps: Deps): void {
@@ -79,7 +79,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   const before = rowsBefore(ctx)
   const listed = Map.groupBy((await listOf(deps.db, caller.ability, year, today)).filter(within), (row) => row.view)
   const rows = listed.get(view) ?? []
-  const terms = isJudged(year, today) ? termsOf(year) : null
+  const terms = isEvaluatedYear(year, today) ? termsOf(year) : null
   const years = [...new Set([...(await yearsProposed(deps.db)), thisYear(today), thisYear(today) + 1, year])].sort()
   const ofYears = years.map((each) => ({
     label: String(each),

@@ -25,7 +25,7 @@ export type Listed = {
 export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
 
 /** Today's files say nothing of earlier years than the last, whose gazette may still be to come. */
-export const isJudged = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
+export const isEvaluatedYear = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
 
 /** The file does not know of an earlier year's proposal until its gazette. */
 const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict =>
@@ -38,7 +38,7 @@ export async function listOf(db: Reader, ability: Ability, year: number, today: 
   const keyed = (some: Proposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))
-  const terms = isJudged(year, today) ? termsOf(year) : null
+  const terms = isEvaluatedYear(year, today) ? termsOf(year) : null
   return careers.flatMap((career) =>
     (['order', 'medal'] as const).flatMap((family): Listed[] => {
       const id = `${career.id}-${family}`

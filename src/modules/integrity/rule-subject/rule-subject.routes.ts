@@ -5,7 +5,7 @@ import {docketPath} from '../docket/docket.ts'
 import {docketOfAccused} from './rule-subject.store.ts'
 import {accusedPath} from './rule-subject.ts'
 
-export function judgedRoutes(router: Routes, {db}: Deps): void {
+export function ruleSubjectRoutes(router: Routes, {db}: Deps): void {
   router.get(accusedPath(':accused'), async (ctx) => {
     const docket = await docketOfAccused(db, ctx.state.caller.ability, String(ctx.params.accused))
     if (!docket) throw notFound()

@@ -13,7 +13,7 @@ const accusedSubject = 'Accused'
 /** Leads to his docket. */
 export const accusedPath = (id: string): string => `/integrity/accused/${id}`
 
-export const judgedRecords: Record<string, RecordKind> = {
+export const ruleSubjectRecords: Record<string, RecordKind> = {
   [accusedSubject]: {
     label: 'docket.accused',
     confidential: true,

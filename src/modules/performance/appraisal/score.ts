@@ -6,10 +6,10 @@ import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './ta
 /** Level 5 of 5. */
 export const highestLevel = 500
 
-type Judged = Pick<AppraisalItemTable, 'weight' | 'score'>
+type ScoredItem = Pick<AppraisalItemTable, 'weight' | 'score'>
 
 /** The score of one part, from 0 to 100; null if it has no items or one of them has no level yet. */
-export function partScore(items: readonly Judged[]): number | null {
+export function partScore(items: readonly ScoredItem[]): number | null {
   if (items.length === 0 || items.some(({score}) => score === null)) return null
   return timesOver(
     items.reduce((sum, {weight, score}) => sum + weight * (score ?? 0), 0),

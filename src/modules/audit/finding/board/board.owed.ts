@@ -38,7 +38,7 @@ export function owedText({damage, toReturn, returned}: BoardRow, tort: Tort | un
 }
 
 /** Until somebody has judged a case, its amount is only the damage, which may have been made good in another way. */
-export const judgedOutstanding = ({basis, outstanding}: Tort): number | null =>
+export const assessedOutstanding = ({basis, outstanding}: Tort): number | null =>
   basis === null || basis === 'reported' ? null : outstanding
 
 export function tortSummary(tort: Tort, today: Day, t: Translate) {
@@ -47,7 +47,7 @@ export function tortSummary(tort: Tort, today: Day, t: Translate) {
   const late = due !== null && due.on < today
   return {
     words: due ? t(`tort.board.${late ? 'late' : 'due'}`, {what, day: due.on}) : t('tort.board.plain', {what}),
-    money: judgedOutstanding(tort) ? t('tort.board.money', {amount, outstanding}) : null,
+    money: assessedOutstanding(tort) ? t('tort.board.money', {amount, outstanding}) : null,
     late,
   }
 }

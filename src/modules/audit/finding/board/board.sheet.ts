@@ -6,7 +6,7 @@ import type {WrittenCell} from '#lib/sheets'
 import type {SheetOf} from '#services/lists'
 import {type Agency, agenciesById} from '../../agencies.ts'
 import {severitiesOn} from '../severity.ts'
-import {judgedOutstanding, type Owed, owedFor} from './board.owed.ts'
+import {assessedOutstanding, type Owed, owedFor} from './board.owed.ts'
 import {standingBadge} from './board.page.ts'
 import {type BoardRow, boardToExport, type ExportedFinding, unitsInspected} from './board.store.ts'
 import {boardFields, readBoardFilter} from './board.ts'
@@ -120,6 +120,6 @@ function cellsOf(
     tort ? t(tort.next === null ? 'tort.state.closed' : `tort.next.${tort.next}`) : null,
     day(tort?.due?.on ?? null),
     money(tort?.recovered ?? null),
-    money(tort ? judgedOutstanding(tort) : null),
+    money(tort ? assessedOutstanding(tort) : null),
   ]
 }

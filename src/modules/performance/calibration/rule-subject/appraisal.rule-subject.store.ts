@@ -4,7 +4,7 @@ import {inBatches, type Reader, type Recorded} from '#core'
 type Which = {ids: string[]} | {after: string | null; limit: number}
 
 /** Forms with the data of their round that the rules need. */
-export async function appraisalsJudged(db: Reader, which: Which) {
+export async function appraisalsToEvaluate(db: Reader, which: Which) {
   const query = db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound as round', 'round.id', 'appraisal.roundId')
@@ -26,7 +26,7 @@ export async function appraisalsJudged(db: Reader, which: Which) {
   return found
 }
 
-export type JudgedAppraisalRow = Awaited<ReturnType<typeof appraisalsJudged>>[number]
+export type AppraisalRuleSubjectRow = Awaited<ReturnType<typeof appraisalsToEvaluate>>[number]
 
 /** The ids of forms that these events concern, directly or through their round. */
 export async function appraisalsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {

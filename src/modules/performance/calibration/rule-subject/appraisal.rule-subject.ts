@@ -2,7 +2,7 @@ import {can} from '#core'
 import type {Facts, RuleSubject} from '#core/rules'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {gradeOf} from '../../appraisal/score.ts'
-import {appraisalsJudged, appraisalsTouched, type JudgedAppraisalRow} from './appraisal.rule-subject.store.ts'
+import {type AppraisalRuleSubjectRow, appraisalsToEvaluate, appraisalsTouched} from './appraisal.rule-subject.store.ts'
 import {appraisalFacts} from './appraisal-facts.ts'
 
 /** Hundredths of a percent as a percentage. */
@@ -10,7 +10,7 @@ const whole = (hundredths: number): number => hundredths / 100
 
 /** `on`: check a past day, on which forms scored later had no score yet. */
 export function factsOfAppraisal(
-  row: Omit<JudgedAppraisalRow, 'title' | 'firstName' | 'surname'>,
+  row: Omit<AppraisalRuleSubjectRow, 'title' | 'firstName' | 'surname'>,
   on: Day | null,
 ): Facts {
   const {score, grade, scoredAt} = row
@@ -36,7 +36,7 @@ export const appraisalRuleSubject: RuleSubject = {
   record: 'AppraisalResult',
   keeper: 'hr-head',
   async facts({db}, which, on = null) {
-    const rows = (await appraisalsJudged(db, which)).filter(({startsOn}) => on === null || startsOn <= on)
+    const rows = (await appraisalsToEvaluate(db, which)).filter(({startsOn}) => on === null || startsOn <= on)
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
