@@ -16,10 +16,10 @@ await runOrExit(async () => {
   const config = readConfig({LOG_LEVEL: 'warn', TODAY: exampleDay, ...others, DATA_DIR: folder}, {demo: true})
   for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret'])
     rmSync(join(config.dataDir, file), {force: true})
-  const address = await serve(config, async (deps) => {
+  const url = await serve(config, async (deps) => {
     process.stdout.write('Mukda: preparing the example province ...\n')
     await writeExample(deps)
     await giveAddresses(deps)
   })
-  process.stdout.write(`\nOpen ${address} and choose who you are.\n`)
+  process.stdout.write(`\nOpen ${url} and choose who you are.\n`)
 })

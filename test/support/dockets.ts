@@ -5,7 +5,7 @@ import {beginDocket, type Entry} from '#modules/integrity/docket/docket.actions.
 import {docketPath, newStepPath} from '#modules/integrity/docket/docket.ts'
 import {giveDuty} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
+import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {postsHeldOn} from '#modules/personnel'
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
 import {type Answer, type Client, serve, testDeps} from './app.ts'
@@ -63,7 +63,7 @@ export async function docketOffice(t: ExecutionContext) {
 
     /** Writes a step as done, without its form and without what follows from it. */
     const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
-      bySystem(async (tx) => (await writeStep(tx, atWork(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
+      bySystem(async (tx) => (await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
     const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
       write({kind, details, ...(onDay && {onDay})} as never, accusedId)
 

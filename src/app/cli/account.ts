@@ -37,8 +37,8 @@ function add(args: string[]): Promise<Exit> {
   })
   return withDeps<Exit>(async (deps, caller) => {
     const link = await transact(deps, caller, async (tx) => linkFor(tx, await makeAccount(tx, input)))
-    const address = `${deps.config.publicUrl ?? `http://${deps.config.host}:${deps.config.port}`}/links/${link.token}`
-    answer(values.json, {account: input.accountName, link: address, expiresAt: link.expiresAt}, () => [address])
+    const url = `${deps.config.publicUrl ?? `http://${deps.config.host}:${deps.config.port}`}/links/${link.token}`
+    answer(values.json, {account: input.accountName, link: url, expiresAt: link.expiresAt}, () => [url])
     return 0
   })
 }

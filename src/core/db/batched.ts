@@ -67,14 +67,14 @@ const mostValues = 20_000
 
 function inLots(all: Waiting[]): Waiting[][] {
   const lots: Waiting[][] = []
-  let room = 0
+  let remaining = 0
   for (const one of all) {
     const {length} = one.query.parameters
-    if (length > room || lots.length === 0) {
+    if (length > remaining || lots.length === 0) {
       lots.push([])
-      room = mostValues
+      remaining = mostValues
     }
-    room -= length
+    remaining -= length
     lots.at(-1)?.push(one)
   }
   return lots

@@ -32,9 +32,7 @@ export const fillEmptyDatabase = (
   fill: (insert: (table: string, rows: readonly Row[]) => Promise<void>) => Promise<void>,
 ): Promise<void> =>
   unchecked(db, (connection) =>
-    connection
-      .transaction()
-      .execute((work) => fill((table, rows) => insertMany(work, table as 'event', rows as never))),
+    connection.transaction().execute((tx) => fill((table, rows) => insertMany(tx, table as 'event', rows as never))),
   )
 
 /** Meant for an installation that nobody has used yet. */

@@ -3,7 +3,7 @@ import {type Dialect, MysqlDialect} from 'kysely'
 import type {Pool} from 'mysql2'
 import {poolOver} from './dialect-server-hosts.ts'
 
-type Address = {
+type ServerUrl = {
   user: string
   password: string
   hosts: {host: string; port: number}[]
@@ -12,7 +12,7 @@ type Address = {
 }
 
 /** Reads `mysql://user:pass@host1:3306,host2:3306/name?socketPath=`. `new URL` would refuse several hosts. */
-function readAddress(url: string): Address {
+function parseServerUrl(url: string): ServerUrl {
   const match = /^mysql:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^/]*)\/([^?]+)(?:\?(.*))?$/.exec(url)
   if (!match) throw new Error('DATABASE_URL is not mysql://USER:PASSWORD@HOST:PORT/NAME')
   const [, user = '', password = '', hosts = '', database = '', query = ''] = match
@@ -32,13 +32,13 @@ function readAddress(url: string): Address {
 const modes = 'STRICT_ALL_TABLES,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION'
 
 /** The driver is loaded only here, so that the embedded database starts without it. */
-async function poolAt(address: Address, host: {host: string; port: number}): Promise<Pool> {
+async function poolAt(serverUrl: ServerUrl, host: {host: string; port: number}): Promise<Pool> {
   const {createPool} = await import('mysql2')
   const pool = createPool({
-    ...(address.socketPath ? {socketPath: address.socketPath} : host),
-    user: address.user,
-    password: address.password,
-    database: address.database,
+    ...(serverUrl.socketPath ? {socketPath: serverUrl.socketPath} : host),
+    user: serverUrl.user,
+    password: serverUrl.password,
+    database: serverUrl.database,
     charset: 'UTF8MB4_BIN',
     timezone: 'Z',
     dateStrings: true,
@@ -58,7 +58,7 @@ async function poolAt(address: Address, host: {host: string; port: number}): Pro
 }
 
 export function serverDialect(url: string): Dialect {
-  const address = readAddress(url)
-  const pools = () => Promise.all(address.hosts.map((host) => poolAt(address, host)))
+  const serverUrl = parseServerUrl(url)
+  const pools = () => Promise.all(serverUrl.hosts.map((host) => poolAt(serverUrl, host)))
   return new MysqlDialect({pool: async () => poolOver(await pools())})
 }

@@ -2,7 +2,7 @@
 // undone it by itself, and would write every further statement alone.
 import type {DatabaseConnection, Dialect, Driver} from 'kysely'
 
-type Held = DatabaseConnection & {inner: DatabaseConnection; isOpen: boolean; lost: unknown}
+type TrackedConnection = DatabaseConnection & {inner: DatabaseConnection; isOpen: boolean; lost: unknown}
 
 /**
  * After an error in a transaction, every further statement of it and its commit fail with that same error.
@@ -16,9 +16,9 @@ export const wholeTransactions = (dialect: Dialect, isMinor: (error: unknown) =>
 })
 
 function guarded(driver: Driver, isMinor: (error: unknown) => boolean): Driver {
-  const cache = new WeakMap<DatabaseConnection, Held>()
-  const hold = (inner: DatabaseConnection): Held => {
-    const tracked: Held = {
+  const cache = new WeakMap<DatabaseConnection, TrackedConnection>()
+  const hold = (inner: DatabaseConnection): TrackedConnection => {
+    const tracked: TrackedConnection = {
       inner,
       isOpen: false,
       lost: null,
@@ -44,22 +44,22 @@ function guarded(driver: Driver, isMinor: (error: unknown) => boolean): Driver {
       return tracked
     },
     async beginTransaction(connection, settings) {
-      const tracked = connection as Held
+      const tracked = connection as TrackedConnection
       await driver.beginTransaction(tracked.inner, settings)
       Object.assign(tracked, {isOpen: true, lost: null})
     },
     async commitTransaction(connection) {
-      const tracked = connection as Held
+      const tracked = connection as TrackedConnection
       if (tracked.lost) throw tracked.lost
       await driver.commitTransaction(tracked.inner)
       tracked.isOpen = false
     },
     async rollbackTransaction(connection) {
-      const tracked = connection as Held
+      const tracked = connection as TrackedConnection
       Object.assign(tracked, {isOpen: false, lost: null})
       await driver.rollbackTransaction(tracked.inner)
     },
-    releaseConnection: (connection) => driver.releaseConnection((connection as Held).inner),
+    releaseConnection: (connection) => driver.releaseConnection((connection as TrackedConnection).inner),
     destroy: () => driver.destroy(),
   }
 }

@@ -61,8 +61,8 @@ function request(scenario: Telling, {what, on, dueOn, deliveredOn}: DemoRequest)
     return askForDocuments(tx, ids.engagement, {what, letter, askedOn: tx.today, dueOn: due})
   })
   if (deliveredOn === null) return
-  const row = async (work: Parameters<typeof requestsOf>[0], ability: Parameters<typeof requestsOf>[1]) =>
-    (await requestsOf(work, ability, ids.engagement)).find((each) => each.what === what)
+  const row = async (db: Parameters<typeof requestsOf>[0], ability: Parameters<typeof requestsOf>[1]) =>
+    (await requestsOf(db, ability, ids.engagement)).find((each) => each.what === what)
   if (desk.contact)
     put(deliveredOn, desk.contact, async (tx) => {
       const found = await row(tx.db, tx.ability)

@@ -5,12 +5,12 @@ import {establishCommittee} from '#modules/committee/committee/committee.actions
 import {endMember, nameMember} from '#modules/committee/committee/member.actions.ts'
 import type {NewMember} from '#modules/committee/committee/member.fields.ts'
 import {seatsOf} from '#modules/committee/committee/member.store.ts'
-import {governorPost, type Way} from '#modules/committee/committee/member.ts'
+import {governorPost, type MemberSource} from '#modules/committee/committee/member.ts'
 import {headOfAgency} from '#modules/committee/committee/member-record.store.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
 
-type Seat = Partial<NewMember> & {way: Way; capacity: string}
+type Seat = Partial<NewMember> & {way: MemberSource; capacity: string}
 
 type House = {deps: Deps; caller: Caller; unitId: string; today: Day}
 

@@ -15,7 +15,7 @@ import {officialMeant} from '#modules/integrity/step/ask.ts'
 import {takeStep, whoOf} from '#modules/integrity/step/step.actions.ts'
 import type {StepKind} from '#modules/integrity/step/step.ts'
 import {formOf} from '#modules/integrity/step/step-form.ts'
-import {atWork} from '#modules/integrity/step/step-write.ts'
+import {stepContext} from '#modules/integrity/step/step-write.ts'
 import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {asSender} from '#services/portal'
@@ -88,7 +88,7 @@ export const step =
       const {deps, docketId} = scene
       const kind = kindOf(name) as StepKind
       const dossier = await lockDocket(tx, docketId)
-      const at = atWork(tx, deps, dossier, whoOf(kind, dossier, null)?.id)
+      const at = stepContext(tx, deps, dossier, whoOf(kind, dossier, null)?.id)
       const {first} = await formOf(kind, at, String)
       const present = membersOf(at, tx.today).map(({key}) => key)
       const letter = first.letter || (kind.letter && name !== 'charged' ? scene.letter() : '')

@@ -49,10 +49,10 @@ export async function signedBy(deps: Deps, day: Day, id: string, signers: readon
     return proposeAgreement(tx, then, id, {note: null, version, signedOn: null})
   })
   for (const [at, account] of signers.entries()) {
-    const later = onDay(deps, addDays(day, at * 2))
-    await as(later, account, async (tx) => {
+    const laterDeps = onDay(deps, addDays(day, at * 2))
+    await as(laterDeps, account, async (tx) => {
       const version = (await openDecision(tx.db, agreementSubject, id))?.version ?? 0
-      await sign(tx, later, approvalRequestId, {outcome: 'sign', words: null, returnTo: null, version})
+      await sign(tx, laterDeps, approvalRequestId, {outcome: 'sign', words: null, returnTo: null, version})
     })
   }
 }

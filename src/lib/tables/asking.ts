@@ -14,7 +14,8 @@ export const message = (key: string, values?: Message['values']): Message =>
   values ? {key: `table.${key}`, values} : {key: `table.${key}`}
 
 /** Choices that have words of their own among the messages. */
-export const ways = (...values: string[]): Choice[] => values.map((value) => ({value, label: message(`way.${value}`)}))
+export const methodChoices = (...values: string[]): Choice[] =>
+  values.map((value) => ({value, label: message(`way.${value}`)}))
 
 export const chosen = (choices: readonly Choice[], input: string | undefined): Choice | undefined =>
   choices.find(({value}) => value === input) ?? choices.find(({label}) => label === input)

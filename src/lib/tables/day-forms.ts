@@ -2,7 +2,7 @@
 // and what they leave open is asked once.
 import {type Cell, isDateCell} from '#lib/sheets'
 import {addYears, type Day} from '#thai'
-import {type Asking, message, ways} from './asking.ts'
+import {type Asking, message, methodChoices} from './asking.ts'
 import {type DayForm, dayIn, type Oddity, oddityOf, orderShown} from './days.ts'
 import type {Column} from './form.ts'
 import {cleanCell, isEmpty, wordKey} from './texts.ts'
@@ -58,7 +58,7 @@ export function settleDays(dayColumns: readonly (DayColumn & {proofs: Proofs})[]
     const values = {column, example: cleanCell(cells[0])}
     const question = {id: `${about}:${of.column.field}${place.name}`, asks: message(`ask.${about}`, values)}
     const answer = asking.ask(
-      {...question, column: of.column.heading, choices: () => ways(...choices)},
+      {...question, column: of.column.heading, choices: () => methodChoices(...choices)},
       cells.length,
       settled,
     )

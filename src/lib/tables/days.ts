@@ -1,6 +1,6 @@
 // Reads the day in a cell, in the form that was settled for its column.
 import {type Cell, isDateCell, serialDay, textOf} from '#lib/sheets'
-import {arabicDigits, type DateWay, type Day, plainNumber, readThaiDate} from '#thai'
+import {arabicDigits, type DateConvention, type Day, plainNumber, readThaiDate} from '#thai'
 import {message} from './asking.ts'
 import type {Wrong} from './form.ts'
 
@@ -44,10 +44,10 @@ export function dayIn(cell: Cell, form: DayForm): Day | Wrong {
   if (isDateCell(cell)) return form.dateCells === 'asShown' ? cell.date : asTyped(cell.date, form.dateCells)
   if (typeof cell === 'number' || isSerial(cell)) return counted(Number(plainNumber(textOf(cell))), form)
   if (form.order === null && orderShown(cell) !== null) return waits
-  return written(textOf(cell), {monthFirst: form.order === 'monthFirst', era: form.shortYear as DateWay['era']})
+  return written(textOf(cell), {monthFirst: form.order === 'monthFirst', era: form.shortYear as DateConvention['era']})
 }
 
-function written(text: string, format: DateWay): Day | Wrong {
+function written(text: string, format: DateConvention): Day | Wrong {
   const read = readThaiDate(text, format)
   if (read.ok) return read.day
   const isNoDay = /^date\.no(Such|Leap)/.test(read.problem.key)

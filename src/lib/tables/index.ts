@@ -1,7 +1,7 @@
 // Finds tables in spreadsheets, matches their columns to those a module declares, and reads their rows. What is
 // ambiguous becomes a question for the user.
 
-export {chosen, message, ways} from './asking.ts'
+export {chosen, message, methodChoices} from './asking.ts'
 export type {Column, TableForm, Unknown, Vocabulary} from './form.ts'
 export {nearestNames} from './nearest-names.ts'
 export {readLargeTable} from './read-large-table.ts'

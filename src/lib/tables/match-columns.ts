@@ -69,11 +69,11 @@ export function matchColumns(found: Found, {columns}: TableForm, answers: Answer
   const matched = joined(all, isFree, sampleOf)
   for (const each of matched)
     if (each.column?.gives?.every((field) => matched.some(({column}) => column?.field === field))) each.column = null
-  let input = fieldsGiven(matched, rows)
+  let input = fieldsPresent(matched, rows)
   for (const column of columns.toSorted((one, other) => Number(!one.gives) - Number(!other.gives))) {
     if ((column.gives ?? [column.field]).some((field) => input.has(field))) continue
     const isNeeded = columns.some(({field, needed}) => needed && (column.gives ?? [column.field]).includes(field))
-    if (byValues(column, isNeeded, matched.filter(isFree))) input = fieldsGiven(matched, rows)
+    if (byValues(column, isNeeded, matched.filter(isFree))) input = fieldsPresent(matched, rows)
   }
   return {matched, given: input, doubled}
 }
@@ -175,7 +175,7 @@ function joined(all: Matched[], isFree: (each: Matched) => boolean, sampleOf: (p
   return all.filter((each) => !taken.has(each))
 }
 
-function fieldsGiven(matched: readonly Matched[], rows: readonly (readonly Cell[])[]): Set<string> {
+function fieldsPresent(matched: readonly Matched[], rows: readonly (readonly Cell[])[]): Set<string> {
   const places = new Map(matched.flatMap(({column, places}) => (column ? [[column.field, places]] : [])))
   const parts = matched.flatMap(({column, places: own}) =>
     (column?.split ? rows.slice(0, sampled) : []).flatMap((cells) => {

@@ -1,6 +1,6 @@
 // Chooses the tables of a workbook that are read together, and says what became of each sheet and column.
 import {columnName, type Sheet} from '#lib/sheets'
-import {type Asking, message, ways} from './asking.ts'
+import {type Asking, message, methodChoices} from './asking.ts'
 import {type Found, findTables} from './find-tables.ts'
 import {type Column, labelsOf, type TableForm} from './form.ts'
 import {headingReader, unread} from './headings.ts'
@@ -47,7 +47,11 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
 }
 
 function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
-  const question = {id: `sheet:${name}`, asks: message('ask.sheet', {name}), choices: () => ways('read', unread)}
+  const question = {
+    id: `sheet:${name}`,
+    asks: message('ask.sheet', {name}),
+    choices: () => methodChoices('read', unread),
+  }
   return asking.ask(question, rows.length, 'read') === 'read'
 }
 
@@ -117,7 +121,7 @@ function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: A
     ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
-      ...ways(unread),
+      ...methodChoices(unread),
     ],
   }
   asking.ask(question, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))

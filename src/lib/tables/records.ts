@@ -1,7 +1,7 @@
 // Walks down a table and gives each record the values that merged cells, ditto marks and lines between stand for.
 
 import {type Cell, type Merge, type Row, textOf} from '#lib/sheets'
-import {type Asking, message, ways} from './asking.ts'
+import {type Asking, message, methodChoices} from './asking.ts'
 import {type Found, isSameRow} from './find-tables.ts'
 import {type Column, labelsOf, type TableForm} from './form.ts'
 import {kindOfLine, type Layout, type LineKind, lineOf, mayContinue, usualWidth} from './lines.ts'
@@ -72,7 +72,7 @@ export function* eachRecord(
 
 function continues(record: TableRecord, row: Row, asking: Asking): boolean {
   const asks = message('ask.continued', {example: shown(lineOf(row)), row: row.row})
-  const answer = asking.ask({id: 'continued', asks, choices: () => ways('joined', 'apart')})
+  const answer = asking.ask({id: 'continued', asks, choices: () => methodChoices('joined', 'apart')})
   const places = [...row.cells.keys()].filter((at) => !isEmpty(row.cells[at]))
   if (answer === null) record.waits = [...(record.waits ?? []), ...places]
   if (answer === 'joined')

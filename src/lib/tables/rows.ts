@@ -1,6 +1,6 @@
 // Reads the records of one table into rows of clean values.
 import {type Cell, textOf} from '#lib/sheets'
-import {type Asking, message, ways} from './asking.ts'
+import {type Asking, message, methodChoices} from './asking.ts'
 import type {DayForm} from './days.ts'
 import type {Column, Unknown} from './form.ts'
 import {cellAt} from './match-columns.ts'
@@ -73,7 +73,9 @@ function cellsByField({matched, whole}: Part, columns: readonly Column[], blank:
   function fromAbove({field, heading: column}: Column): Cell {
     if (above[field] === undefined || whole.has(field)) return null
     const question = {id: `above:${field}`, asks: message('ask.above', {column}), column}
-    return asking.ask({...question, choices: () => ways('asAbove', 'notAbove')}) === 'asAbove' ? above[field] : null
+    return asking.ask({...question, choices: () => methodChoices('asAbove', 'notAbove')}) === 'asAbove'
+      ? above[field]
+      : null
   }
   return ({cells, carried}: TableRecord): TableRow['written'] => {
     const written: TableRow['written'] = {...blank}
@@ -108,7 +110,7 @@ export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: 
     id: `repeated:${column.field}`,
     asks: message('ask.repeated', {count: repeated.length, rows: rowsNamed(places, sheets)}),
     column: column.heading,
-    choices: () => ways('firstRow', 'lastRow', 'noRow'),
+    choices: () => methodChoices('firstRow', 'lastRow', 'noRow'),
   }
   const answer = asking.ask(question, places.length)
   if (answer === 'firstRow') return repeated.flatMap((same) => same.slice(1))

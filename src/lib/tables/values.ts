@@ -1,7 +1,7 @@
 // Reads the cells of a column by its kind: the same value gives the same text, however it is written.
 import {type BadCell, type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
-import {type Asking, message, type OpenQuestion, ways} from './asking.ts'
+import {type Asking, message, methodChoices, type OpenQuestion} from './asking.ts'
 import {type DayForm, dayIn} from './days.ts'
 import type {Column, Kind, Unknown, Vocabulary, Wrong} from './form.ts'
 import {isDitto} from './records.ts'
@@ -107,7 +107,7 @@ function nationalId(text: string, {field, heading: column}: Column, asking: Aski
       id: `zero:${field}`,
       asks: message('ask.zero', {column}),
       column,
-      choices: () => ways('addZero', 'noZero'),
+      choices: () => methodChoices('addZero', 'noZero'),
     }
     if (asking.ask(question) === 'addZero') return `0${digits}`
   }
@@ -131,7 +131,7 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
       column,
       value,
       lasting: true,
-      choices: () => [...choices(), ...(needed ? [] : ways(asEmpty)), ...ways(leaveOut)],
+      choices: () => [...choices(), ...(needed ? [] : methodChoices(asEmpty)), ...methodChoices(leaveOut)],
     }
     return {...read, asked: question}
   }

@@ -47,7 +47,7 @@ export {formatNationalId, isNationalId, maskNationalId, nationalIdPurpose, readN
 export {fullName, readPersonName} from './person-name.ts'
 export {dialled, readPhone, samePhone} from './phone.ts'
 export {hiderOf, linesOf, longestPhrases, phraseProblems} from './phrases.ts'
-export {type DateWay, readThaiDate} from './read-thai-date.ts'
+export {type DateConvention, readThaiDate} from './read-thai-date.ts'
 export {bareName, isCalled} from './same-name.ts'
 export {searchText, writingsOf} from './search-key.ts'
 export {sortKey} from './sort-key.ts'

@@ -8,7 +8,7 @@ import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './
 export type ReadDate = {ok: true; day: Day} | {ok: false; problem: Message}
 
 /** What is known of a whole column: the month stands before the day; the era of years with two digits. */
-export type DateWay = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
+export type DateConvention = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
 
 /** `year` as it was written; `era` is พ.ศ. or ค.ศ. without dots, or ''. */
 type DateParts = {day: number; month: number; year: string; era: string}
@@ -39,7 +39,7 @@ const monthNumbers = new Map([
  * time of day may follow and is dropped. Years from 2401 are Buddhist, from 1900 to 2100 Christian; neither may be
  * after 2100 (พ.ศ. 2643). Anything else is refused with a message that says how to write a date.
  */
-export function readThaiDate(text: string, format: DateWay = {}): ReadDate {
+export function readThaiDate(text: string, format: DateConvention = {}): ReadDate {
   if (text >= '19' && text < '21' && isDay(text)) return {ok: true, day: text}
   const clean = arabicDigits(cleanText(text)).replace(/[‐-―−]/g, '-')
   if (clean === '') return refused('missing')
@@ -62,7 +62,7 @@ function readInstant(text: string, written: Day): ReadDate {
 }
 
 /** Null when the text does not have the form of a day, month and year. */
-function readWritten(text: string, format: DateWay): ReadDate | null {
+function readWritten(text: string, format: DateConvention): ReadDate | null {
   const isoParts = iso.exec(text)
   if (isoParts)
     return readParts({day: Number(isoParts[3]), month: Number(isoParts[2]), year: isoParts[1]!, era: ''}, format)
@@ -72,13 +72,13 @@ function readWritten(text: string, format: DateWay): ReadDate | null {
   return words ? readNamed(words, format) : null
 }
 
-function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, format: DateWay): ReadDate {
+function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, format: DateConvention): ReadDate {
   const [day, month] = format.monthFirst ? [second, first] : [first, second]
   const [, rest, era = ''] = eras.exec(between.replace(separators, '')) ?? []
   return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, format) : refused('unreadable')
 }
 
-function readNamed([, day, between = '', year = '']: RegExpExecArray, format: DateWay): ReadDate | null {
+function readNamed([, day, between = '', year = '']: RegExpExecArray, format: DateConvention): ReadDate | null {
   const [, name = '', era = ''] = eras.exec(between.replace(separators, '').replace(/^(?:เดือน|st|nd|rd|th)/, '')) ?? []
   if (name === '') return null
   const month = monthNumbers.get(name.toLowerCase())
@@ -87,7 +87,7 @@ function readNamed([, day, between = '', year = '']: RegExpExecArray, format: Da
     : refused('unknownMonth', {month: between.trim()})
 }
 
-function readParts(parts: DateParts, {era}: DateWay): ReadDate {
+function readParts(parts: DateParts, {era}: DateConvention): ReadDate {
   if (parts.month < 1 || parts.month > 12) return refused('noSuchMonth', {month: parts.month})
   const longest = daysInMonth(2000, parts.month)
   if (parts.day < 1 || parts.day > 31) return refused('noSuchDay', {day: parts.day})

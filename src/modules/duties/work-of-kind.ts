@@ -21,7 +21,7 @@ export type ActionLink = {name: string; label: string; href: string; next: boole
 /** `leads`: what comes next is one of its own ways, and none of the pattern's. */
 export type Section = {main?: Panel[]; aside?: Panel[]; ways?: ActionLink[]; leads?: boolean}
 
-export type WorkOfKind = {
+export type DutyKindHooks = {
   /** On the page of the year, above its items. */
   year?(reading: Reading): Promise<Section>
   /** On the page of an item, above its evidence. */

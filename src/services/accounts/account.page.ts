@@ -5,7 +5,7 @@ import {type Account, accountNames} from './account.store.ts'
 import {openLinksOf} from './account-link.store.ts'
 import {type LinkState, linkState} from './account-link.ts'
 import {recordHistory} from './history.ts'
-import {factorCard} from './mfa/reset.page.ts'
+import {mfaCard} from './mfa/reset.page.ts'
 import {personById} from './person.store.ts'
 import {grantRows, nameOf} from './role-grant.page.ts'
 import {visibleGrantsOf} from './role-grant.store.ts'
@@ -56,7 +56,7 @@ export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
     current: rows.filter(({over}) => !over),
     past: rows.filter(({over}) => over),
     links: await linkRows(deps, id, t),
-    factor: await factorCard(deps, id, may.link, t),
+    factor: await mfaCard(deps, id, may.link, t),
     history: await recordHistory(
       db,
       [['Account', id], ...grants.map((grant): [string, string] => ['RoleGrant', grant.id])],

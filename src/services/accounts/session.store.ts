@@ -18,7 +18,7 @@ export const sessionLimits = async (db: Reader, today: Day): Promise<SessionLimi
 /** An instant, and the legal day it falls on. */
 type Instant = {now: string; today: Day}
 
-const later = (now: string, hours: number) => new Date(Date.parse(now) + hours * 3_600_000).toISOString()
+const hoursLater = (now: string, hours: number) => new Date(Date.parse(now) + hours * 3_600_000).toISOString()
 
 /** Opens a session and returns the token for its cookie, which is stored nowhere. */
 export async function openSession(
@@ -69,7 +69,7 @@ const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: SessionQuery
 )
 
 /** Pads the hashes to a power of two by repeating the last one, so that only a few queries need caching. */
-function askedFor(hashes: readonly string[], today: Day): SessionQuery {
+function sessionQueryOf(hashes: readonly string[], today: Day): SessionQuery {
   const query: SessionQuery = {today}
   const count = 2 ** Math.ceil(Math.log2(hashes.length))
   for (let at = 0; at < count; at++) query[`hash${at}`] = hashes[at] ?? hashes.at(-1) ?? ''
@@ -82,7 +82,7 @@ function askedFor(hashes: readonly string[], today: Day): SessionQuery {
  */
 export function sessionFinder(deps: {db: Reader; clock: Clock}) {
   const rowOf = together(async (hashes: string[]) => {
-    const rows = await sessionsByHash(deps.db, askedFor(hashes, deps.clock.today()))
+    const rows = await sessionsByHash(deps.db, sessionQueryOf(hashes, deps.clock.today()))
     return new Map(rows.map((row) => [row.tokenHash, row]))
   })
   return async (token: string, now: string) => {
@@ -111,8 +111,8 @@ export async function sessionsOf(db: Reader, accountId: string, {now, today}: In
     .selectFrom('session')
     .select(['id', 'createdAt', 'lastSeenAt', 'address', 'agent'])
     .where('accountId', '=', accountId)
-    .where('createdAt', '>', later(now, -absoluteHours))
-    .where('lastSeenAt', '>', later(now, -idleHours))
+    .where('createdAt', '>', hoursLater(now, -absoluteHours))
+    .where('lastSeenAt', '>', hoursLater(now, -idleHours))
     .orderBy('lastSeenAt', 'desc')
     .execute()
 }
@@ -145,8 +145,8 @@ export async function removeEndedSessions(db: Writer, {now, today}: Instant): Pr
     .deleteFrom('session')
     .where((where) =>
       where.or([
-        where('createdAt', '<=', later(now, -absoluteHours)),
-        where('lastSeenAt', '<=', later(now, -idleHours)),
+        where('createdAt', '<=', hoursLater(now, -absoluteHours)),
+        where('lastSeenAt', '<=', hoursLater(now, -idleHours)),
       ]),
     )
     .executeTakeFirst()

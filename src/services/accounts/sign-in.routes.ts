@@ -72,7 +72,7 @@ export const signInFields: FieldDefinition[] = [
 ]
 
 /** Somebody who was working is told why he has to sign in again. */
-function whyAsked(ctx: Ctx) {
+function signInReason(ctx: Ctx) {
   const why = ctx.query.unsaved ? 'unsaved' : browserOf(ctx).sessionToken && 'ended'
   return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, translatorFor(ctx)) : null
 }
@@ -95,7 +95,7 @@ async function signInPage(ctx: Ctx, deps: Deps, formState: FormState) {
     to,
     signOn,
     refused: refusedNotice(formState, t),
-    why: formState.values ? null : whyAsked(ctx),
+    why: formState.values ? null : signInReason(ctx),
     folded: (deps.config.demo || signOn?.only === true) && formState.values === null,
     demo: deps.config.demo ? await demoPeople(deps, t) : null,
   }

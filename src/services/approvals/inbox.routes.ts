@@ -40,20 +40,20 @@ async function loadList(ctx: Ctx, deps: Deps, name: ListName) {
     accountId,
     rows.map(({id}) => id),
   )
-  const action = askedIn[name]
+  const action = permissionOfList[name]
   const counted = action ? Number((await countWaiting(deps.db, caller.ability, action)).count) : null
   const kinds = await approvalKinds(deps.modules)
   return inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
 }
 
 /** The permission that a list's requests need from its reader. */
-const askedIn: Partial<Record<ListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
+const permissionOfList: Partial<Record<ListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
 function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {
   const {ability} = ctx.state.caller
   if (name === 'proposed') return proposedBy(db, {accountId, ability}, after)
   if (name === 'signed') return signedBy(db, {accountId, ability}, after)
-  return waiting(db, ability, askedIn[name] ?? 'decide', after)
+  return waiting(db, ability, permissionOfList[name] ?? 'decide', after)
 }
 
 /**

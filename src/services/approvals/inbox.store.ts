@@ -99,7 +99,7 @@ export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string 
     .execute()
 
 /** How many of the account's requests are not decided yet. */
-export async function countOnTheirWay(db: Reader, {accountId, ability}: Asker): Promise<number> {
+export async function countPending(db: Reader, {accountId, ability}: Asker): Promise<number> {
   const {count} = await db
     .selectFrom('decision')
     .select(({fn}) => fn.countAll<number>().as('count'))

@@ -5,7 +5,7 @@ import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
-import {countOnTheirWay, countReturned, countWaiting} from './inbox.store.ts'
+import {countPending, countReturned, countWaiting} from './inbox.store.ts'
 import {records} from './records.ts'
 
 export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
@@ -44,7 +44,7 @@ const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, acto
     canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : none,
     canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : none,
     accountId === null ? none : countReturned(db, {accountId, ability}, secrets),
-    accountId === null ? 0 : countOnTheirWay(db, {accountId, ability}),
+    accountId === null ? 0 : countPending(db, {accountId, ability}),
   ])
   const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
     count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []

@@ -63,7 +63,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   const ended = returnedTo === 0 ? ('returned' as const) : all ? ('approved' as const) : endings[outcome]
   if (!ended) {
     await updateDecision(tx.db, decision, {})
-    const coming = returnedTo === null ? comingUp(steps) : await askedAgain(tx, decision, steps, returnedTo)
+    const coming = returnedTo === null ? comingUp(steps) : await restartSteps(tx, decision, steps, returnedTo)
     const stopped = await moveOn(tx, deps, coming, signedOn)
     if (returnedTo !== null && stopped?.place !== returnedTo)
       throw invalidField('returnTo', 'decision.problem.nobodyThere')
@@ -95,7 +95,7 @@ async function assertUnchanged(tx: Tx, deps: Deps, decision: DecisionTable): Pro
 const comingUp = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
 
 /** Asks everybody again, from the office the request is returned to. */
-async function askedAgain(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
+async function restartSteps(tx: Tx, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
   await dropSteps(tx.db, decision.id)
   const round = Math.max(...steps.map((step) => step.round)) + 1
   const again = currentRound(steps)

@@ -32,7 +32,7 @@ export function briefingRoutes(router: Routes, deps: Deps): void {
       tx.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
       return monday
     },
-    flash: (monday) => `monday.mail.said.${monday}`,
+    flash: (choice) => `monday.mail.said.${choice}`,
   })
 }
 

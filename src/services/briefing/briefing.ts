@@ -81,14 +81,14 @@ export function fitted(news: readonly BriefingNews[], t: Translate) {
     })
     return {part, own, lines: items, count: total(own)}
   })
-  let room = mostLines - sections.length
+  let remaining = mostLines - sections.length
   const shown = new Set<object>()
   for (const {line, at, lines, count} of inTurns(
     sections.map((part) => part.lines.map((item, at) => ({...part, line: item, at}))),
   )) {
     const needs = (widthOf(line.short) > lineLetters ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
-    if (needs > room || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
-    room -= needs
+    if (needs > remaining || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
+    remaining -= needs
     shown.add(line)
   }
   return sections.map(({part, own, lines, count}) => {

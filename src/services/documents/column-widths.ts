@@ -53,14 +53,14 @@ export type Measured = {columns: readonly (readonly string[])[]; figures: readon
  * text.
  */
 export function columnWidths({columns, figures}: Measured, width: number, letter: number, padding: number): number[] {
-  const room = (letters: number) => Math.max(narrowest, letters) * letter + padding
+  const widthFor = (letters: number) => Math.max(narrowest, letters) * letter + padding
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))
     const number = longestNumber(texts)
     // the first text is the heading, which may wrap
     const unbroken = texts.map((text, row) => (figures[at] && row > 0 ? widest(text.split('\n')) : longestWord(text)))
     const least = unbroken.reduce((most, each) => Math.max(most, each), number)
-    return {number: room(number), least: room(least), most: room(Math.max(least, widest(lines)))}
+    return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, widest(lines)))}
   })
   const least = needs.reduce((sum, need) => sum + need.least, 0)
   const most = needs.reduce((sum, need) => sum + need.most, 0)

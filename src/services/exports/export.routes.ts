@@ -38,13 +38,13 @@ async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportOf, form: S
   ctx.body = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
 
-const mostAddress = 4000
+const longestUrl = 4000
 
 /** The page that has a long list written by a job. Its field `list` is the query of the list as it was shown. */
 function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}: ExportOf): void {
   const fields = {
     form: field.hidden(z.enum(forms).catch(forms[0])),
-    list: field.hidden(z.string().max(mostAddress).catch('')),
+    list: field.hidden(z.string().max(longestUrl).catch('')),
   }
   formGroup(router, deps, {messages: 'export', keyOf: () => 'export'})('plan', {
     path: `${list}/export`,

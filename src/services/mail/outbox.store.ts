@@ -44,8 +44,8 @@ export const addressee = (db: Reader, accountId: string) =>
 export async function putOff(db: Db, now: string, trouble: {why: Why; answer: string | null}): Promise<void> {
   const due = db.selectFrom('mail').where('state', '=', 'waiting').where('dueAt', '<=', now)
   for (const {attempts} of await due.select('attempts').distinct().execute()) {
-    const later = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: after(now, pauseAfter(attempts + 1))}
-    const these = waiting(db).set(later).where('dueAt', '<=', now).where('attempts', '=', attempts)
+    const retry = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: after(now, pauseAfter(attempts + 1))}
+    const these = waiting(db).set(retry).where('dueAt', '<=', now).where('attempts', '=', attempts)
     await tryAgain(() => these.where('giveUpAt', '>=', now).execute())
   }
 }

@@ -56,7 +56,7 @@ async function round(
 ) {
   let turn = 0
   const made = {sent: [] as string[], trouble: null as Trouble | null}
-  const work = async () => {
+  const worker = async () => {
     for (let mail = due.shift(); mail && !made.trouble && !closing?.aborted; mail = due.shift()) {
       const now = performance.now()
       turn = Math.max(turn + apartMs, now)
@@ -66,7 +66,7 @@ async function round(
       else if (outcome && isOfServer(outcome.why)) made.trouble = outcome
     }
   }
-  await allDone(Array.from({length: connections}, work))
+  await allDone(Array.from({length: connections}, worker))
   return made
 }
 

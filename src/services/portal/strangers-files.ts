@@ -7,7 +7,7 @@ import {limit} from './allowance.ts'
 import {refuseFor} from './gate.ts'
 
 const megabyte = 1024 * 1024
-const roomMegabytes = 128
+const capacityMegabytes = 128
 const silentMs = 60_000
 
 /** The most megabytes in one upload, where one file may have `megabytes`. */
@@ -39,7 +39,7 @@ export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
     cutEarlier(sender)
     refuseFor(ctx, quota.wait(ctx.state.address, Date.parse(clock.now()), size))
     const taken = [...travelling.values()].reduce((sum, each) => sum + each.size, 0)
-    refuseFor(ctx, taken + size > roomMegabytes ? 60 : 0)
+    refuseFor(ctx, taken + size > capacityMegabytes ? 60 : 0)
     travelling.set(ctx, {sender, size})
     try {
       ctx.req.setTimeout(silentMs)

@@ -3,13 +3,13 @@ import type {Ability, Deps, Reader} from '#core'
 import {readableAmong, readableOf} from '#services/history'
 import type {RegisterNumberTable} from './tables.ts'
 
-type Held = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
+type NumberHolder = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
 
 /** The paths of the readable records that have these numbers, by the id of the number's row. */
 export async function readableHolders(
   {db, modules}: {db: Reader; modules: Deps['modules']},
   ability: Ability,
-  numbers: readonly Held[],
+  numbers: readonly NumberHolder[],
 ): Promise<Map<string, string>> {
   const kinds = new Map(modules.flatMap(({records}) => Object.entries(records ?? {})))
   const bySubject = Map.groupBy(

@@ -2,15 +2,15 @@
 import {setTimeout as pause, setImmediate} from 'node:timers/promises'
 import type {Middleware} from 'koa'
 
-let underWay = 0
+let inFlight = 0
 
 export const countRequests = (): Middleware =>
   async function countRequest(_ctx, next) {
-    underWay += 1
+    inFlight += 1
     try {
       await next()
     } finally {
-      underWay -= 1
+      inFlight -= 1
     }
   }
 
@@ -22,6 +22,6 @@ export function pagesFirst(mostMs: number): () => Promise<void> {
   const until = performance.now() + mostMs
   return async () => {
     await setImmediate()
-    while (underWay > 0 && performance.now() < until) await pause(2)
+    while (inFlight > 0 && performance.now() < until) await pause(2)
   }
 }

@@ -79,10 +79,10 @@ export function entriesFor({modules}: Pick<Deps, 'modules'>, {ability, actor}: P
   const mine = modules.flatMap((module) => module.nav ?? []).filter((entry) => entry.shows(ability, actor, modules))
   const last = mine.filter(({place}) => place === 'end')
   const first = mine.filter(({place}) => place !== 'end')
-  const room = Math.max(0, mostEntries - last.length)
+  const freeSlots = Math.max(0, mostEntries - last.length)
   const seldom = (entry: NavEntry) => entry.seldom?.(ability) ?? false
   const byNeed = [...first.filter((entry) => !seldom(entry)), ...first.filter(seldom)]
-  const inRail = new Set(byNeed.slice(0, room))
+  const inRail = new Set(byNeed.slice(0, freeSlots))
   return {
     rail: [...first.filter((entry) => inRail.has(entry)), ...last],
     rest: first.filter((entry) => !inRail.has(entry)),
@@ -94,8 +94,8 @@ function placeOf(path: string, entries: readonly Entry[]): string | null {
   let place: string | null = null
   let longest: number = 0
   for (const {href, addresses} of entries)
-    for (const address of addresses)
-      if (address.length > longest && isUnder(path, address)) [place, longest] = [href, address.length]
+    for (const prefix of addresses)
+      if (prefix.length > longest && isUnder(path, prefix)) [place, longest] = [href, prefix.length]
   return place
 }
 

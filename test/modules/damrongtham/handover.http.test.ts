@@ -4,7 +4,7 @@ import {checkAll} from '#modules/compliance'
 import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
 import {identityOf as complainantOf} from '#modules/integrity/complainant/complainant.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
+import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {addDays} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {letter, writer} from '../../support/complaints.ts'
@@ -22,7 +22,7 @@ async function bothGroups(t: ExecutionContext) {
   const lastDocket = () => deps.db.selectFrom('docket').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
   const write = async (step: NewStep) => {
     const {id} = await lastDocket()
-    return bySystem(async (tx) => (await writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step)).id)
+    return bySystem(async (tx) => (await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step)).id)
   }
   const matters = () => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
   const names = async () =>

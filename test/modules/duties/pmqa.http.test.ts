@@ -4,7 +4,7 @@ import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
-import {profileParts, room} from '#modules/duties/pmqa/pmqa.ts'
+import {pageLimits, profileParts} from '#modules/duties/pmqa/pmqa.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
@@ -87,7 +87,7 @@ test('the second of two who write one answer is shown both, and loses nothing', 
 test('all that is wrong with an answer is told at once', async (t) => {
   const {hr, year, post} = await pmqaOffice(t)
   const path = `${(await year.item('2.1')).address}/pmqa/answer`
-  const {status, text} = await post(hr, path, {approach: 'ก\n'.repeat(room.lines + 1), done: 'yes'})
+  const {status, text} = await post(hr, path, {approach: 'ก\n'.repeat(pageLimits.lines + 1), done: 'yes'})
   t.is(status, 422)
   for (const name of Object.keys(texts)) t.true(text.includes(`id="f-${name}-error"`), name)
 })
@@ -251,11 +251,11 @@ inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', asyn
   const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
   const taking = (lines: number) => {
     const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
-    return letters.slice(0, lines * room.letters - room.indent).join('')
+    return letters.slice(0, lines * pageLimits.letters - pageLimits.indent).join('')
   }
   const cases = {
-    '2.2': taking(room.lines / 3),
-    '7.6': Array(room.lines / 3)
+    '2.2': taking(pageLimits.lines / 3),
+    '7.6': Array(pageLimits.lines / 3)
       .fill(taking(1))
       .join('\n'),
   }

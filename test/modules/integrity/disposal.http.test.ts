@@ -6,7 +6,7 @@ import {destroyDockets} from '#modules/integrity/disposal/destroy.store.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {readYear} from '#modules/integrity/statistics/statistics.store.ts'
 import {figuresOf} from '#modules/integrity/statistics/statistics.ts'
-import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
+import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {verifyTrail} from '#services/history'
 import {planJob, runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
@@ -43,7 +43,7 @@ async function openAllDay(t: ExecutionContext): Promise<Office> {
 function within(t: ExecutionContext, office: Office) {
   const {deps, bySystem} = office
   const write = (id: string, step: NewStep) =>
-    bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step))
+    bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step))
   async function closed(...args: Parameters<Office['docket']>) {
     const docket = await office.docket(...args)
     await write(docket.id, bucketed)

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {allRecorded} from '#core'
 import {addBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
+import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import type {Client} from '../../support/app.ts'
 import type {Colleague} from '../../support/dockets.ts'
 import {meant} from '../../support/html.ts'
@@ -31,7 +31,7 @@ test("members read the accused's file from the invitation to the end of each mee
   const write = (accusedId: string | null, step: Partial<NewStep>) =>
     bySystem(async (tx) => {
       const uploads = [{field: 'files', name: `${step.words}.pdf`, bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
-      const at = atWork(tx, deps, await lockDocket(tx, docket.id), accusedId)
+      const at = stepContext(tx, deps, await lockDocket(tx, docket.id), accusedId)
       await writeStep(tx, at, {details: {}, uploads, ...step} as never)
     })
   await write(null, {kind: 'evidence', words: 'ใบโอนเงิน'})

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
+import {stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {everythingIn, openOffice, writer} from '../../support/complaints.ts'
 import {refusedAt} from '../../support/dockets.ts'
 
@@ -39,7 +39,7 @@ test('a writer who calls himself by his first name is taken out of his text, and
 test('who sends the same letter, or is joined, reads nothing from before and no name of another', async (t) => {
   const {deps, head, report, bySystem} = await openOffice(t)
   const write = (id: string, step: object) =>
-    bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step as never))
+    bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step as never))
   const first = await report(writer)
   await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'ก่อนหน้า'})
   const same = await report()

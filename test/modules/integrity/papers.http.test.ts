@@ -1,7 +1,7 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import type {StepDocument} from '#modules/integrity/step/step.ts'
-import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
+import {stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {lines} from '#services/approvals'
 import {readSheet} from '#services/documents'
 import {wordFile} from '#services/documents/word/word.ts'
@@ -23,7 +23,7 @@ inLibreOffice(test)('every page of each form of paper is marked secret in Word, 
     const signers = form === 'record' ? ['ประธาน', 'กรรมการ', 'เลขานุการ'].map((post) => ['(นายสอบ สวน)', post]) : []
     const paper: StepDocument = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
     const step = await bySystem(async (tx) =>
-      writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
+      writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
     )
     files.push(await wordFile(readSheet((await officer.get(`${path}/steps/${step.id}/paper`)).text), form))
   }

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {pino} from 'pino'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
+import {stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {serve} from '../../support/app.ts'
 import {beginUpload, everythingIn, letter, openOffice, writer} from '../../support/complaints.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
@@ -115,7 +115,7 @@ test('the progress follows a joined docket, and tells only what was written for 
   const {id, visitor, reference} = await report(writer)
   const first = await docket()
   await bySystem(async (tx) =>
-    writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details: {docketId: first.id}}),
+    writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details: {docketId: first.id}}),
   )
   await first.put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await first.take('told', {what: 'progress', words: 'ถึงผู้ร้องคนแรก'})

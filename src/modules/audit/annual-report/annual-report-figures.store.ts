@@ -24,7 +24,7 @@ export async function figuresOf(db: Reader, unitId: string, year: number, today:
     ...(await planned(db, unitId, year)),
     ...(await engagements(db, span, year)),
     ...(await findings(db, span)),
-    ...(await work(db, span)),
+    ...(await workFigures(db, span)),
     training: await training(db, span),
   }
 }
@@ -117,7 +117,7 @@ const byRank = (counts: Counted[], severities: readonly string[]): Counted[] => 
   return counts.toSorted((a, b) => rank(a) - rank(b))
 }
 
-async function work(db: Reader, {unitId, from, asOf}: Span) {
+async function workFigures(db: Reader, {unitId, from, asOf}: Span) {
   const {minutes} = await db
     .selectFrom('workHours')
     .select(({fn}) => fn.sum<number | null>('minutes').as('minutes'))

@@ -9,12 +9,12 @@ import {engagementPath, hasReached, isConsulting} from './engagement.ts'
 import {isIncomplete, isOpen} from './gates.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
 
-type Room = {label: string; note: string; href: string; tone: 'neutral' | 'good' | 'attention'}
+type SectionLink = {label: string; note: string; href: string; tone: 'neutral' | 'good' | 'attention'}
 
 /** Makes one line. `key` names its label and the end of its address. */
-type LinkBuilder = (key: string, note: string, tone?: Room['tone']) => Room
+type LinkBuilder = (key: string, note: string, tone?: SectionLink['tone']) => SectionLink
 
-export function roomsOf(file: EngagementFile, reader: PageReader): Room[] {
+export function sectionLinksOf(file: EngagementFile, reader: PageReader): SectionLink[] {
   const {engagement} = file
   const {ability, t} = reader
   const rowOf: LinkBuilder = (key, note, tone = 'neutral') => ({
@@ -23,10 +23,10 @@ export function roomsOf(file: EngagementFile, reader: PageReader): Room[] {
     href: `${engagementPath(engagement.id)}/${key}`,
     tone,
   })
-  const team = teamRoom(file, reader, rowOf)
+  const team = teamLink(file, reader, rowOf)
   const programme = isConsulting(engagement)
     ? []
-    : [matrixRoom(file, reader, rowOf), programmeRoom(file, reader, rowOf)]
+    : [matrixLink(file, reader, rowOf), programmeLink(file, reader, rowOf)]
   const papers = papersLink(file, reader, rowOf)
   const ledgers = can(ability, 'read', 'Ledger', {...engagement, engagementId: engagement.id})
     ? [rowOf('ledgers', t('engagement.room.ledgersNote'))]
@@ -38,13 +38,13 @@ export function roomsOf(file: EngagementFile, reader: PageReader): Room[] {
     ...programme,
     papers,
     ...ledgers,
-    ...(isConsulting(engagement) ? [] : [findingsRoom(file, reader, rowOf), reportRoom(file, reader, rowOf)]),
-    ...(can(ability, 'read', 'DocumentRequest', engagement) ? [requestsRoom(file, reader, rowOf)] : []),
-    ...countedRooms(file, reader, rowOf),
+    ...(isConsulting(engagement) ? [] : [findingsLink(file, reader, rowOf), reportLink(file, reader, rowOf)]),
+    ...(can(ability, 'read', 'DocumentRequest', engagement) ? [requestsLink(file, reader, rowOf)] : []),
+    ...countedLinks(file, reader, rowOf),
   ]
 }
 
-function teamRoom({small, impairments}: EngagementFile, {today, t}: PageReader, rowOf: LinkBuilder): Room {
+function teamLink({small, impairments}: EngagementFile, {today, t}: PageReader, rowOf: LinkBuilder): SectionLink {
   const team = teamOf(small, today)
   const barred = impairments.filter(({bars}) => bars).length
   if (barred > 0) return rowOf('team', t('engagement.room.teamImpaired', {count: barred}), 'attention')
@@ -52,7 +52,7 @@ function teamRoom({small, impairments}: EngagementFile, {today, t}: PageReader, 
   return rowOf('team', team.map(({whoName}) => whoName ?? '').join(', '), 'good')
 }
 
-function matrixRoom({engagement, matrix}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): Room {
+function matrixLink({engagement, matrix}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
   const count = matrix.length
   if (count === 0) return rowOf('matrix', t('matrix.room.none'))
   if (!hasReached(engagement, 'fieldwork')) return rowOf('matrix', t('matrix.room.planned', {count}))
@@ -61,14 +61,14 @@ function matrixRoom({engagement, matrix}: EngagementFile, {t}: PageReader, rowOf
   return rowOf('matrix', t('matrix.room.tested', {count, gaps, open}), open === 0 ? 'good' : 'neutral')
 }
 
-const programmeRoom = (file: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): Room =>
+const programmeLink = (file: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink =>
   rowOf(
     'programme',
     t('engagement.room.programmeNote', {count: file.procedures.length}),
     programmeApproval(file) ? 'good' : 'neutral',
   )
 
-function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): Room {
+function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
   const count = papers.length
   const reviewed = papers.filter(({state}) => state === 'reviewed').length
   const notes = papers.reduce((sum, {openNotes}) => sum + openNotes, 0)
@@ -77,7 +77,7 @@ function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilde
   return rowOf('papers', t(`engagement.room.${key}`, {count, reviewed, notes}), done ? 'good' : 'neutral')
 }
 
-function findingsRoom({findings}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): Room {
+function findingsLink({findings}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
   const count = findings.filter(({state}) => state !== 'withdrawn').length
   const incomplete = findings.filter(isIncomplete).length
   return incomplete > 0
@@ -85,12 +85,12 @@ function findingsRoom({findings}: EngagementFile, {t}: PageReader, rowOf: LinkBu
     : rowOf('findings', t('engagement.room.findingsNote', {count, open: findings.filter(isOpen).length}))
 }
 
-function reportRoom({small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): Room {
+function reportLink({small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
   const latest = small.report.at(-1)
   return rowOf('report', latest ? t(`report.state.${latest.words ?? 'draft'}`) : t('engagement.room.reportNone'))
 }
 
-function requestsRoom({small}: EngagementFile, {today, t}: PageReader, rowOf: LinkBuilder): Room {
+function requestsLink({small}: EngagementFile, {today, t}: PageReader, rowOf: LinkBuilder): SectionLink {
   const waiting = small.request.filter(({toDay, more}) => toDay === null && more === null)
   const late = waiting.filter(({fromDay}) => (fromDay ?? '') < today).length
   return late > 0
@@ -98,7 +98,7 @@ function requestsRoom({small}: EngagementFile, {today, t}: PageReader, rowOf: Li
     : rowOf('requests', t('engagement.room.requestsNote', {count: small.request.length, waiting: waiting.length}))
 }
 
-function countedRooms({engagement, small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): Room[] {
+function countedLinks({engagement, small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink[] {
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
   return [
     rowOf('meetings', t('engagement.room.meetingsNote', {count: small.meeting.length})),

@@ -7,7 +7,7 @@ import {confirmButton, type Panel} from '#web'
 import type {ApprovalRef} from '../paper-refs.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
-import {roomsOf} from './engagement-rooms.page.ts'
+import {sectionLinksOf} from './engagement-rooms.page.ts'
 import {blocksBefore} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
@@ -90,7 +90,7 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
     conclusion: engagement.conclusion,
     conclude: works && !isConsulting(engagement) ? `${path}/conclusion` : null,
     advice: isConsulting(engagement) ? adviceOf(engagement, path, works, lang, t) : null,
-    rooms: roomsOf(file, reader),
+    rooms: sectionLinksOf(file, reader),
     facts: factsOf(engagement, file, lang, t),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
     prints: [

@@ -8,9 +8,9 @@ import type {LongTermPlanInput} from './long-term-audit-plan.fields.ts'
 import {lockedLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
   inForceFrom,
-  inTheWay,
   itemYears,
   longTermMatter,
+  overlappingPlan,
   type Span,
   whyNotProposed,
   yearsOf,
@@ -43,7 +43,7 @@ export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermP
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'LongTermAuditPlan', {unitId})
   const plans = await lockedLongTermPlans(tx.db, unitId)
-  const taken = inTheWay(plans, input, [])
+  const taken = overlappingPlan(plans, input, [])
   if (taken) throw invalidField('fromYear', takenBy(taken).key, takenBy(taken).values)
   return longTermPlans.add(tx, 'draft', draftOf(unitId, input, plans), 'drafted')
 }
@@ -77,7 +77,7 @@ export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanIn
   const inForce = inForceFrom(plans, row.fromYear)
   if (inForce && fromYear !== row.fromYear)
     throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
-  const taken = inTheWay(plans, input, inForce ? [id, inForce.id] : [id])
+  const taken = overlappingPlan(plans, input, inForce ? [id, inForce.id] : [id])
   if (taken) throw invalidField(inForce ? 'toYear' : 'fromYear', takenBy(taken).key, takenBy(taken).values)
   await assertItemsFit(tx, id, input)
   const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
@@ -111,7 +111,7 @@ export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
   const from = plans.find((plan) => plan.id === id)
   if (!from || (from.state !== 'approved' && from.state !== 'rejected')) throw conflict('audit.longTerm.problem.noNext')
   const inForce = inForceFrom(plans, from.fromYear)
-  const taken = inTheWay(plans, from, inForce ? [inForce.id] : [])
+  const taken = overlappingPlan(plans, from, inForce ? [inForce.id] : [])
   if (taken) throw new Refusal('conflict', takenBy(taken))
   const copied = await itemsOf(tx.db, id)
   const next = draftOf(from.unitId, from, plans)

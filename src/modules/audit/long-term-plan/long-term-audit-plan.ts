@@ -28,8 +28,11 @@ export const inForceFrom = <P extends StoredPlan>(plans: readonly P[], fromYear:
   plans.find((plan) => plan.state === 'approved' && plan.fromYear === fromYear)
 
 /** The first current plan that covers some of these years already. */
-export const inTheWay = <P extends StoredPlan>(plans: readonly P[], {fromYear, toYear}: Span, but: readonly string[]) =>
-  plans.find((plan) => isLive(plan) && !but.includes(plan.id) && plan.fromYear <= toYear && fromYear <= plan.toYear)
+export const overlappingPlan = <P extends StoredPlan>(
+  plans: readonly P[],
+  {fromYear, toYear}: Span,
+  but: readonly string[],
+) => plans.find((plan) => isLive(plan) && !but.includes(plan.id) && plan.fromYear <= toYear && fromYear <= plan.toYear)
 
 type Listed = {what: string; agencyName: string; agencyClosedOn: string | null}
 

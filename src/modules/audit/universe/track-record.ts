@@ -48,7 +48,7 @@ export function trackRecords({audits, others, kin}: Sources): TrackOf {
     ]
     const followed = own.reduce((sum, {open}) => sum + open, 0)
     return {
-      lastAuditedOn: own.reduce((last, {auditedOn}) => later(last, auditedOn), thing.lastAuditedOn),
+      lastAuditedOn: own.reduce((last, {auditedOn}) => laterOf(last, auditedOn), thing.lastAuditedOn),
       openFindings: thing.openFindings + followed,
       followed,
       audits: own,
@@ -58,7 +58,7 @@ export function trackRecords({audits, others, kin}: Sources): TrackOf {
   }
 }
 
-const later = (one: Day | null, other: Day | null) => (one === null || (other !== null && other > one) ? other : one)
+const laterOf = (one: Day | null, other: Day | null) => (one === null || (other !== null && other > one) ? other : one)
 
 export const moneyOf = (found: readonly FoundByOthers[]): number => found.reduce((sum, {money}) => sum + money, 0)
 

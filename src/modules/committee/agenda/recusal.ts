@@ -7,7 +7,7 @@ import type {Seat} from '../meeting/seat.store.ts'
 import type {ItemPartyTable, RecusalTable} from '../tables.ts'
 
 /** Recusals entered by hand. The program itself records `found`. */
-export const recusalWays = ['declared', 'challenged'] as const
+export const recusalMethods = ['declared', 'challenged'] as const
 
 /** Whether the member must leave: the recusal was not lifted, and the others did not let him stay. */
 export const isOut = ({kept, liftedAt}: Pick<RecusalTable, 'kept' | 'liftedAt'>): boolean =>

@@ -4,7 +4,7 @@ import {formModel} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {committeeCrumbs, committeePath} from './committee.ts'
 import type {KindVersion} from './committee-kind.ts'
-import {type Seating, ways} from './member.ts'
+import {memberSources, type Seating} from './member.ts'
 
 /** `capacity`, `q` and `replacesId` are as the address or the refused form has them. */
 type Naming = {committee: CommitteeTable; kind: KindVersion; capacity: unknown; q: string; replacesId: string}
@@ -15,14 +15,14 @@ const newMemberPath = ({id}: CommitteeTable) => `${committeePath(id)}/members/ne
 export function seatingPage({committee, kind: {seats}, capacity, replacesId}: Naming, t: Translate) {
   const title = t('committee.form.member.title')
   const capacities = seats.map((seat) => ({value: seat.capacity, label: t(`committee.capacity.${seat.capacity}`)}))
-  const wayOptions = ways.map((way) => ({
-    value: way,
-    label: t(`committee.way.${way}`),
-    help: t(`committee.wayHelp.${way}`),
+  const sourceOptions = memberSources.map((source) => ({
+    value: source,
+    label: t(`committee.way.${source}`),
+    help: t(`committee.wayHelp.${source}`),
   }))
   const fields = [
     {name: 'capacity', kind: 'radios', label: 'committee.capacityTitle', options: capacities},
-    {name: 'way', kind: 'radios', label: 'committee.wayTitle', options: wayOptions},
+    {name: 'way', kind: 'radios', label: 'committee.wayTitle', options: sourceOptions},
   ] as const
   const chosen = seats.find((seat) => seat.capacity === capacity) ?? seats[0]
   return {

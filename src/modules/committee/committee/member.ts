@@ -36,20 +36,20 @@ export const bySeat = (
 ): number => placeOf(a.capacity) - placeOf(b.capacity) || a.fromDay.localeCompare(b.fromDay) || (a.id < b.id ? -1 : 1)
 
 /** An official in the register, whoever holds a post, or a person from outside given by name. */
-export const ways = ['official', 'post', 'person'] as const
-export type Way = (typeof ways)[number]
+export const memberSources = ['official', 'post', 'person'] as const
+export type MemberSource = (typeof memberSources)[number]
 
 /** Stands among the posts for whoever is governor. */
 export const governorPost = 'governor'
 
 /** How a seat is filled. */
-export type Seating = {way: Way; capacity: string}
+export type Seating = {way: MemberSource; capacity: string}
 
 /** Null until both the way and the capacity are known. */
 export function seatingIn(input: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): Seating | null {
-  const way = ways.find((each) => each === input.way)
+  const source = memberSources.find((each) => each === input.way)
   const seat = seats.find(({capacity}) => capacity === input.capacity)
-  return way && seat ? {way, capacity: seat.capacity} : null
+  return source && seat ? {way: source, capacity: seat.capacity} : null
 }
 
 /** How the person was named when he was given the seat. */

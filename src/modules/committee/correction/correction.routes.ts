@@ -50,8 +50,8 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     fields: voteCorrectionFields,
     messages: 'resolution',
     adapt({sitting, item, resolution}, {state}) {
-      const way = state.body.way === 'by-name' ? 'by-name' : resolution.way
-      return {choices: choiceRows(way, tookPart(sitting, item, sitting.recusals))}
+      const method = state.body.way === 'by-name' ? 'by-name' : resolution.way
+      return {choices: choiceRows(method, tookPart(sitting, item, sitting.recusals))}
     },
     widgets: ({resolution}) => countWidgets(resolution.way),
     async values({resolution: {id, votesFor, votesAgainst, casting, text}}) {

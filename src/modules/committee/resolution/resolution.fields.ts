@@ -4,14 +4,14 @@ import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fi
 import type {Seat} from '../meeting/seat.store.ts'
 import type {Remark} from '../minutes/minutes.store.ts'
 import {penaltyChoices} from './penalty.ts'
-import {type VoteWay, voteWays} from './vote.ts'
+import {type VoteMethod, voteMethods} from './vote.ts'
 
 const choices = ['for', 'against', 'abstain'] as const
 
 /** Each member's vote, in a vote by name. `tallyOf` says whose is missing. */
-export const choiceRows = (way: VoteWay, seats: readonly Seat[]) =>
+export const choiceRows = (method: VoteMethod, seats: readonly Seat[]) =>
   field.rows({
-    keys: way === 'by-name' ? seats.map(({id}) => id) : [],
+    keys: method === 'by-name' ? seats.map(({id}) => id) : [],
     nameOf: (_, memberId) => `choice-${memberId}`,
     fieldsOf(memberId) {
       const values = {name: seats.find(({id}) => id === memberId)?.name ?? ''}
@@ -22,7 +22,7 @@ export const choiceRows = (way: VoteWay, seats: readonly Seat[]) =>
 
 /** Which of them must be filled in depends on the way of voting, so `tallyOf` checks that. */
 export const countFields = {
-  way: field.hidden(choice(voteWays)),
+  way: field.hidden(choice(voteMethods)),
   choices: choiceRows('assent', []),
   for: field.custom({kind: 'number', label: 'resolution.choice.for'}, optionalWholeNumber(0, 200)),
   against: field.custom(
@@ -37,9 +37,9 @@ export const countFields = {
 }
 
 /** Hides the fields that a way of voting does not have. */
-export const countWidgets = (way: VoteWay) => ({
-  ...((way === 'assent' || way === 'by-name') && {for: null, against: null}),
-  ...(way === 'assent' && {casting: null}),
+export const countWidgets = (method: VoteMethod) => ({
+  ...((method === 'assent' || method === 'by-name') && {for: null, against: null}),
+  ...(method === 'assent' && {casting: null}),
 })
 
 export const textField = field.textarea(20_000, {rows: 5})

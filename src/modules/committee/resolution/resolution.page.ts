@@ -6,7 +6,7 @@ import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {presiderOf, type quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {type VoteWay, voteWays} from './vote.ts'
+import {type VoteMethod, voteMethods} from './vote.ts'
 
 /** A draft of the resolution. Minutes are confirmed in the words of the agenda. */
 export function draftOf({proposal, kind, sourceSubject, title}: AgendaItemTable, t: Translate): string {
@@ -18,7 +18,7 @@ export function draftOf({proposal, kind, sourceSubject, title}: AgendaItemTable,
 type Voting = {
   row: Sitting['row']
   item: AgendaItemTable
-  way: VoteWay
+  way: VoteMethod
   voters: readonly Seat[]
   quorum: ReturnType<typeof quorumIn>
 }
@@ -27,7 +27,7 @@ type Voting = {
 export function voteHead({row, item, way, voters, quorum}: Voting, t: Translate) {
   const presider = presiderOf(voters, row)
   return {
-    ways: voteWays.map((each) => ({
+    ways: voteMethods.map((each) => ({
       label: t(`resolution.way.${each}`),
       href: `${itemPath(item)}/resolution?way=${each}`,
       current: each === way,

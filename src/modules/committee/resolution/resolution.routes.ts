@@ -14,7 +14,7 @@ import {answerRows, choiceRows, countWidgets, dissentFields, taskFields, voteFie
 import {draftOf, voteHead} from './resolution.page.ts'
 import {ballotsOf, resolutions} from './resolution.store.ts'
 import {resolutionPath} from './resolution.ts'
-import {voteWays} from './vote.ts'
+import {voteMethods} from './vote.ts'
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
   router.get(resolutionPath(':id'), (ctx) => leadToItem(ctx, deps))
@@ -105,7 +105,7 @@ async function itemToVoteOn(ctx: Ctx, deps: Deps) {
   return {
     row,
     item,
-    way: voteWays.find((way) => way === (ctx.state.body.way ?? ctx.query.way)) ?? 'assent',
+    way: voteMethods.find((method) => method === (ctx.state.body.way ?? ctx.query.way)) ?? 'assent',
     voters: takingPart(sitting, recusals),
     quorum: quorumIn(sitting, recusals),
     confirmsMinutes: minutes !== undefined,

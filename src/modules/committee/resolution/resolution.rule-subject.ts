@@ -6,8 +6,8 @@ import {countReasons, resolutionsToEvaluate} from './resolution-facts.store.ts'
 import {resolutionFacts} from './resolution-facts.ts'
 
 /** Who votes in secret gives no reasons, and where nobody objected nobody dissents. */
-const dissents = (way: string, against: number, reasons: number): number =>
-  way === 'show' || way === 'by-name' ? Math.max(0, against - reasons) : 0
+const dissents = (method: string, against: number, reasons: number): number =>
+  method === 'show' || method === 'by-name' ? Math.max(0, against - reasons) : 0
 
 export const resolutionRuleSubject: RuleSubject = {
   subject: resolutionFacts,

@@ -1,13 +1,13 @@
 // Counts a vote and says whether it was carried (s.82).
 import {type Count, carried, isTie} from '../meeting/procedure.ts'
 
-export const voteWays = ['assent', 'show', 'by-name', 'secret'] as const
-export type VoteWay = (typeof voteWays)[number]
+export const voteMethods = ['assent', 'show', 'by-name', 'secret'] as const
+export type VoteMethod = (typeof voteMethods)[number]
 export type Choice = 'for' | 'against' | 'abstain'
 
 /** `for` and `against` are the totals. In a vote by name `choices` holds each member's vote. */
 export type Vote = {
-  way: VoteWay
+  way: VoteMethod
   for: number | null
   against: number | null
   casting: 'for' | 'against' | null

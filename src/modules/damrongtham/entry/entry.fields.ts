@@ -7,7 +7,7 @@ import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fi
 import {concernFields} from '../concern/concern.form.ts'
 import {plainOptions, reasonField} from '../desk/matter-form.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {natures, petitionerKinds, replyWays} from '../matter/matter.ts'
+import {natures, petitionerKinds, replyChannels} from '../matter/matter.ts'
 import {type Choices, identityParts, placeIn} from './entry.ts'
 
 /** One of a list that the office keeps, or none. */
@@ -62,7 +62,7 @@ export const contactFields = {
   erase: field.checkboxes(identityParts, 'desk.field', {label: 'desk.field.erase', optional: true}),
   petitionerKind: field.radios(petitionerKinds, 'matter.petitionerKind'),
   mayShare: field.checkbox({optional: true}),
-  replyWay: field.select(replyWays, 'matter.replyWay', {blank: 'desk.bestWay', optional: true}),
+  replyWay: field.select(replyChannels, 'matter.replyWay', {blank: 'desk.bestWay', optional: true}),
   reason: reasonField,
 }
 export type ContactInput = Input<typeof contactFields>

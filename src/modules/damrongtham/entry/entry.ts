@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import {addDays, bangkokDay, type Day, daysBetween} from '#thai'
 import {problemAt} from '#web/fields'
 import type {Lists} from '../lists.ts'
-import {mattersPath, type PetitionerKind, type ReplyWay} from '../matter/matter.ts'
+import {mattersPath, type PetitionerKind, type ReplyChannel} from '../matter/matter.ts'
 import type {Identity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
@@ -37,7 +37,7 @@ export function choicesOf({channels, topics, importances, places}: Lists, matter
 }
 export type Choices = ReturnType<typeof choicesOf>
 
-type Petitioner = Identity & {petitionerKind: PetitionerKind; replyWay: ReplyWay | null; mayShare: boolean}
+type Petitioner = Identity & {petitionerKind: PetitionerKind; replyWay: ReplyChannel | null; mayShare: boolean}
 
 /** What contradicts itself in what is known of him. A field that could not be read is undefined. */
 export function petitionerProblems({petitionerKind, replyWay, mayShare, ...is}: Partial<Petitioner>): Problem[] {

@@ -9,7 +9,7 @@ import {addBars, barMentioned} from '../concern/concern.actions.ts'
 import {barOn} from '../concern/concern.ts'
 import {addNote, beginMatter, searchTextOf} from '../matter/matter.actions.ts'
 import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
-import {matterSubject, type ReplyWay} from '../matter/matter.ts'
+import {matterSubject, type ReplyChannel} from '../matter/matter.ts'
 import {sealedIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {thai} from '../telling/telling.ts'
@@ -93,8 +93,8 @@ async function seatPetitioner(
   }
   const changes = {...(known && sealedIdentity(keys, id, known)), ...(receiptHash && {receiptHash})}
   if (known || receiptHash) await petitioners.update(tx, await petitionerOf(tx.db, id), changes)
-  const replyWay: ReplyWay = known?.phone ? 'phone' : known?.address ? 'letter' : receiptHash ? 'page' : 'none'
-  return {petitionerKind: known ? ('secret' as const) : ('unnamed' as const), replyWay}
+  const replyChannel: ReplyChannel = known?.phone ? 'phone' : known?.address ? 'letter' : receiptHash ? 'page' : 'none'
+  return {petitionerKind: known ? ('secret' as const) : ('unnamed' as const), replyWay: replyChannel}
 }
 
 /** Those of these accounts that read matters. */

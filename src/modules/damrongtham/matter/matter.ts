@@ -31,8 +31,8 @@ export type Nature = (typeof natures)[number]
 export const petitionerKinds = ['person', 'group', 'agency', 'secret', 'unnamed'] as const
 export type PetitionerKind = (typeof petitionerKinds)[number]
 
-export const replyWays = ['phone', 'letter', 'page', 'in-person', 'none'] as const
-export type ReplyWay = (typeof replyWays)[number]
+export const replyChannels = ['phone', 'letter', 'page', 'in-person', 'none'] as const
+export type ReplyChannel = (typeof replyChannels)[number]
 
 /**
  * `ours`: the centre works on it, or has yet to send it on. `sent`: an agency has it. `answered`: the answer waits for

@@ -1,5 +1,5 @@
 import type {Day} from '#thai'
-import type {MatterState, Nature, Outcome, PetitionerKind, ReplyWay} from './matter.ts'
+import type {MatterState, Nature, Outcome, PetitionerKind, ReplyChannel} from './matter.ts'
 
 declare module '#core' {
   interface Database {
@@ -29,7 +29,7 @@ export type MatterTable = Recorded & {
   subdistrict: string | null
   spot: string | null
   petitionerKind: PetitionerKind
-  replyWay: ReplyWay
+  replyWay: ReplyChannel
   /** He agreed that the agency learns who he is. */
   mayShare: number
   state: MatterState

@@ -34,13 +34,13 @@ function actionsOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
   const matter = link('matter', `${mattersPath}/new?mobile=${id}`)
   const edit = link('edit')
   const result = link('result')
-  const later = link('postponement')
+  const postponement = link('postponement')
   const cancel = link('cancellation')
-  if (state === 'cancelled') return {next: [], otherWays: [later]}
+  if (state === 'cancelled') return {next: [], otherWays: [postponement]}
   if (state === 'held') return {next: [], otherWays: [matter, result, edit, cancel]}
   return onDay > today
-    ? {next: [], otherWays: [matter, edit, later, cancel]}
-    : {next: [matter, result], otherWays: [edit, later, cancel]}
+    ? {next: [], otherWays: [matter, edit, postponement, cancel]}
+    : {next: [matter, result], otherWays: [edit, postponement, cancel]}
 }
 
 /** For its page and its sheet. */

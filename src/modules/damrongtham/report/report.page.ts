@@ -94,8 +94,8 @@ const chartOf = (origins: Origins, least: number, t: Translate) => ({
 
 const yearsOffered = 5
 
-export const yearsUpTo = (today: Day, asked: number): number[] => [
-  ...new Set([...Array.from({length: yearsOffered}, (_, back) => fiscalYearOf(today) - back), asked]),
+export const yearsUpTo = (today: Day, requestedYear: number): number[] => [
+  ...new Set([...Array.from({length: yearsOffered}, (_, back) => fiscalYearOf(today) - back), requestedYear]),
 ]
 
 function choicesOf({year, month}: Period, today: Day, lang: Lang, t: Translate) {

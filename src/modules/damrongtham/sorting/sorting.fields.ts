@@ -4,7 +4,7 @@ import {concernFields} from '../concern/concern.form.ts'
 import {listedField} from '../entry/entry.fields.ts'
 import {natures} from '../matter/matter.ts'
 import {closingFields, fieldLabels} from '../telling/telling.fields.ts'
-import {longest, ways} from '../telling/telling.ts'
+import {longest, tellingChannels} from '../telling/telling.ts'
 
 export const sortingFields = {
   asksConcern: field.hidden(flag()),
@@ -18,7 +18,7 @@ export const sortingFields = {
   elsewhere: closingFields.elsewhere,
   way: field.custom(
     {kind: 'radios', label: 'sorting.way', help: 'sorting.wayHelp'},
-    optionalChoice([...ways, 'later']),
+    optionalChoice([...tellingChannels, 'later']),
   ),
 }
 export type SortingInput = Input<typeof sortingFields>

@@ -8,7 +8,7 @@ import {placeOf} from '../matter/matter.page.ts'
 import {helpedAnswers, longest} from '../telling/telling.ts'
 
 const kinds = ['person', 'secret', 'unnamed'] as const
-const replyWays = ['page', 'phone', 'letter'] as const
+const replyChannels = ['page', 'phone', 'letter'] as const
 
 const shortText = (max: number, widget: {kind?: 'tel'; width?: 'medium'} = {}) =>
   field.custom(
@@ -44,8 +44,8 @@ export const tellFields = {
   phone: shortText(60, {kind: 'tel', width: 'medium'}),
   address: shortText(400),
   replyWay: field.parsedBy(
-    field.radios(replyWays, 'tell.way'),
-    optionalChoice(replyWays).transform((chosen) => chosen ?? 'page'),
+    field.radios(replyChannels, 'tell.way'),
+    optionalChoice(replyChannels).transform((chosen) => chosen ?? 'page'),
   ),
   mayShare: field.checkbox({optional: true}),
 }

@@ -13,7 +13,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {lapseResultsOf, problemIf, redactFor, replyChannelsOf, wasTold, writeTelling} from './telling.actions.ts'
 import type {Closing} from './telling.fields.ts'
 import {resultOf} from './telling.store.ts'
-import {closedBy, endsOf, thai, type Way, whyOnlyWithdrawn} from './telling.ts'
+import {closedBy, endsOf, type TellingChannel, thai, whyOnlyWithdrawn} from './telling.ts'
 
 export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null}
 
@@ -50,7 +50,7 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing
 }
 
 /** Closes a locked matter. `way`: he is told now. */
-export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Ending, way: Way | null) {
+export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Ending, channel: TellingChannel | null) {
   const {outcome, elsewhere} = ending
   const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const own = await redactFor(tx, deps, matter, text)
@@ -64,7 +64,8 @@ export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Endin
   if (result && (await wasTold(tx.db, matter.id, own))) return
   const isNews = !needsNoText(outcome, result !== undefined)
   if (result && isNews) await lapseResultsOf(tx, matter.id)
-  if (way && isNews) await writeTelling(tx, deps, matter, {what: 'result', way, onDay: tx.today, words: text})
+  if (channel && isNews)
+    await writeTelling(tx, deps, matter, {what: 'result', way: channel, onDay: tx.today, words: text})
   else await addNote(tx, deps, matter, {kind: 'closed', words: own})
 }
 

@@ -13,10 +13,10 @@ import {tellPortal} from '../tell/tell.portal.ts'
 import {tellingLetter} from './letter.ts'
 import type {Telling} from './telling.fields.ts'
 import {joinedTo, notesOfKind, overtakenResults, resultOf, resultsWith, tellings} from './telling.store.ts'
-import {type Helped, type TellingTable, tellable, thai, type Way, ways} from './telling.ts'
+import {type Helped, type TellingChannel, type TellingTable, tellable, tellingChannels, thai} from './telling.ts'
 
 /** The ways by which he can be reached. The page counts only for one who said that he would look there. */
-export async function replyChannelsOf({keys, clock}: Deps, db: Reader, matter: MatterTable): Promise<Way[]> {
+export async function replyChannelsOf({keys, clock}: Deps, db: Reader, matter: MatterTable): Promise<TellingChannel[]> {
   const identity = identityOf(keys, await petitionerOf(db, matter.id))
   const reaches = {
     phone: Boolean(identity?.phone),
@@ -24,7 +24,7 @@ export async function replyChannelsOf({keys, clock}: Deps, db: Reader, matter: M
     page: matter.replyWay === 'page' && (await tellPortal.isOpen({db, clock})),
     'in-person': true,
   }
-  return ways.filter((way) => reaches[way])
+  return tellingChannels.filter((channel) => reaches[channel])
 }
 
 /** Whether he has heard these words. */

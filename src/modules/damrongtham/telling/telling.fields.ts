@@ -3,12 +3,16 @@ import type {Translate} from '#core'
 import {field, type Option, type Versioned} from '#web'
 import {outcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {helpedAnswers, longest, type Way, ways} from './telling.ts'
+import {helpedAnswers, longest, type TellingChannel, tellingChannels} from './telling.ts'
 
 export const fieldLabels = (area: string) => ({label: `${area}.words`, help: `${area}.wordsHelp`})
 
-export const replyChannelOptions = ({replyWay}: MatterTable, ways: readonly Way[], t: Translate): Option[] =>
-  ways.map((value) => ({
+export const replyChannelOptions = (
+  {replyWay}: MatterTable,
+  channels: readonly TellingChannel[],
+  t: Translate,
+): Option[] =>
+  channels.map((value) => ({
     value,
     label: t(`matter.replyWay.${value}`),
     ...(value === replyWay && {help: t('telling.chosen')}),
@@ -18,7 +22,7 @@ export const tellingFields = {
   what: field.radios(['progress', 'result'], 'matter.told', {label: 'matter.field.told'}),
   words: field.textarea(longest + 2000, {...fieldLabels('telling'), optional: true}),
   alone: field.checkbox({label: 'telling.alone', help: 'telling.aloneHelp', optional: true}),
-  way: field.radios(ways, 'matter.replyWay', {label: 'matter.field.replyWay'}),
+  way: field.radios(tellingChannels, 'matter.replyWay', {label: 'matter.field.replyWay'}),
   onDay: field.date({label: 'telling.onDay'}),
   letter: field.text(120, {label: 'matter.field.toldLetter', help: 'telling.letterHelp', optional: true}),
 }

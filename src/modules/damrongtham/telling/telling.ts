@@ -15,7 +15,7 @@ export type TellingTable = {
   matterId: string
   noteId: string
   what: 'progress' | 'result'
-  way: Way
+  way: TellingChannel
   onDay: Day
   letter: string | null
   /** It is the result, until the matter is taken up again or ends otherwise. */
@@ -25,8 +25,8 @@ export type TellingTable = {
   recordedByName: string
 }
 
-export const ways = ['phone', 'letter', 'page', 'in-person'] as const
-export type Way = (typeof ways)[number]
+export const tellingChannels = ['phone', 'letter', 'page', 'in-person'] as const
+export type TellingChannel = (typeof tellingChannels)[number]
 
 export const helpedAnswers = ['yes', 'partly', 'no'] as const
 export type Helped = (typeof helpedAnswers)[number] | 'unreached'

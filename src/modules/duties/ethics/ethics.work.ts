@@ -3,7 +3,7 @@ import {canSome, type Reader} from '#core'
 import {readSetting} from '#services/settings'
 import {fiscalYearEnd} from '#thai'
 import type {DutyTable} from '../duty.ts'
-import type {WorkOfKind} from '../work-of-kind.ts'
+import type {DutyKindHooks} from '../work-of-kind.ts'
 import {activitiesOf, ethicsYearOf, ethicsYears} from './ethics.store.ts'
 import {breachesPath, breachSubject, ethicsPath, ethicsYearPath} from './ethics.ts'
 
@@ -11,7 +11,7 @@ import {breachesPath, breachSubject, ethicsPath, ethicsYearPath} from './ethics.
 export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
   (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
 
-export const ethicsWork: WorkOfKind = {
+export const ethicsHooks: DutyKindHooks = {
   async year({deps: {db, clock}, caller, duty, may, t}) {
     const [year, activities] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
     const at = ethicsYearPath(duty.id)

@@ -3,7 +3,7 @@ import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
 import {evidenceOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
-import type {ActionLink, Reading, WorkOfKind} from '../work-of-kind.ts'
+import type {ActionLink, DutyKindHooks, Reading} from '../work-of-kind.ts'
 import {editionsOf, scoresOf, standingOf} from './disclosure.store.ts'
 import {disclosurePath, disclosuresPath, isOwed, openPath, publicationPath, windowsOf} from './disclosure.ts'
 import {resultFacts} from './measure/measure.page.ts'
@@ -19,7 +19,7 @@ const actionLinks =
   (shows: boolean, name: string, href: string, next = false): ActionLink[] =>
     shows ? [{name: `openness-${name}`, label: t(`openness.way.${name}`), href, next}] : []
 
-export const opennessWork: WorkOfKind = {
+export const opennessHooks: DutyKindHooks = {
   async year(reading) {
     const {deps, duty, may, lang, t} = reading
     const {id, unitId, fiscalYear: year} = duty
@@ -30,10 +30,10 @@ export const opennessWork: WorkOfKind = {
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
     const scored = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
     const mean = scored.length > 0 ? points((100 * scored.reduce((sum, each) => sum + each)) / scored.length) : null
-    const address = all.some(({latest}) => latest?.state === 'standing') ? openPath(year) : null
+    const path = all.some(({latest}) => latest?.state === 'standing') ? openPath(year) : null
     const published = [
       ...fact(t('openness.state.standing'), t('openness.of', {some: owed.length - waiting.length, all: owed.length})),
-      ...fact(t('openness.address'), address, {href: openPath(year)}),
+      ...fact(t('openness.address'), path, {href: openPath(year)}),
       ...fact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: scored.length})}),
     ]
     const windows = windowsOf(duty).flatMap(({name, from, until}) =>

@@ -9,9 +9,9 @@ import {evidenceSubject, type ItemTable} from '../duty.ts'
 import {addEvidence} from '../evidence/evidence.actions.ts'
 import {drawLive} from '../evidence/live.ts'
 import {addItem, finishItem, lockItem, reopenItem, waiveItem} from '../item/item.actions.ts'
-import type {WorkOfKind} from '../work-of-kind.ts'
+import type {DutyKindHooks} from '../work-of-kind.ts'
 import {answers, assessments, standingById, standingsOf} from './pmqa.store.ts'
-import {answerParts, type Claims, hasReached, printedLineCount, profileParts, room, type Texts} from './pmqa.ts'
+import {answerParts, type Claims, hasReached, pageLimits, printedLineCount, profileParts, type Texts} from './pmqa.ts'
 import {type Criterion, gapOf, type Standing} from './standing.ts'
 
 const thai = translator('th')
@@ -35,9 +35,9 @@ export type NewAnswer = Texts & {ties: string[]; claims: Claim[]; done: boolean;
 export function textProblems(input: Partial<Texts>, done: boolean): Problem[] {
   const lines = answerParts.map((part) => printedLineCount([input[part] ?? null]))
   const all = lines.reduce((sum, each) => sum + each)
-  const values = {lines: all, most: room.lines, letters: (all - room.lines) * room.letters}
+  const values = {lines: all, most: pageLimits.lines, letters: (all - pageLimits.lines) * pageLimits.letters}
   return answerParts.flatMap((field, at): Problem[] => {
-    if (all > room.lines && at === lines.indexOf(Math.max(...lines)))
+    if (all > pageLimits.lines && at === lines.indexOf(Math.max(...lines)))
       return [{field, message: {key: 'pmqa.problem.tooLong', values}}]
     return done && !input[field] ? [{field, message: {key: 'pmqa.problem.partMissing'}}] : []
   })
@@ -101,7 +101,7 @@ async function carryOn(tx: Tx, {keys}: Deps, from: ItemTable, to: ItemTable, yea
 }
 
 /** Last year's profile and answers are drafts: no check point counts before it has this year's evidence. */
-export const copyYear: NonNullable<WorkOfKind['copy']> = async (tx, years, pairs, deps) => {
+export const copyYear: NonNullable<DutyKindHooks['copy']> = async (tx, years, pairs, deps) => {
   const [last] = await standingsOf(tx.db, [years.from])
   const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}
   const profile = Object.fromEntries(profileParts.map((part) => [part, last?.assessment?.[part] ?? null]))

@@ -12,7 +12,7 @@ import {answerFields, claimRows, pointField} from './pmqa.fields.ts'
 import {gapsOf} from './pmqa.page.ts'
 import {itemDocument} from './pmqa.paper.ts'
 import {standingNow} from './pmqa.store.ts'
-import {answerParts, pmqaItemPath, room} from './pmqa.ts'
+import {answerParts, pageLimits, pmqaItemPath} from './pmqa.ts'
 
 async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'edit') {
   const reading = await openedItem(ctx, deps, action)
@@ -26,7 +26,11 @@ const ofCriterion = (deps: Deps, name: string, action: 'answer' | 'edit') => ({
   load: (ctx: Ctx) => opened(ctx, deps, action),
   page: ({item}: Opened, t: Translate) => ({
     title: t(`pmqa.way.${name}`),
-    lead: t(`pmqa.lead.${name}`, {name: `${item.code} ${item.title}`, lines: room.lines, letters: room.letters}),
+    lead: t(`pmqa.lead.${name}`, {
+      name: `${item.code} ${item.title}`,
+      lines: pageLimits.lines,
+      letters: pageLimits.letters,
+    }),
     verb: t('dutyItem.save'),
   }),
   model: async ({duty, t}: Opened, {page}: ShownForm) => doubted(await page(), duty, t),

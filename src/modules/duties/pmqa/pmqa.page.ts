@@ -8,7 +8,7 @@ import {formatDay} from '#thai'
 import {dutySubject, type ItemTable, itemPath, itemSubject} from '../duty.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 import {itemRows} from '../item/standing.ts'
-import type {ActionLink, Reading, Section, WorkOfKind} from '../work-of-kind.ts'
+import type {ActionLink, DutyKindHooks, Reading, Section} from '../work-of-kind.ts'
 import {copyYear} from './answer.actions.ts'
 import {canTake, type Step, scoreRange} from './assessment.actions.ts'
 import {profileBlocks, scoreTable} from './pmqa.paper.ts'
@@ -198,7 +198,7 @@ async function item(reading: Reading, row: ItemTable): Promise<Section> {
   return {main: [{view: 'duties/pmqa/item', model}], ways: links}
 }
 
-export const pmqaWork: WorkOfKind = {
+export const pmqaHooks: DutyKindHooks = {
   // once the answers are fixed, the usual form finishes an item that is still open
   ownAnswer: async (db, duty) => !hasReached((await standingNow(db, duty)).stage, 'reviewed'),
   year,

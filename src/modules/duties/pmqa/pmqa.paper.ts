@@ -10,7 +10,7 @@ import {dutyPath, dutySubject, itemPath} from '../duty.ts'
 import {doubtNotes} from '../list/doubt.ts'
 import {decided} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
-import {type AssessmentTable, answerParts, hasReached, profileParts, room, type Staff} from './pmqa.ts'
+import {type AssessmentTable, answerParts, hasReached, pageLimits, profileParts, type Staff} from './pmqa.ts'
 import {bandOf, formatScore} from './score.ts'
 import type {Criterion, Standing} from './standing.ts'
 
@@ -64,8 +64,8 @@ export function profileBlocks(row: AssessmentTable | undefined, t: Translate): B
 /** As many titles as there is room for. */
 function evidenceLine({evidence}: Criterion): string {
   const all = evidence.map(({title}) => title.replaceAll('\n', ' ')).join(', ') || '-'
-  return all.length > room.evidence
-    ? thai('pmqa.andOthers', {some: all.slice(0, room.evidence), count: evidence.length})
+  return all.length > pageLimits.evidence
+    ? thai('pmqa.andOthers', {some: all.slice(0, pageLimits.evidence), count: evidence.length})
     : all
 }
 

@@ -76,10 +76,13 @@ export const pmqaItemPath = (itemId: string, name: string): string => `${itemPat
  * What two pages hold beside an item's headings, score and evidence, also where the official typeface is missing and a
  * wider one stands in.
  */
-export const room = {lines: 33, letters: 48, indent: 8, evidence: 120}
+export const pageLimits = {lines: 33, letters: 48, indent: 8, evidence: 120}
 
 /** The lines that texts take. Vowels and tones above and below a letter take no room. */
 export const printedLineCount = (texts: readonly (string | null)[]): number =>
   texts
     .flatMap((text) => (text ?? '').split('\n'))
-    .reduce((all, line) => all + Math.ceil((line.replace(/\p{Mn}/gu, '').length + room.indent) / room.letters), 0)
+    .reduce(
+      (all, line) => all + Math.ceil((line.replace(/\p{Mn}/gu, '').length + pageLimits.indent) / pageLimits.letters),
+      0,
+    )

@@ -4,7 +4,7 @@ import {formatDay} from '#thai'
 import {isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {commanderOf} from '../power/commander.ts'
-import {postAsks, postGiven, postOf, writePost} from '../power/post.ts'
+import {postAsks, postFromInput, postOf, writePost} from '../power/post.ts'
 import {powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {thai, withPost} from '../step/paper.ts'
@@ -52,7 +52,7 @@ export const accusedMoved = stepKind({
   }),
   async details(at, input, refuse) {
     const {before, now} = await postsOf(at)
-    const post = postGiven(input, [now, before], refuse)
+    const post = postFromInput(input, [now, before], refuse)
     const stillOurs = powerOver(post).holder === 'governor'
     return {commander: (!stillOurs && input.commander) || commanderOf(post, thai), stillOurs, before, post}
   },

@@ -17,7 +17,7 @@ import {lockDocket} from '../docket/lock.ts'
 import type {Somebody} from '../docket/tables.ts'
 import {complaintFacts} from '../rule-subject/facts.ts'
 import {thai} from '../step/paper.ts'
-import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
+import {type NewStep, stepContext, writeStep} from '../step/step-write.ts'
 import {stepsForCentre} from './centre.store.ts'
 
 /** One matter of the centre. `added`: what its petitioner sent later. `noted`: what the centre wrote down. */
@@ -75,7 +75,7 @@ export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
   const others = handing.barred.filter((person) => !bars.some((bar) => stops(bar, person)))
   for (const person of others) await addBar(tx, docket, person, 'named')
   if (others.length > 0) await guard(tx, docket.id)
-  const write = async (step: NewStep) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, docket.id)), step)
+  const write = async (step: NewStep) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, docket.id)), step)
   await write(handOver(docket, {centreOn, toldOn, handedBy: tx.actor.name, takenBy: pen}))
   const letterHash = letterHashOf(deps.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
   const complainantIds: string[] = []

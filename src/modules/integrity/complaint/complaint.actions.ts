@@ -8,7 +8,7 @@ import type {Dossier} from '../docket/dossier.ts'
 import {addBar, concernsOf, giveDuty, isBarred} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
-import {atWork, writeStep} from '../step/step-write.ts'
+import {stepContext, writeStep} from '../step/step-write.ts'
 import {bodies, type EntryInput} from './complaint.ts'
 import {letterHashOf, textsOf, writerOf} from './letter.ts'
 import {handOver} from './taken-over.ts'
@@ -48,11 +48,11 @@ async function begin(tx: Tx, deps: Deps, {unitId, input, accused}: Entered): Pro
   let dossier = await beginDocket(tx, entry, {accused, named})
   if (centreOn && handedBy) {
     const record = handOver(dossier.docket, {centreOn, handedBy, takenBy: tx.actor.name})
-    dossier = (await writeStep(tx, atWork(tx, deps, dossier), record)).dossier
+    dossier = (await writeStep(tx, stepContext(tx, deps, dossier), record)).dossier
   }
   if (related === null) return dossier
   const summary = [{label: 'intake.field.related', value: related}]
-  return (await writeStep(tx, atWork(tx, deps, dossier), {kind: 'note', details: {}, said: summary})).dossier
+  return (await writeStep(tx, stepContext(tx, deps, dossier), {kind: 'note', details: {}, said: summary})).dossier
 }
 
 /** Whoever enters a complaint works on it, unless it concerns him. */

@@ -13,7 +13,7 @@ import {numbersOn} from '../penalty/numbers.ts'
 import * as ask from '../step/ask.ts'
 import {withPost} from '../step/paper.ts'
 import {readAsks} from '../step/step-form.ts'
-import {atWork, writeStep} from '../step/step-write.ts'
+import {stepContext, writeStep} from '../step/step-write.ts'
 import {causes, deciders} from './grievance.ts'
 
 /** The province and the questions of the form. @throws Refusal not-found: he enters no dockets */
@@ -101,7 +101,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     ...timely,
     aggrieved: {officialId: aggrieved.officialId, name: withPost(aggrieved)},
   }
-  await writeStep(tx, atWork(tx, deps, dossier), {
+  await writeStep(tx, stepContext(tx, deps, dossier), {
     kind: 'grievance-filed',
     onDay: receivedOn,
     details,

@@ -11,7 +11,7 @@ import {served, servingAsks, servingSummary} from '../step/serving.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
 import {servedSince} from './informing.ts'
 import {within} from './members.ts'
-import {field, keyed, memberChoices, problem, workProblems} from './naming.ts'
+import {field, keyed, memberChoices, problem, unfitMemberProblems} from './naming.ts'
 import {personsLastDay} from './numbers.ts'
 import {hearingOf, isWithoutCommittee, meetingsOf, opinionMeetingOf, sittingOf} from './stage.ts'
 import {unnamedProblems} from './unnamed.ts'
@@ -55,7 +55,7 @@ export const charged = stepKind({
       refuse(field, message.key, message.values)
     return {section, answerDays, act}
   },
-  problems: (at) => workProblems(at, sittingOf(at)?.members ?? []),
+  problems: (at) => unfitMemberProblems(at, sittingOf(at)?.members ?? []),
   async paper(at, {words: wording, details}, input) {
     const committee = sittingOf(at)
     const {governor} = await provinceOf(at)

@@ -10,7 +10,7 @@ import {type At, next, stepKind} from '../step/step.ts'
 import {evidenceBlocks} from './evidence.ts'
 import {followMembers} from './follow.ts'
 import {within} from './members.ts'
-import {describeMembers, field, membersTyped, namingProblems, workProblems} from './naming.ts'
+import {describeMembers, field, membersTyped, namingProblems, unfitMemberProblems} from './naming.ts'
 import {factFindersOf, factFindingOf, hasBarred, isInvestigating} from './stage.ts'
 import {accusedListed, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
 
@@ -83,7 +83,7 @@ export const factFindingReported = stepKind({
     grounds: ask.one(ask.worded('inquiry.grounds', ['yes', 'no'])),
   }),
   details: (_at, {grounds}) => ({grounds: grounds === 'yes'}),
-  problems: (at) => workProblems(at, factFindersOf(at)),
+  problems: (at) => unfitMemberProblems(at, factFindersOf(at)),
   async paper(at, {details, words: wording}, {reasons}) {
     const finding = factFindingOf(at)
     const {province, governor} = await provinceOf(at)

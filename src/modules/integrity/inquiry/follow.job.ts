@@ -1,7 +1,7 @@
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {lockDocket} from '../docket/lock.ts'
-import {atWork} from '../step/step-write.ts'
+import {stepContext} from '../step/step-write.ts'
 import {docketsWithMembers} from './follow.store.ts'
 import {followMembers} from './follow.ts'
 
@@ -9,7 +9,7 @@ import {followMembers} from './follow.ts'
 export const followNightly: JobRunner = async (deps, {caller, signal}) => {
   for (const id of await docketsWithMembers(deps.db)) {
     if (signal.aborted) return null
-    await transact(deps, caller, async (tx) => followMembers(tx, atWork(tx, deps, await lockDocket(tx, id))))
+    await transact(deps, caller, async (tx) => followMembers(tx, stepContext(tx, deps, await lockDocket(tx, id))))
   }
   return {}
 }

@@ -128,5 +128,5 @@ export const namingProblems = async (at: At, members: readonly Member[]): Promis
   )
 
 /** For what members do: it may have turned out since their order that one cannot sit. */
-export const workProblems = async (at: At, members: readonly Member[], field = 'onDay'): Promise<Problem[]> =>
+export const unfitMemberProblems = async (at: At, members: readonly Member[], field = 'onDay'): Promise<Problem[]> =>
   (await unfitAmong(at, members)).map(({member}) => problem(field, 'cannotSit', {name: member.name}))

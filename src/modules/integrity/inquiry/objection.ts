@@ -180,19 +180,19 @@ export const objectionDecided = stepKind({
   },
 })
 
-const atWork = (now: Now) => [...factFindersOf(now), ...(sittingOf(now)?.members ?? [])]
+const activeMembers = (now: Now) => [...factFindersOf(now), ...(sittingOf(now)?.members ?? [])]
 
 export const memberOut = stepKind({
   kind: 'member-out',
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
-  when: (now) => next(hasBarred(now, atWork(now))) || possible(atWork(now).length > 0),
+  when: (now) => next(hasBarred(now, activeMembers(now))) || possible(activeMembers(now).length > 0),
   words: 'required',
   files: 'optional',
   earliest: (now) => within(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,
   asks: (at) => ({
-    member: ask.one(memberChoices(atWork(at))),
+    member: ask.one(memberChoices(activeMembers(at))),
     why: ask.one(ask.worded('inquiry.why', ['kin', 'left', 'other'])),
   }),
   details: (_at, {member, why}) => ({memberKey: member, why, objectionStepId: null}),

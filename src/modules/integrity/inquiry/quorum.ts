@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import type {Details} from '../docket/details.ts'
 import type {At} from '../step/step.ts'
 import {objectionsOf, within} from './members.ts'
-import {keyed, problem, workProblems} from './naming.ts'
+import {keyed, problem, unfitMemberProblems} from './naming.ts'
 import {sitting} from './stage.ts'
 
 export type Purpose = Details['meeting']['purpose']
@@ -36,6 +36,6 @@ export async function attendanceProblems(
   return [
     ...absent,
     ...(present < needed ? [problem('present', 'noQuorum', {needed, members: members.length, present})] : []),
-    ...(await workProblems(at, members, 'present')),
+    ...(await unfitMemberProblems(at, members, 'present')),
   ]
 }

@@ -11,7 +11,7 @@ import {longDay, thai} from '../step/paper.ts'
 import {type At, next, type Refuse, stepKind} from '../step/step.ts'
 import {evidenceBlocks} from './evidence.ts'
 import {within} from './members.ts'
-import {keyed, memberChoices, workProblems} from './naming.ts'
+import {keyed, memberChoices, unfitMemberProblems} from './naming.ts'
 import {allHeard, hearingOf, opinionMeetingOf, sitting, sittingOf} from './stage.ts'
 import {gravity, listed, part, provinceOf, signing, underOrder} from './wording.ts'
 
@@ -107,7 +107,7 @@ export const inquiryReported = stepKind({
       opinions: committee.accused.map((who) => opinionOn(at, who, input, refuse)),
     }
   },
-  problems: (at) => workProblems(at, sitting(at).members),
+  problems: (at) => unfitMemberProblems(at, sitting(at).members),
   says: (at, {details}, answers) => [
     ...details.opinions.map((opinion) => ({
       label: 'inquiry.inquiry-reported.opinion',

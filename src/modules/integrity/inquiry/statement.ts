@@ -3,7 +3,7 @@ import type {Member} from '../docket/details.ts'
 import * as ask from '../step/ask.ts'
 import {facts, withPost} from '../step/paper.ts'
 import {type Now, possible, stepKind} from '../step/step.ts'
-import {keyed, memberChoices, problem, workProblems} from './naming.ts'
+import {keyed, memberChoices, problem, unfitMemberProblems} from './naming.ts'
 import {attendanceProblems} from './quorum.ts'
 import {factFindersOf, isInvestigating, isWithoutCommittee, meetingsOf, sittingOf} from './stage.ts'
 import {blank, part, signing, underOrder} from './wording.ts'
@@ -56,7 +56,7 @@ export const statement = stepKind({
     const finders = factFindersOf(at)
     return finders.length > 0 && present.length === 0
       ? [problem('present', 'nobodyAsked')]
-      : workProblems(at, finders, 'present')
+      : unfitMemberProblems(at, finders, 'present')
   },
   async paper(at, {details: {witness, accusedId, present = []}, words: text}, {place}) {
     const committee = sittingOf(at)

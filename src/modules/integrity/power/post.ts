@@ -44,7 +44,7 @@ export const postAsks = (post: Post) => ({
 })
 
 /** `known`: posts whose agency may be the one that was typed. */
-export function postGiven(input: ask.Answers<ReturnType<typeof postAsks>>, known: Post[], refuse: Refuse): Post {
+export function postFromInput(input: ask.Answers<ReturnType<typeof postAsks>>, known: Post[], refuse: Refuse): Post {
   const {personnelType, agency, administration, department, ministry} = input
   const [positionType = null, positionLevel = null] = (personnelType === civilServant && input.rank?.split(' ')) || []
   const agencyId = known.find((each) => each.agency === agency)?.agencyId ?? null
@@ -81,7 +81,7 @@ export const postStated = stepKind({
   asks: ({who}) => ({...postAsks(postOf(who as AccusedTable)), source: ask.text(240)}),
   details({who}, input, refuse) {
     const before = postOf(who as AccusedTable)
-    return {before, post: postGiven(input, [before], refuse)}
+    return {before, post: postFromInput(input, [before], refuse)}
   },
   done: (tx, at, {details}) => writePost(tx, at, details.post),
   withdrawn: (tx, at, {details}) => writePost(tx, at, details.before),

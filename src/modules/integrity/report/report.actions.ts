@@ -17,7 +17,7 @@ import {type Desk, isEnd} from '../docket/docket.ts'
 import {guard} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
+import {type NewStep, stepContext, writeStep} from '../step/step-write.ts'
 
 /** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
 export async function sendLetter(tx: Tx, {keys, clock}: Deps, letter: Letter): Promise<{code: string}> {
@@ -67,7 +67,7 @@ export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTabl
     uploads,
   }
   for (const docketId of new Set([id, sender.docketId])) {
-    await writeStep(tx, atWork(tx, deps, await lockDocket(tx, docketId)), step)
+    await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, docketId)), step)
     await guard(tx, docketId, named)
   }
 }

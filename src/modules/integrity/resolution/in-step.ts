@@ -10,7 +10,7 @@ import {addBar, concernsOf, guard, isBarred, isSame, stops} from '../docket/guar
 import {lockDocket} from '../docket/lock.ts'
 import {ever, last, stateOf} from '../docket/standing.ts'
 import type {BarTable} from '../docket/tables.ts'
-import {atWork, writeStep} from '../step/step-write.ts'
+import {stepContext, writeStep} from '../step/step-write.ts'
 import {answerIn, answerTo} from './resolution.ts'
 
 export async function syncResolutions(tx: Tx, deps: Deps, ids: readonly string[]): Promise<void> {
@@ -48,7 +48,7 @@ async function noteAnswer(tx: Tx, deps: Deps, sent: Step, matter: Matter): Promi
   const answer = answerIn(matter)
   const known = answerTo(whose, sent)
   if (!answer || (known?.details.outcome === answer.outcome && known.words === answer.words)) return
-  const at = atWork(tx, deps, whose, sent.accusedId)
+  const at = stepContext(tx, deps, whose, sent.accusedId)
   if (!at.who) return
   const isOpen = (known ? ['report', 'before-committee', 'resolved'] : ['before-committee']).includes(stateOf(whose))
   const late = !isOpen || last(whose, 'sent-to-committee')?.id !== sent.id

@@ -8,7 +8,7 @@ import {lockDocket} from '../docket/lock.ts'
 import {statesIn} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {possible, stepKind} from '../step/step.ts'
-import {atWork, writeStep} from '../step/step-write.ts'
+import {stepContext, writeStep} from '../step/step-write.ts'
 import {earlierThan, idsJoinedTo, similarTo} from './joined.store.ts'
 
 export const mayJoin = (dossier: Dossier): boolean =>
@@ -60,7 +60,7 @@ export const joined = stepKind({
   async done(tx, {deps, docket}, {details}) {
     if ((await lockDocket(tx, details.docketId)).docket.joinedToId !== null) throw conflict('docket.problem.notNow')
     for (const id of await idsJoinedTo(tx.db, docket.id))
-      await writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details})
+      await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details})
   },
   withdrawn: async () => {},
 })

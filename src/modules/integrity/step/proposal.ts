@@ -12,7 +12,7 @@ import {lockDocket, restand} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
 import {type ArchivedDocument, stepTemplate} from './paper.ts'
 import {follow} from './step.actions.ts'
-import {atWork, nextPlace} from './step-write.ts'
+import {nextPlace, stepContext} from './step-write.ts'
 
 export const proposedStep: ApprovalKind = {
   label: 'docket.matter',
@@ -63,7 +63,7 @@ async function ended(tx: Tx, id: string, {state, on, words: text, signature}: En
     return
   }
   const kind = kindOf(row.kind)
-  const at = atWork(tx, deps, dossier, row.accusedId)
+  const at = stepContext(tx, deps, dossier, row.accusedId)
   const step = {...dossier.proposed.find((each) => each.id === id), onDay: on} as Step
   if ((row.accusedId !== null && !at.who) || !kind?.when(at)) throw conflict('docket.problem.overtaken')
   const [problem] = (await kind.problems?.(at, step)) ?? []

@@ -11,8 +11,8 @@ type ServedDocumentKind = keyof typeof deemed
 export type Served = {way: Service; knownOn: Day}
 
 /** `onDay` is the day of handing over or posting. */
-export const knownOn = (documentKind: ServedDocumentKind, way: Service, onDay: Day): Day =>
-  way === 'hand' || way === 'refused' ? onDay : addDays(onDay, deemed[documentKind].days[way])
+export const knownOn = (documentKind: ServedDocumentKind, method: Service, onDay: Day): Day =>
+  method === 'hand' || method === 'refused' ? onDay : addDays(onDay, deemed[documentKind].days[method])
 
 const labelled = (name: string) => ({label: `serving.${name}`, help: `serving.${name}Help`})
 

@@ -14,7 +14,7 @@ import {restand} from '../docket/lock.ts'
 import {type ArchivedDocument, stepTemplate} from './paper.ts'
 import type {At, Draft, StepDocument} from './step.ts'
 
-export const atWork = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
+export const stepContext = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
   ...dossier,
   who: dossier.accused.find(({id}) => id === accusedId) ?? null,
   today: tx.today,

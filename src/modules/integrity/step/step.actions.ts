@@ -16,7 +16,7 @@ import {orderNumberProblems, registerOrderNumber} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
-import {atWork, writeStep} from './step-write.ts'
+import {stepContext, writeStep} from './step-write.ts'
 
 /** Whether the step can be taken now. One that waits for a signature is not proposed a second time. */
 export const whenOf = (kind: StepKind, now: Now) =>
@@ -52,14 +52,18 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
   const dossier = await lockDocketFor(tx, docketId, kind.by)
-  const at = atWork(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
+  const at = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
   if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
   const {draft, given: input, said, typed} = await readStep(kind, at, body, uploads)
   const document = await kind.paper?.(at, draft, input)
   const step = {...draft, said, paper: document, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
-  const {id, dossier: after} = await writeStep(tx, atWork(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id), step)
+  const {id, dossier: after} = await writeStep(
+    tx,
+    stepContext(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id),
+    step,
+  )
   if (kind.isOrder && draft.letter) await registerOrderNumber(tx, at, id, draft.letter)
   if (kind.signed) await submit(tx, deps, kind, id, at)
   else await follow(tx, deps, after, id)
@@ -92,7 +96,7 @@ async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<s
 /** Does what follows from a step that now counts. */
 export async function follow(tx: Tx, deps: Deps, dossier: Dossier, id: string): Promise<void> {
   const step = dossier.steps.find((each) => each.id === id) as Step
-  const more = await kindOf(step.kind)?.done?.(tx, atWork(tx, deps, dossier, step.accusedId), step)
+  const more = await kindOf(step.kind)?.done?.(tx, stepContext(tx, deps, dossier, step.accusedId), step)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})
   await steps.change(tx, await steps.locked(tx, id, null), {details}, 'step-carried-out', {
@@ -118,12 +122,12 @@ export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: str
   const {unitId} = dossier.docket
   await steps.change(tx, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
   const after = await restand(tx, docketId)
-  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(tx, atWork(tx, deps, after, row.accusedId), step)
+  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(tx, stepContext(tx, deps, after, row.accusedId), step)
 }
 
 /** A paper gets its number from the register of secret papers, often after it was signed. */
 export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: string, letter: string) {
-  const at = atWork(tx, deps, await lockDocketFor(tx, docketId, 'edit'))
+  const at = stepContext(tx, deps, await lockDocketFor(tx, docketId, 'edit'))
   const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
   if (row.letter !== null) throw conflict('docket.problem.numbered')

@@ -44,13 +44,13 @@ export function entryCards({row, entries, moment, past}: Cards, locale: Locale) 
 /** The links to add entries, and those to confidential kinds, which are shown only on their own page. */
 export function entryMenu({row, past, mayKeep, mayRead}: Cards, {t}: Locale) {
   if (past) return {adds: [], narrow: []}
-  const address = (kind: EntryKind) => entriesPath(row.id, kind)
+  const pathOf = (kind: EntryKind) => entriesPath(row.id, kind)
   return {
     adds: entryKinds
       .filter((kind) => !kind.narrow && mayKeep(kind) && (kind.of === undefined || kind.of === row.personnelType))
-      .map((kind) => ({label: t(`entry.kind.${kind.name}.one`), href: `${address(kind)}/new`, icon: 'plus'})),
+      .map((kind) => ({label: t(`entry.kind.${kind.name}.one`), href: `${pathOf(kind)}/new`, icon: 'plus'})),
     narrow: entryKinds
       .filter((kind) => kind.narrow && mayRead(kind))
-      .map((kind) => ({label: t(`entry.kind.${kind.name}.title`), href: address(kind)})),
+      .map((kind) => ({label: t(`entry.kind.${kind.name}.title`), href: pathOf(kind)})),
   }
 }

@@ -82,9 +82,9 @@ function listPlace(ctx: Ctx, path: string, total: number, t: Translate) {
   }
 }
 
-function inSection(ctx: Ctx, address: string, total: number, t: Translate) {
-  const {tabs, tabsLabel, ...section} = sectionPlace(ctx.state.caller.ability, address, t)
-  const place = listPlace(ctx, address, total, t)
+function inSection(ctx: Ctx, path: string, total: number, t: Translate) {
+  const {tabs, tabsLabel, ...section} = sectionPlace(ctx.state.caller.ability, path, t)
+  const place = listPlace(ctx, path, total, t)
   return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
 }
 

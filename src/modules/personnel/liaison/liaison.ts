@@ -55,13 +55,13 @@ export const sectionsFor = (ability: Ability) =>
 export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href: liaisonPath})
 
 /** What the first pages of the sections share. */
-export const sectionPlace = (ability: Ability, address: string, t: Translate) => ({
+export const sectionPlace = (ability: Ability, path: string, t: Translate) => ({
   title: t('liaison.title'),
   crumbs: [{label: t('liaison.title'), href: null}],
   tabsLabel: t('liaison.title'),
   tabs: [...sectionsFor(ability), ...(canSome(ability, 'read', 'Course') ? [courses] : [])].map(({label, href}) => ({
     label: t(label),
     href,
-    current: href === address,
+    current: href === path,
   })),
 })

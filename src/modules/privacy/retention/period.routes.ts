@@ -73,18 +73,18 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     holds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
     Promise.all(Object.values(passing).map((key) => readSetting(db, key, deps.clock.today()))),
   ])
-  const row = (kind: string, way: string, period: string, basis: string) => ({
+  const row = (kind: string, method: string, period: string, basis: string) => ({
     kind,
-    way,
+    way: method,
     name: t(`retention.kind.${kind}`),
     note: t(`retention.note.${kind}`),
     period,
     basis,
     badge: kindHolds.some((hold) => hold.kind === kind)
       ? {tone: 'attention', label: t('hold.state.held')}
-      : {tone: way === 'list' || way === 'night' ? 'info' : 'neutral', label: t(`retention.way.${way}`)},
+      : {tone: method === 'list' || method === 'night' ? 'info' : 'neutral', label: t(`retention.way.${method}`)},
     change: null as string | null,
-    list: way === 'list' && can(ability, 'edit', disposalSubject, {kind, unitId}) ? newDisposalPath(kind) : null,
+    list: method === 'list' && can(ability, 'edit', disposalSubject, {kind, unitId}) ? newDisposalPath(kind) : null,
   })
   const kindRows = kinds.map(({kind, years}) => {
     if (years === null) return row(kind, 'never', t('retention.forEver'), t('retention.basis.practice'))

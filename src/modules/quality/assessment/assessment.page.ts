@@ -6,7 +6,7 @@ import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton, type Panel} from '#web'
 import {stepRows} from '../cycle/cycle.page.ts'
-import {workOf} from '../cycle/step-work.ts'
+import {taskOf} from '../cycle/step-work.ts'
 import type {CycleStepTable} from '../cycle/tables.ts'
 import {isPlanned, isStanding} from '../improvement/improvement.ts'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
@@ -70,7 +70,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
       steps &&
       stepRows(
         steps.filter(({doneOn}) => doneOn !== null || awaitsSteps(row)),
-        may('prepare') ? (step) => workOf(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
+        may('prepare') ? (step) => taskOf(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
         reader,
       ),
     addStep: steps && may('prepare') && !isCompleted(row) ? `${path}/steps/new` : null,

@@ -1,7 +1,7 @@
 import type {Subject, Term} from '#core/rules'
 
 /** A number that the office may set and a rule looks at by itself; 0 means that nothing is demanded. */
-const askedTerm: Term = {
+const requiredNumberTerm: Term = {
   gives: 'int',
   params: {number: {from: 'parameter', type: 'int'}},
   compute: ({number}) => number as number,
@@ -31,5 +31,5 @@ export const externalAssessment: Subject = {
       label: {th: 'วันที่จัดทำแผนปรับปรุง', en: 'day the improvement plan was made'},
     },
   },
-  terms: {asked: askedTerm},
+  terms: {asked: requiredNumberTerm},
 }

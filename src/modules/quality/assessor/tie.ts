@@ -39,9 +39,11 @@ type Of = Pick<
 export const officeKey = (office: string): string => office.replace(/\s+/g, '')
 
 export function tiesOf(assessor: Of, records: TieRecords, day: Day): Tie[] {
-  return [...work(assessor, records, day), ...kin(assessor, records), ...eachOther(assessor, records, day)].concat(
-    assessor.declaredOn === null ? [tie('undeclared')] : [],
-  )
+  return [
+    ...employmentTies(assessor, records, day),
+    ...kin(assessor, records),
+    ...eachOther(assessor, records, day),
+  ].concat(assessor.declaredOn === null ? [tie('undeclared')] : [])
 }
 
 const tie = (
@@ -58,7 +60,7 @@ const tie = (
 /** Whether something that ended on `until` no longer counts. */
 const isPast = (until: Day, {years}: TieRecords, day: Day): boolean => addYears(until, years) < day
 
-function work(assessor: Of, records: TieRecords, day: Day): Tie[] {
+function employmentTies(assessor: Of, records: TieRecords, day: Day): Tie[] {
   const {officialId, workedUntil, name} = assessor
   const others = namesakesOf(assessor)
   const bearers = (records.called.get(name) ?? []).filter(({id}) => id !== officialId && !others.includes(id))

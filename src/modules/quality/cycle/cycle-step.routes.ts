@@ -10,7 +10,7 @@ import {stepPath} from './cycle.page.ts'
 import {addStep, changeStep, removeStep} from './cycle-step.actions.ts'
 import {stepFields} from './cycle-step.fields.ts'
 import {stepById} from './cycle-step.store.ts'
-import {workOf} from './step-work.ts'
+import {taskOf} from './step-work.ts'
 
 const steps = `${assessmentsPath}/:id/steps`
 
@@ -23,10 +23,10 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
     const row = await preparable(ctx)
     const step = ctx.params.step ? await stepById(deps.db, row.id, ctx.params.step) : null
     if (step === undefined) throw notFound()
-    const work =
+    const task =
       step &&
-      workOf(step, {kind: row.kind, rows: await assessmentsOf(deps.db, row.unitId)}, row.lang, translatorFor(ctx))
-    return {...row, step, work, finishedOn: step?.doneOn ? null : work?.doneOn}
+      taskOf(step, {kind: row.kind, rows: await assessmentsOf(deps.db, row.unitId)}, row.lang, translatorFor(ctx))
+    return {...row, step, work: task, finishedOn: step?.doneOn ? null : task?.doneOn}
   }
 
   for (const [name, flash, paths] of [

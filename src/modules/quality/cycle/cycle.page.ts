@@ -4,7 +4,7 @@ import {assessmentPath, isSelf} from '../assessment/assessment.ts'
 import {kindText} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {type Cycle, standingOf} from './cycle.ts'
-import type {StepWork} from './step-work.ts'
+import type {StepTask} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
 type Reader = Pick<PageReader, 'lang' | 'today' | 't'>
@@ -86,12 +86,12 @@ const tones = {done: 'good', late: 'attention', soon: 'info', ahead: 'neutral'} 
 /** The steps on an assessment's own page. `workOf` is null for readers who may not change them. */
 export const stepRows = (
   steps: readonly CycleStepTable[],
-  workOf: ((step: CycleStepTable) => StepWork | null) | null,
+  taskOf: ((step: CycleStepTable) => StepTask | null) | null,
   {lang, today, t}: Reader,
 ) =>
   steps.map((step) => {
     const standing = standingOf(step, today)
-    const work = workOf?.(step) ?? null
+    const task = taskOf?.(step) ?? null
     return {
       id: step.id,
       name: step.name,
@@ -102,9 +102,9 @@ export const stepRows = (
       reference: step.reference,
       note: step.note,
       badge: {tone: tones[standing], label: t(`cycle.step.${standing}`)},
-      href: workOf ? stepPath(step) : null,
-      work: work && {label: work.label, href: work.href},
-      tick: step.doneOn === null && work?.doneOn ? t('cycle.work.tick', {day: work.doneOn}) : null,
+      href: taskOf ? stepPath(step) : null,
+      work: task && {label: task.label, href: task.href},
+      tick: step.doneOn === null && task?.doneOn ? t('cycle.work.tick', {day: task.doneOn}) : null,
     }
   })
 

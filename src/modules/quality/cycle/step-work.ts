@@ -10,9 +10,9 @@ import {qualityPath} from '../quality-tabs.ts'
 import type {CycleStepTable} from './tables.ts'
 
 /** `doneOn`: the day on which the work was finished, if the program knows it. */
-export type StepWork = {label: string; href: string; doneOn: Day | null}
+export type StepTask = {label: string; href: string; doneOn: Day | null}
 
-type StepWorkValues = {
+type StepTaskValues = {
   kind: string /** All assessments of the unit, the latest year first. */
   rows: readonly QualityAssessmentTable[]
 }
@@ -21,12 +21,12 @@ type StepWorkValues = {
 const monthsThatCount = 12
 
 /** Null for steps that the unit added or renamed. */
-export function workOf(
+export function taskOf(
   {name, dueOn}: Pick<CycleStepTable, 'name' | 'dueOn'>,
-  {kind, rows}: StepWorkValues,
+  {kind, rows}: StepTaskValues,
   lang: Lang,
   t: Translate,
-): StepWork | null {
+): StepTask | null {
   const known = externalKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
   if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityPath, doneOn: null}
   if (known?.work !== 'self-assessment') return null

@@ -20,5 +20,5 @@ export const mfa: Module = {
         submit: async (ctx) => (await steps())[step].submit(ctx, deps),
       })
   },
-  pages: {under: ['account', 'accounts'], read: async () => (await import('./mfa.routes.ts')).factorRoutes},
+  pages: {under: ['account', 'accounts'], read: async () => (await import('./mfa.routes.ts')).mfaRoutes},
 }

@@ -11,7 +11,7 @@ import {proofFor, requireRecentProof, showCodes, visitOf} from './visit.ts'
 
 const {own} = paths
 
-export function factorRoutes(router: Routes, deps: Deps): void {
+export function mfaRoutes(router: Routes, deps: Deps): void {
   router.get(own, (ctx) => showOwn(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'factor',

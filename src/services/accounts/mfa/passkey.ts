@@ -16,8 +16,8 @@ type Credential = {id: string; publicKey: string; counter: number; transports: s
  * Null at a URL where browsers offer no passkeys: an IP address, or no https. The challenge is specific to the session
  * and changes after each proof, so a response cannot be replayed.
  */
-export function askingAt(address: string, keys: Keys, session: Session): Asking | null {
-  const url = URL.parse(address)
+export function askingAt(siteUrl: string, keys: Keys, session: Session): Asking | null {
+  const url = URL.parse(siteUrl)
   if (!url || isIP(url.hostname.replace(/^\[|\]$/g, ''))) return null
   if (url.protocol !== 'https:' && url.hostname !== 'localhost') return null
   const challenge = blindIndex(keys, 'factor.passkey', `${session.id} ${session.provenAt}`)

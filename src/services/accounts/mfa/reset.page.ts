@@ -28,7 +28,7 @@ export async function resetNotices({db, clock}: Deps, accountId: string, t: Tran
 }
 
 /** The card on the administrator's page of an account; null where there is nothing to say. */
-export async function factorCard(deps: Deps, accountId: string, mayReset: boolean, t: Translate) {
+export async function mfaCard(deps: Deps, accountId: string, mayReset: boolean, t: Translate) {
   const {db, clock} = deps
   const kinds = new Set(devicesIn(await factorsOf(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)))
   const notices = await resetNotices(deps, accountId, t, null)

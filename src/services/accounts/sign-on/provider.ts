@@ -53,7 +53,7 @@ const authenticate =
     headers.set('authorization', `Basic ${btoa([clientId, clientSecret].map(encodeURIComponent).join(':'))}`)
   }
 
-const underWay = new WeakMap<Provider, Promise<oidc.Configuration>>()
+const inFlight = new WeakMap<Provider, Promise<oidc.Configuration>>()
 
 /** Discovery is not cached, so nobody is sent to a provider that is down; concurrent callers share one request. */
 function discover(provider: Provider): Promise<oidc.Configuration> {
@@ -61,11 +61,11 @@ function discover(provider: Provider): Promise<oidc.Configuration> {
   const execute = [oidc.enableNonRepudiationChecks, ...(issuer.startsWith('http:') ? [oidc.allowInsecureRequests] : [])]
   const client = {[oidc.clockTolerance]: tolerance}
   const discovery =
-    underWay.get(provider) ??
+    inFlight.get(provider) ??
     oidc
       .discovery(new URL(issuer), clientId, client, authenticate(provider), {execute, timeout: patience})
-      .finally(() => underWay.delete(provider))
-  underWay.set(provider, discovery)
+      .finally(() => inFlight.delete(provider))
+  inFlight.set(provider, discovery)
   return discovery
 }
 

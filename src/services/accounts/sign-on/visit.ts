@@ -35,7 +35,7 @@ export const returnPath = (ctx: Ctx, {config}: Deps): string =>
   `${config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`}/sign-on/return`
 
 /** Browsers keep no cookie of more than 4 kB. */
-const longestWay = 2000
+const longestReturnPath = 2000
 
 /** Sends the browser to the provider. @throws ProviderFault */
 export async function beginVisit(
@@ -46,7 +46,7 @@ export async function beginVisit(
 ) {
   const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
   const url = await authorizationUrl(provider, returnPath(ctx, deps), checks)
-  setVisitCookie(ctx, deps, {...checks, ...more, id: newId(), to: to.length > longestWay ? '/' : to})
+  setVisitCookie(ctx, deps, {...checks, ...more, id: newId(), to: to.length > longestReturnPath ? '/' : to})
   ctx.status = 303
   ctx.redirect(url)
 }

@@ -47,12 +47,12 @@ export async function cleanOffice(input: Buffer): Promise<Cleaned> {
   if (zip.entryCount > mostParts) return {bytes: input, isClean: false}
   const parts: (Cleaned & {name: string})[] = []
   // Limits the unpacked size, against zip bombs.
-  const room = Math.min(mostInflated, 30 * input.length + 1024 * 1024)
+  const byteBudget = Math.min(mostInflated, 30 * input.length + 1024 * 1024)
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
     // The declared size can be trusted, because the reader stops at a part that exceeds it.
     inflated += entry.uncompressedSize
-    assertWithin(inflated, room, parts.length)
+    assertWithin(inflated, byteBudget, parts.length)
     const name = entry.fileName
     if (!name.endsWith('/'))
       parts.push({name, ...cleanPart(name, await buffer(await zip.openReadStreamPromise(entry)))})

@@ -26,7 +26,7 @@ export function cleanPdf(bytes: Buffer): Cleaned {
       for (const other of pointedAt(text, /\b(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R\b/g)) information.add(other)
       bytes.fill(' ', piece.begin, piece.end).write(/^\s*<</.test(text) ? '<<>>' : '()', piece.begin)
     }
-  let room = mostInflated
+  let remainingBytes = mostInflated
   const isHarmless = (piece: Piece): boolean => {
     const text = textOf(piece)
     const {stream} = piece
@@ -35,8 +35,8 @@ export function cleanPdf(bytes: Buffer): Cleaned {
       bytes.write(text.replace(/\/Filter\s{0,9}(\/\w+|\[[^\]]{0,99}\])/, blanks), piece.begin, 'latin1')
     }
     if (!stream || !text.includes('/ObjStm')) return !telling.test(withoutTags(text))
-    const packed = inflateSync(stream, {maxOutputLength: room})
-    room -= packed.length
+    const packed = inflateSync(stream, {maxOutputLength: remainingBytes})
+    remainingBytes -= packed.length
     return !telling.test(withoutTags(packed.toString('latin1')))
   }
   const isClean =

@@ -8,7 +8,7 @@ import {libraryOf, templates} from './library.store.ts'
 import {mostTemplates} from './library.ts'
 
 /** @throws Refusal conflict: another of the unit's rows in use says the same; invalid: there are too many */
-async function assertRoom(tx: Tx, unitId: string, input: RowTexts, self: string | null): Promise<void> {
+async function assertFitsLibrary(tx: Tx, unitId: string, input: RowTexts, self: string | null): Promise<void> {
   const {inUse} = await libraryOf(tx.db, tx.ability, unitId)
   const others = inUse.filter(({id, own}) => own !== null && id !== self)
   if (others.some((each) => clashes(each, input))) throw conflict('matrix.problem.inLibrary')
@@ -17,14 +17,14 @@ async function assertRoom(tx: Tx, unitId: string, input: RowTexts, self: string 
 
 export async function addTemplate(tx: Tx, unitId: string, input: RowTexts): Promise<string> {
   tx.require('edit', 'MatrixTemplate', {unitId})
-  await assertRoom(tx, unitId, input, null)
+  await assertFitsLibrary(tx, unitId, input, null)
   return templates.add(tx, 'edit', {unitId, ...labelsOf(input), withdrawn: 0})
 }
 
 /** Matrices that took it over earlier stay as they are. @throws Refusal conflict: changed meanwhile */
 export async function changeTemplate(tx: Tx, id: string, input: RowTexts & {version: number}): Promise<void> {
   const row = await templates.lockForUpdate(tx, id, 'edit', input.version)
-  await assertRoom(tx, row.unitId, input, id)
+  await assertFitsLibrary(tx, row.unitId, input, id)
   await templates.change(tx, row, labelsOf(input))
 }
 
@@ -32,7 +32,7 @@ export async function changeTemplate(tx: Tx, id: string, input: RowTexts & {vers
 export async function withdrawTemplate(tx: Tx, id: string, withdrawn: boolean): Promise<void> {
   const row = await templates.lockForUpdate(tx, id, 'edit', null)
   if ((row.withdrawn === 1) === withdrawn) throw conflict('programme.problem.withdrawnAlready')
-  if (!withdrawn) await assertRoom(tx, row.unitId, row, id)
+  if (!withdrawn) await assertFitsLibrary(tx, row.unitId, row, id)
   await templates.change(tx, row, {withdrawn: withdrawn ? 1 : 0}, withdrawn ? 'withdrawn' : 'restored')
 }
 

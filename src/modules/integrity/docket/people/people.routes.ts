@@ -2,7 +2,7 @@ import {assertUnchanged, type Deps} from '#core'
 import type {Ctx, Fields, Routes} from '#web'
 import {memberAdmission} from '../../resolution/admission.ts'
 import {fieldsOf, firstOf, readAsks} from '../../step/step-form.ts'
-import {atWork} from '../../step/step-write.ts'
+import {stepContext} from '../../step/step-write.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket-form.ts'
 import {lockDocketFor, openDocket} from '../lock.ts'
 import {accusation, correction, outsider, ownAdmission, removal} from './accused.actions.ts'
@@ -30,7 +30,7 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
       lead: (at) => ({name: each.about?.(at) ?? ''}),
       page: (_, t) => ({verb: t(`dockets.${each.name}.title`)}),
       async run(tx, {docket: {id}, row}, _, {version, ctx}) {
-        const at = {...atWork(tx, deps, await lockDocketFor(tx, id, each.by)), row}
+        const at = {...stepContext(tx, deps, await lockDocketFor(tx, id, each.by)), row}
         each.about?.(at)
         if (each.versioned) assertUnchanged(at.docket, version)
         const {answers, problems} = await readAsks(await each.asks(at), ctx.state.body)

@@ -56,15 +56,15 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
     const person = people.get(line.officialId)
     if (!order || !person) return []
     const {effectiveOn, unitId, orderedBy, orderedOn, delegationCited} = order
-    const posting = heldBefore(files.postings.get(line.officialId), line.id, effectiveOn)
-    const status = heldBefore(files.statuses.get(line.officialId), line.id, effectiveOn)
+    const posting = latestBefore(files.postings.get(line.officialId), line.id, effectiveOn)
+    const status = latestBefore(files.statuses.get(line.officialId), line.id, effectiveOn)
     const post = posts.get(postOf(line, posting) ?? '')
     const before = {
       positionType: posting?.positionType ?? null,
       positionLevel: posting?.positionLevel ?? null,
       hadLeft: status?.status === leftService,
     }
-    const administration = line.administration ?? heldBefore(post, '', effectiveOn, true)?.administration ?? null
+    const administration = line.administration ?? latestBefore(post, '', effectiveOn, true)?.administration ?? null
     return [{...line, ...person, unitId, effectiveOn, orderedBy, orderedOn, delegationCited, before, administration}]
   })
 }
@@ -115,7 +115,7 @@ async function peopleOf(db: Reader, ids: string[]): Promise<Map<string, Person &
 type Dated = {id: string; validFrom: Day | null}
 
 /** The latest of these rows that began on this day or before. They must be sorted by day. */
-const heldBefore = <Row extends Dated>(rows: readonly Row[] | undefined, own: string, day: Day, sameDay = false) =>
+const latestBefore = <Row extends Dated>(rows: readonly Row[] | undefined, own: string, day: Day, sameDay = false) =>
   rows?.findLast(
     ({id, validFrom}) => id !== own && (validFrom === null || validFrom < day || (sameDay && validFrom === day)),
   )
