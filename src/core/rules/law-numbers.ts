@@ -1,9 +1,12 @@
-import type {Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
 import type {Certainty, Parameters} from './rule.ts'
+import type {Facts} from './subject.ts'
+
 /** The numbers of a rule of law; `periods` are in order of time, and `href` is the page that explains them. */
 export type LawNumbers = {
   periods: readonly {from: Day; parameters: Parameters}[]
+  dueOn(facts: Facts): Day | null
   instrument: string
   certainty: Certainty
   href: string
@@ -16,6 +19,6 @@ declare module '#core' {
      * compliance.
      * @throws Error when there is no such rule
      */
-    lawNumbers?(deps: {db: Reader; modules: Module[]}, rule: string): Promise<LawNumbers>
+    lawNumbers?(deps: Pick<Deps, 'modules' | 'clock'> & {db: Reader}, rule: string): Promise<LawNumbers>
   }
 }

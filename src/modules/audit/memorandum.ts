@@ -20,7 +20,7 @@ type Memorandum = {
   subject: string
   back(id: string): string
   /** As it would be proposed today. */
-  draw(db: Reader, id: string, today: Day): Promise<Content | null>
+  draw(db: Reader, id: string, today: Day, deps: Deps): Promise<Content | null>
 }
 
 export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentTemplate => ({
@@ -30,7 +30,7 @@ export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentT
     const today = deps.clock.today()
     const papers = (await decisionsOf(db, subject, id)).filter((paper) => paper.matter === matter)
     const proposed = papers.find(({state}) => (on ? isIssuedState(state) : state === 'open'))
-    const content = proposed ? {...proposed, document: contentOf(proposed)} : await draw(db, id, today)
+    const content = proposed ? {...proposed, document: contentOf(proposed)} : await draw(db, id, today, deps)
     return content && memoToGovernor(deps, db, content, {day: proposed?.proposedOn ?? today, back: back(id)})
   },
   unkept: unarchivedDecided(matter),

@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {addDays, daysBetween, fiscalYearStart, formatDay} from '#thai'
+import {type Day, daysBetween, formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
 import {charterPath, chartersPath} from './charter/audit-charter.ts'
@@ -11,6 +11,8 @@ import {yearLinks} from './universe/universe.page.ts'
 
 export type OverviewRead = {
   year: number
+  /** The last day for approving the plan. */
+  due: Day
   years: number[]
   things: number
   assessed: number
@@ -26,8 +28,7 @@ type Step = {label: string; note: string; href: string; done: boolean}
 
 /** The steps of the year's planning with their state, and the next step. */
 export function overviewPage(read: OverviewRead, {ability, lang, today, t}: PageReader) {
-  const {year, plan} = read
-  const due = addDays(fiscalYearStart(year), -1)
+  const {year, plan, due} = read
   const steps = stepsOf(read, lang, t)
   const done = steps.filter((step) => step.done).length
   const left = daysBetween(today, due)

@@ -1,6 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {fiscalYearOf, monthOf} from '#thai'
+import {certain, deadlines} from '#modules/compliance'
+import {fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
 import {type Ctx, type Routes, readerOf, show} from '#web'
 import {auditPath} from './audit-tabs.ts'
 import {auditYearOf, auditYears} from './audit-year.store.ts'
@@ -38,8 +39,10 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const current = auditYearOf(years, unit.id, year)
   const charters = await chartersOf(db, [unit.id])
   const [longTerm] = await longTermPlansFor(db, unit.id, year)
+  const {dueOn} = await deadlines(deps, db, {plan: 'comptroller-general/annual-plan-approved-in-september'})
   const read = {
     year,
+    due: certain(dueOn('plan', {fiscalYearStartsOn: fiscalYearStart(year)})),
     years: years.map(({fiscalYear}) => fiscalYear),
     things: current.things,
     assessed: current.assessed,

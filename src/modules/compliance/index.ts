@@ -4,6 +4,7 @@ import type {Module} from '#core'
 import {lazy} from '#lib'
 import {exportJob} from '#services/exports'
 import {planJob} from '#services/jobs'
+import type {Day} from '#thai'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
 import {checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
@@ -27,6 +28,12 @@ export const namedNumbers: typeof import('./number-in-force.ts').namedNumbers = 
   (await import('./number-in-force.ts')).namedNumbers(...args)
 export const numbersInForce = lazy(async () => (await import('./number-in-force.ts')).numbersInForce)
 export const numberSources = lazy(async () => (await import('./number-in-force.ts')).numberSources)
+
+/** For a last day that is counted from a recorded day and without holidays. @throws Error when its rule gave none */
+export function certain(dueOn: Day | null): Day {
+  if (dueOn === null) throw new Error('the rule gives no last day')
+  return dueOn
+}
 
 export const compliance: Module = {
   name: 'compliance',

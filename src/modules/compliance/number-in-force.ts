@@ -91,21 +91,27 @@ export async function deadlines<Deadline extends string, Name extends string = n
   numbers = {} as Record<Name, NumberOf>,
 ): Promise<Deadlines<Deadline, Name>> {
   const rules = Object.values<string>(ids).map((id) => ruleOf(catalogueOf(deps), id))
-  const own = await officeParameters(db)
+  const numbered = Object.values<NumberOf>(numbers).flatMap(({rule}) => catalogueOf(deps).rules.get(rule) ?? [])
+  const own = [...rules, ...numbered].some(hasSettings) ? await officeParameters(db) : []
+  const dueOn = await dueOnBy(deps, db, rules, own)
+  return {dueOn: (deadline, facts) => dueOn(ids[deadline], facts), number: named(numbers, numbersWith(deps, own))}
+}
+
+async function dueOnBy({clock}: Pick<Deps, 'clock'>, db: Reader, rules: Rule[], own: readonly OfficeParameter[]) {
   const calendar = rules.some(needsHolidays) ? await holidayCalendar(db) : calendarOf([], [])
   const periods = new Map(rules.map((rule) => [rule.id, withoutGaps(periodsOf(rule, own))]))
-  const asOf = deps.clock.today()
-  return {
-    dueOn(deadline, facts) {
-      const days = inForce(periods.get(ids[deadline]) ?? [], {asOf, calendar, facts}).map(
-        ({period: {version}, around}) => dayOf(version.dueOn, version, closuresOf(version), around),
-      )
-      // several periods may apply while the day that decides between them is not recorded
-      return new Set(days).size === 1 ? (days[0] ?? null) : null
-    },
-    number: named(numbers, numbersWith(deps, own)),
+  const asOf = clock.today()
+  return (id: string, facts: Facts): Day | null => {
+    const days = inForce(periods.get(id) ?? [], {asOf, calendar, facts}).map(({period: {version}, around}) =>
+      dayOf(version.dueOn, version, closuresOf(version), around),
+    )
+    // several periods may apply while the day that decides between them is not recorded
+    return new Set(days).size === 1 ? (days[0] ?? null) : null
   }
 }
+
+/** The office's own numbers cost a query, and count only where a rule allows them. */
+const hasSettings = ({versions}: Rule): boolean => versions.some(({settings}) => settings.length > 0)
 
 /** The holidays cost a query, and few deadlines depend on them. */
 const needsHolidays = ({versions}: Rule): boolean =>
@@ -119,12 +125,17 @@ const withoutGaps = (periods: readonly Period[]): Period[] =>
   })
 
 /** All numbers of a rule over time, for a module that knows no rules. @throws Error when there is no such rule */
-export async function lawNumbers(deps: Pick<Deps, 'modules'> & {db: Reader}, id: string): Promise<LawNumbers> {
-  const rule = catalogueOf(deps).rules.get(id)
-  if (!rule) throw new Error(`no rule ${id}`)
+export async function lawNumbers(
+  deps: Pick<Deps, 'modules' | 'clock'> & {db: Reader},
+  id: string,
+): Promise<LawNumbers> {
+  const rule = ruleOf(catalogueOf(deps), id)
   const {instrument, certainty} = rule.citation
+  const own = await officeParameters(deps.db, id)
+  const dueOn = await dueOnBy(deps, deps.db, [rule], own)
   return {
-    periods: periodsOf(rule, await officeParameters(deps.db, id)),
+    periods: periodsOf(rule, own),
+    dueOn: (facts) => dueOn(id, facts),
     instrument,
     certainty,
     href: paths.rule(id),

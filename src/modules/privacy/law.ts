@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
-import {deadlines, namedNumbers, provinceUnit} from '#modules/compliance'
+import {certain, deadlines, namedNumbers, provinceUnit} from '#modules/compliance'
 import type {Day} from '#thai'
 
 const numbers = {
@@ -15,11 +15,7 @@ export const lawOf = (deps: Pick<Deps, 'modules'>, db: Reader) => namedNumbers(d
 /** The last day for answering a request. The answer throws when the rule gives none, since every request stores one. */
 export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day) => Day> {
   const {dueOn} = await deadlines(deps, db, {answer: 'data-protection/access-in-30-days'})
-  return (receivedOn) => {
-    const day = dueOn('answer', {receivedOn})
-    if (day === null) throw new Error(`no last day for a request received on ${receivedOn}`)
-    return day
-  }
+  return (receivedOn) => certain(dueOn('answer', {receivedOn}))
 }
 
 /** @throws Refusal not-found: the installation has no units yet */

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {item, problemsOf, read, send} from '../../support/audit-plans.ts'
 import {blocksOf, opened} from '../../support/engagements.ts'
+import {audited} from '../../support/findings.ts'
 
 test('an item of the approved plan is opened once, with its objective, days and agency', async (t) => {
   const {chief, auditor, engagement} = await opened(t)
@@ -100,4 +101,14 @@ test('an engagement is the audit unit’s and the governor’s: nobody else find
     for (const path of [engagement, '/audit/engagements', `${engagement}/plan`])
       t.is((await client.get(path)).status, 404, `${role} ${path}`)
   }
+})
+
+test("the draft report proposes the day that the rule gives, by the office's own number", async (t) => {
+  const {chief, engagement} = await audited(t, {today: '2027-01-15'})
+  const form = `/audit/engagements/${(await engagement()).id}/draft-report`
+  const proposed = async () => (await read(chief, form)).form.fields.responseDueOn
+  t.like(await proposed(), {value: '14/2/2570', help: 'เสนอไว้ 30 วัน ซึ่งเป็นค่าที่สำนักงานตั้งเองได้'})
+  const own = {value: '45', from: '15/1/2570', to: '', reason: 'ตามกฎบัตร', version: '0'}
+  await send(t, chief, '/compliance/rules/comptroller-general/finding-responded/parameters/days', own)
+  t.like(await proposed(), {value: '1/3/2570', help: 'เสนอไว้ 45 วัน ซึ่งเป็นค่าที่สำนักงานตั้งเองได้'})
 })

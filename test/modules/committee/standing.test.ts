@@ -6,10 +6,12 @@ import {
   lastTerm,
   type SeatTerm,
   termEnd,
+  termLaw,
   termsInRow,
   termYears,
   vacanciesOn,
 } from '#modules/committee/committee/standing.ts'
+import {testDeps} from '../../support/app.ts'
 
 let last = 0
 
@@ -39,20 +41,22 @@ test('a seat left before its term is vacant until somebody takes it, or the term
   t.deepEqual(vacanciesOn([left], '2027-05-01'), [])
 })
 
-test('a vacancy is foretold with its legal day, unless fewer than 180 days of the term are left', (t) => {
-  const warn = (endedOn: string) => forewarnings([seat({endedOn})], kind, '2026-12-01')[0]
+test('a vacancy is foretold with its legal day, unless fewer than 180 days of the term are left', async (t) => {
+  const law = await termLaw(await testDeps(t))
+  const warn = (endedOn: string) => forewarnings([seat({endedOn})], law, '2026-12-01')[0]
   t.like(warn('2026-11-02'), {about: 'vacancy', optional: false, dueOn: '2026-12-02'})
   t.like(warn('2026-11-03'), {about: 'vacancy', optional: true, dueOn: null})
 })
 
-test('who holds over after his term is told until somebody follows him', (t) => {
+test('who holds over after his term is told until somebody follows him', async (t) => {
+  const law = await termLaw(await testDeps(t))
   const held = seat({fromDay: '2023-11-01', toDay: '2026-10-31'})
   t.deepEqual(lastTerm([held], '2026-10-31'), {endedOn: null, renewedOn: null})
   t.deepEqual(lastTerm([held], '2027-01-15'), {endedOn: '2026-10-31', renewedOn: null})
-  t.like(forewarnings([held], kind, '2027-01-15')[0], {about: 'term-ended', dueOn: '2026-12-30'})
+  t.like(forewarnings([held], law, '2027-01-15')[0], {about: 'term-ended', dueOn: '2026-12-30'})
   const followed = {...held, endedOn: '2026-12-20'}
   t.deepEqual(lastTerm([followed, seat()], '2027-01-15'), {endedOn: '2026-10-31', renewedOn: '2026-12-20'})
-  t.deepEqual(forewarnings([followed], kind, '2027-01-15'), [])
+  t.deepEqual(forewarnings([followed], law, '2027-01-15'), [])
 })
 
 test('terms in a row are those of one person without a day between', (t) => {
@@ -76,7 +80,5 @@ test('the seats of the kind and the rule of its composition name the same number
   )
   const days = (name: string) =>
     JSON.parse(readFileSync(`rules/civil-service/${name}.json`, 'utf8')).versions.at(-1).parameters
-  t.is(days('subcommittee-renewed-in-60-days').days, kind.renewDays)
-  t.deepEqual(days('vacancy-filled-in-30-days'), {days: kind.vacancyDays, daysLeft: kind.vacancyLeftDays})
   t.is(days('subcommittee-terms').years, kind.termYears)
 })

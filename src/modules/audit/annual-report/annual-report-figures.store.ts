@@ -1,5 +1,6 @@
-import type {Reader} from '#core'
-import {addMonths, type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
+import type {Deps, Reader} from '#core'
+import {deadlines} from '#modules/compliance'
+import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {auditorsToJudge, recordsOf} from '../auditor/auditor.store.ts'
 import {hasGap} from '../disposal/gap.store.ts'
@@ -9,20 +10,17 @@ import {itemsOf} from '../plan/plan-item.store.ts'
 import {paidInTort} from '../tort/tort.store.ts'
 import {ageOf, ages, type Counted, type Figures} from './annual-report.ts'
 
-/** How many months after the end of fieldwork a report is due (IA-07). */
-const reportMonths = 2
-
 type Span = {unitId: string; from: Day; asOf: Day}
 
 /** The figures of a unit's fiscal year, with the same few queries however much there is. */
-export async function figuresOf(db: Reader, unitId: string, year: number, today: Day): Promise<Figures> {
+export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: number, today: Day): Promise<Figures> {
   const end = fiscalYearEnd(year)
   const span = {unitId, from: fiscalYearStart(year), asOf: today < end ? today : end}
   return {
     asOf: span.asOf,
     ...((await hasGap(db, span)) && {gap: true as const}),
     ...(await planned(db, unitId, year)),
-    ...(await engagements(db, span, year)),
+    ...(await engagements(deps, db, span, year)),
     ...(await findings(db, span)),
     ...(await work(db, span)),
     training: await training(db, span),
@@ -37,7 +35,7 @@ async function planned(db: Reader, unitId: string, year: number) {
   return {plannedItems: items.length, plannedDays: items.reduce((sum, {personDays}) => sum + personDays, 0)}
 }
 
-async function engagements(db: Reader, {unitId, from, asOf}: Span, year: number) {
+async function engagements(deps: Deps, db: Reader, {unitId, from, asOf}: Span, year: number) {
   const columns = ['kind', 'state', 'planItemId', 'fieldworkEndedOn', 'reportSubmittedOn', 'closedOn'] as const
   const rows = await db
     .selectFrom('engagement')
@@ -54,10 +52,8 @@ async function engagements(db: Reader, {unitId, from, asOf}: Span, year: number)
     .where('reportSubmittedOn', '>=', from)
     .where('reportSubmittedOn', '<=', asOf)
     .execute()
-  const inTime = submitted.filter(
-    ({fieldworkEndedOn, reportSubmittedOn}) =>
-      fieldworkEndedOn !== null && (reportSubmittedOn ?? '') <= addMonths(fieldworkEndedOn, reportMonths),
-  )
+  const {dueOn} = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
+  const inTime = submitted.filter((row) => (row.reportSubmittedOn ?? '') <= (dueOn('report', row) ?? ''))
   const by = (day: Day | null) => day !== null && day <= asOf
   return {
     opened: rows.length,

@@ -42,7 +42,7 @@ export async function proposeAnnualReport(
 ): Promise<string> {
   const row = await draftOf(tx, id, 'propose')
   if (missingOf(row).length > 0) throw conflict('annualReport.problem.incomplete')
-  const figures = await figuresOf(tx.db, row.unitId, row.fiscalYear, tx.today)
+  const figures = await figuresOf(deps, tx.db, row.unitId, row.fiscalYear, tx.today)
   await annualReports.update(tx, row, {
     state: 'proposed',
     figures: JSON.stringify(figures),

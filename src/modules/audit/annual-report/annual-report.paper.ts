@@ -1,6 +1,6 @@
 // The annual report as a paper for the governor.
 
-import type {Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
 import type {Day} from '#thai'
 import {throughDeputy, toGovernor} from '../approval.ts'
@@ -17,9 +17,9 @@ export const annualReportSheet = memorandum({
   matter: annualReportMatter,
   subject: 'AnnualAuditReport',
   back: annualReportPath,
-  async draw(db, id, today) {
+  async draw(db, id, today, deps) {
     const row = await annualReportById(db, id)
-    return row ? {unitId: row.unitId, title: titleOf(row), document: await documentToday(db, row, today)} : null
+    return row ? {unitId: row.unitId, title: titleOf(row), document: await documentToday(deps, db, row, today)} : null
   },
 })
 
@@ -47,7 +47,7 @@ const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
   `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** The report as it was proposed or, before that, as it would be today. */
-async function documentToday(db: Reader, row: AnnualAuditReportTable, today: Day): Promise<DocumentBody> {
+async function documentToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day): Promise<DocumentBody> {
   if (row.document) return JSON.parse(row.document) as DocumentBody
-  return annualReportDocument(row, await figuresOf(db, row.unitId, row.fiscalYear, today))
+  return annualReportDocument(row, await figuresOf(deps, db, row.unitId, row.fiscalYear, today))
 }

@@ -91,7 +91,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     row,
     figures: row.figures
       ? (JSON.parse(row.figures) as Figures)
-      : await figuresOf(deps.db, unitId, fiscalYear, deps.clock.today()),
+      : await figuresOf(deps, deps.db, unitId, fiscalYear, deps.clock.today()),
     papers: await approvalRefs(deps.db, 'AnnualAuditReport', id),
     panels: await panelsOf(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
     history: await timelineFor(deps, caller, 'AnnualAuditReport', id, lang),

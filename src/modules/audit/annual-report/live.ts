@@ -9,9 +9,9 @@ const tables = {
   findings: ['issued', 'implemented', 'open'],
 } as const
 
-export const auditResults: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
+export const auditResults: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const unit = (await auditUnits(db)).find((each) => each.provinceId === provinceId)
-  const figures = unit && (await figuresOf(db, unit.id, fiscalYear, on))
+  const figures = unit && (await figuresOf(deps, db, unit.id, fiscalYear, on))
   if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null
   return [
     {text: t('yearTold.audit.lead', {unit: unit.name, day: figures.asOf})},

@@ -2,8 +2,8 @@
 // agency, closure.
 
 import type {Deps} from '#core'
+import {deadlines, numberInForce} from '#modules/compliance'
 import {showIssued} from '#services/documents'
-import {addDays} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
 import {engagementCrumbs, engagementOf, loadEngagement} from './engagement.routes.ts'
@@ -21,8 +21,7 @@ import {
 
 const one = `${engagementsPath}/:id`
 
-/** How many days an agency has to answer, unless the letter names another date. The setting that rule IA-18 checks. */
-const usualAnswerDays = 30
+const answer = 'comptroller-general/finding-responded'
 
 const dayOf = (step: string) => field.date({label: `engagement.form.${step}.day`})
 const letter = field.text(120, {label: 'engagement.form.letter'})
@@ -33,13 +32,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     load: loadEngagement(deps, 'lead'),
     above: engagementCrumbs,
   })
-  const step = {
-    values() {
-      const onDay = deps.clock.today()
-      return {onDay, responseDueOn: addDays(onDay, usualAnswerDays)}
-    },
-    version: (row: EngagementRow) => row.version,
-  }
+  const step = {values: () => ({onDay: deps.clock.today()}), version: (row: EngagementRow) => row.version}
   form('notice', {
     path: `${one}/notice`,
     ...step,
@@ -73,6 +66,15 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         label: 'engagement.form.draftReport.due',
         help: 'engagement.form.draftReport.dueHelp',
       }),
+    },
+    async widgets() {
+      const days = await numberInForce(deps, deps.db, {rule: answer, name: 'days'}, deps.clock.today())
+      return {responseDueOn: {values: {days: days ?? 0}}}
+    },
+    async values() {
+      const onDay = deps.clock.today()
+      const {dueOn} = await deadlines(deps, deps.db, {answer})
+      return {onDay, responseDueOn: dueOn('answer', {issuedOn: onDay})}
     },
     run: (tx, {id}, input, {version}) => issueDraft(tx, deps, id, {...input, version}),
     flash: 'engagement.said.draftIssued',

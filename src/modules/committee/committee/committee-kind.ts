@@ -18,9 +18,8 @@ export type KindVersion = {
   seats: Seat[]
   expertFields: string[]
   termYears: number | null
-  renewDays: number | null
-  vacancyDays: number | null
-  vacancyLeftDays: number | null
+  /** The rules on renewing a term and filling a vacancy apply to it. */
+  termRules: boolean
   noticeDays: number
   recallDays: number
   decidesDisputes: boolean

@@ -61,7 +61,7 @@ export function committeePage(
     law: {
       citation: kind.citation.instrument ?? t('committee.law.office'),
       certainty: kind.citation.certainty === 'office' ? null : t(`rules.certainty.${kind.citation.certainty}`),
-      said: lawOf(read, reader),
+      said: lawOf(read, params.day, reader),
     },
     coming: coming.map((seat) => stayOf(seat, null, reader)),
     former: past
@@ -103,12 +103,13 @@ export function committeePage(
 }
 
 /** What the law sets for this kind besides the number of seats, such as days of notice and lengths of terms. */
-function lawOf({kind}: CommitteeRead, {t}: PageReader): string[] {
-  const {termYears, renewDays, vacancyDays, vacancyLeftDays} = kind
+function lawOf({kind: {termYears}, law}: CommitteeRead, day: Day, {t}: PageReader): string[] {
   return [
     ...(termYears === null ? [] : [t('committee.law.term', {years: termYears})]),
-    ...(renewDays === null ? [] : [t('committee.law.renewal', {days: renewDays})]),
-    ...(vacancyDays === null ? [] : [t('committee.law.vacancy', {days: vacancyDays, left: vacancyLeftDays ?? 0})]),
+    ...(law ? [t('committee.law.renewal', {days: law.number('renewDays', day)})] : []),
+    ...(law
+      ? [t('committee.law.vacancy', {days: law.number('vacancyDays', day), left: law.number('daysLeft', day)})]
+      : []),
   ]
 }
 

@@ -75,7 +75,7 @@ async function showCommittees(ctx: Ctx, deps: Deps): Promise<void> {
     text: searchText(query.q),
   }
   const rows = await visibleCommittees(deps.db, reader.ability, filter)
-  const found = await readCommittees(deps.db, rows, reader.today)
+  const found = await readCommittees(deps, rows, reader.today)
   show(ctx, deps, 'committee/committee/index', committeesPage(found, filter, reader))
 }
 
@@ -107,7 +107,7 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const reader = readerOf(ctx, deps)
   const params = requestedDay(ctx.query.on, reader.today)
-  const [committee] = await readCommittees(deps.db, [row], params.day)
+  const [committee] = await readCommittees(deps, [row], params.day)
   if (!committee) throw notFound()
   const around = {
     asked: params,

@@ -1,15 +1,16 @@
 // Reads what the pages show of committees, for many at once.
-import type {Reader} from '#core'
+import type {Deps} from '#core'
 import type {Day} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {type KindVersion, kindOn} from './committee-kind.ts'
 import {type Seated, seatedOn, seatsOf} from './member.store.ts'
 import {sitsOn} from './member.ts'
-import {composition, type Forewarning, forewarnings, type SeatCount} from './standing.ts'
+import {composition, type Forewarning, forewarnings, type SeatCount, type TermLaw, termLaw} from './standing.ts'
 
 export type CommitteeRead = {
   row: CommitteeTable
   kind: KindVersion
+  law: TermLaw | null
   seats: CommitteeMemberTable[]
   /** The seats with their holders on that day. */
   members: Seated[]
@@ -18,7 +19,8 @@ export type CommitteeRead = {
 }
 
 /** Reads these committees as they stood on a day. */
-export async function readCommittees(db: Reader, rows: readonly CommitteeTable[], day: Day): Promise<CommitteeRead[]> {
+export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<CommitteeRead[]> {
+  const {db} = deps
   const seats = await seatsOf(
     db,
     rows.map(({id}) => id),
@@ -28,13 +30,15 @@ export async function readCommittees(db: Reader, rows: readonly CommitteeTable[]
     seats.filter((seat) => sitsOn(seat, day)),
     day,
   )
+  const terms = await termLaw(deps)
   return rows.map((row) => {
     const own = seats.filter(({committeeId}) => committeeId === row.id)
     const now = members.filter(({committeeId}) => committeeId === row.id)
     const kind = kindOn(row.kind, day)
     const filled = now.filter(({name}) => name !== null).map(({capacity}) => capacity)
     const counts = composition(filled, kind)
-    return {row, kind, seats: own, members: now, counts, warnings: forewarnings(own, kind, day)}
+    const law = kind.termRules ? terms : null
+    return {row, kind, law, seats: own, members: now, counts, warnings: forewarnings(own, law, day)}
   })
 }
 

@@ -1,5 +1,8 @@
 // How a committee stands on a day: which seats are vacant, whose term has ended, and by when the law wants this
 // settled.
+
+import type {Deps} from '#core'
+import {deadlines} from '#modules/compliance'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 import type {KindVersion} from './committee-kind.ts'
@@ -77,11 +80,22 @@ export type Forewarning =
 /** How early the end of a term is announced. */
 const aheadMonths = 4
 
-export function forewarnings(seats: readonly SeatTerm[], kind: KindVersion, day: Day): Forewarning[] {
-  const {vacancyDays, vacancyLeftDays, renewDays} = kind
+const renewal = 'civil-service/subcommittee-renewed-in-60-days'
+const vacancy = 'civil-service/vacancy-filled-in-30-days'
+const numbers = {
+  renewDays: {rule: renewal, name: 'days'},
+  vacancyDays: {rule: vacancy, name: 'days'},
+  daysLeft: {rule: vacancy, name: 'daysLeft'},
+}
+
+export const termLaw = (deps: Pick<Deps, 'modules' | 'clock' | 'db'>) =>
+  deadlines(deps, deps.db, {renewal, vacancy}, numbers)
+export type TermLaw = Awaited<ReturnType<typeof termLaw>>
+
+export function forewarnings(seats: readonly SeatTerm[], law: TermLaw | null, day: Day): Forewarning[] {
   const vacant = vacanciesOn(seats, day).map(({seat, since, daysLeft}): Forewarning => {
-    const optional = vacancyLeftDays !== null && daysLeft < vacancyLeftDays
-    const dueOn = vacancyDays === null || optional ? null : addDays(since, vacancyDays)
+    const optional = law !== null && daysLeft < law.number('daysLeft', day)
+    const dueOn = law && !optional ? law.dueOn('vacancy', {oldestVacancyOn: since}) : null
     return {about: 'vacancy', seat, since, dueOn, optional}
   })
   const soon = addMonths(day, aheadMonths)
@@ -90,7 +104,7 @@ export function forewarnings(seats: readonly SeatTerm[], kind: KindVersion, day:
   return [
     ...vacant,
     ...terms.map(([on, ofThem]): Forewarning => {
-      const dueOn = renewDays === null ? null : addDays(on, renewDays)
+      const dueOn = law?.dueOn('renewal', {termEndedOn: on}) ?? null
       return {about: on < day ? 'term-ended' : 'term-ends', seats: ofThem, on, dueOn}
     }),
   ]

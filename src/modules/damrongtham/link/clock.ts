@@ -1,7 +1,7 @@
 // The days of a link, by the numbers of its rules.
 
 import type {Deps, Reader} from '#core'
-import {deadlines} from '#modules/compliance'
+import {certain, deadlines} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
 const report = 'interior/agency-reports-in-15-days'
@@ -14,11 +14,10 @@ const numbers = {
 }
 
 export async function linkClock(deps: Deps, db: Reader) {
-  const {dueOn, number} = await deadlines(deps, db, {reminder}, numbers)
+  const {dueOn, number} = await deadlines(deps, db, {report, reminder}, numbers)
   return {
     days: (day: Day) => number('days', day),
-    /** The letter names a number of days, so the day that is stored with it is counted from that number. */
-    dueAfter: (receivedOn: Day) => addDays(receivedOn, number('days', receivedOn)),
+    dueAfter: (agencyReceivedOn: Day) => certain(dueOn('report', {agencyReceivedOn})),
     /** The day of receipt while nobody confirms one. */
     deemedOn: (sentOn: Day) => addDays(sentOn, number('receiptDays', sentOn)),
     /** Null once all were given. */

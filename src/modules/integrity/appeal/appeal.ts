@@ -9,17 +9,15 @@ import {appealOf, isAfter, isGone, lastRuling, owedToRuling, penaltyOf, servingO
 import {numbersOn} from '../penalty/numbers.ts'
 import {rulable} from '../penalty/report.ts'
 import * as ask from '../step/ask.ts'
-import {type At, type Now, possible, stepKind} from '../step/step.ts'
+import {type Now, possible, stepKind} from '../step/step.ts'
 
 const own = {area: 'appeal', about: 'accused', by: 'edit', files: 'optional', own: ['onDay']} as const
 
 /** A person's last day moves to the next working day (DY-03). Without a table of that year's holidays it is not known. */
 export type InTime = {lastOn: Day | null; late?: boolean}
 
-export async function inTime({db}: Pick<At, 'db'>, knownOn: Day, days: number, filedOn: Day): Promise<InTime> {
-  const lastOn = firstWorkingDay(addDays(knownOn, days), await holidayCalendar(db))
-  return lastOn === null ? {lastOn} : {lastOn, late: filedOn > lastOn}
-}
+export const inTime = (lastOn: Day | null, filedOn: Day): InTime =>
+  lastOn === null ? {lastOn} : {lastOn, late: filedOn > lastOn}
 
 export function describeInTime({lastOn, late}: Partial<InTime>): StepSummary {
   const key = lastOn === undefined ? 'unserved' : lastOn === null ? 'noHolidays' : late ? 'late' : 'inTime'
@@ -41,7 +39,9 @@ export const appealed = stepKind({
   words: 'optional',
   async details(at, {onDay}) {
     const knownOn = servingOf(at)?.details.knownOn
-    return knownOn ? inTime(at, knownOn, (await numbersOn(at, knownOn)).appeal, onDay) : {}
+    if (!knownOn) return {}
+    const {appeal: days} = await numbersOn(at, knownOn)
+    return inTime(firstWorkingDay(addDays(knownOn, days), await holidayCalendar(at.db)), onDay)
   },
   says: (_at, {details}) => describeInTime(details),
 })

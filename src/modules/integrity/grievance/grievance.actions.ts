@@ -1,6 +1,6 @@
 import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {invalid, notFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {deadlines, provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
 import {type Day, formatDay} from '#thai'
 import type {State, Upload} from '#web'
@@ -9,7 +9,7 @@ import {beginDocket} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {addBar, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
-import {numbersOn} from '../penalty/numbers.ts'
+import {lawNumbers} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {withPost} from '../step/paper.ts'
 import {readAsks} from '../step/step-form.ts'
@@ -83,12 +83,8 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
   if (isFree && !can(tx.ability, 'edit', docketSubject, dossier.docket))
     await giveDuty(tx, dossier, {accountId, officialId, name}, 'officer')
 
-  const timely = await inTime(
-    tx,
-    causeKnownOn,
-    (await numbersOn({deps, db: tx.db}, causeKnownOn)).grievance,
-    receivedOn,
-  )
+  const {dueOn} = await deadlines(deps, tx.db, {filing: lawNumbers.grievanceDays.rule})
+  const timely = inTime(dueOn('filing', {causeKnownOn, filedOn: receivedOn}), receivedOn)
   const summary = [
     {label: 'grievance.field.aggrieved', value: withPost(aggrieved)},
     {label: 'grievance.field.causeKnownOn', value: {key: 'docket.day', values: {day: causeKnownOn}}},

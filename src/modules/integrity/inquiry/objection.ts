@@ -1,9 +1,11 @@
 // An objection to a member, its answer and its decision; and a member who goes for another reason.
 
+import {certain} from '#modules/compliance'
 import {text} from '#services/approvals'
 import {addDays} from '#thai'
 import {regulation} from '../acts.ts'
 import type {Member} from '../docket/details.ts'
+import {lawOf} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
@@ -11,7 +13,7 @@ import {describeOut, followMembers, memberByKey, recuse} from './follow.ts'
 import {grounds, servedSince} from './informing.ts'
 import {type Objection, objectionsOf, within} from './members.ts'
 import {memberChoices, problem} from './naming.ts'
-import {dayAfter, numberOf, personsLastDay} from './numbers.ts'
+import {numberOf, personsLastDay} from './numbers.ts'
 import {factFindersOf, hasBarred, sitting, sittingOf} from './stage.ts'
 import {part, provinceOf, underOrder} from './wording.ts'
 
@@ -52,7 +54,7 @@ export const objection = stepKind({
     return {
       memberKey: member,
       ground,
-      decideBy: await dayAfter(at, onDay, 'decideObjectionDays'),
+      decideBy: certain((await lawOf(at)).dueOn('decideObjection', {objectionReceivedOn: onDay})),
       late: onDay > lastDay,
     }
   },

@@ -20,7 +20,6 @@ export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
     extensions: law('mostAppealExtensions', day),
     supremeCourt: law('courtDays', day),
     court: law('findingCourtDays', day),
-    grievance: law('grievanceDays', day),
   }
 }
 

@@ -60,7 +60,7 @@ async function criteria(context: LivePageRequest): Promise<Block[]> {
   if (!ask) throw new Error('no slice knows the law')
   const blocks: Block[] = []
   for (const [name, rule] of Object.entries({probation: 'probation-evaluated', appraisal: 'appraisal-weights'})) {
-    const {periods, instrument} = await ask({modules: deps.modules, db}, `civil-service/${rule}`)
+    const {periods, instrument} = await ask({...deps, db}, `civil-service/${rule}`)
     const {parameters} = periods.findLast(({from}) => from <= dayOf(context)) ?? periods[0] ?? {}
     const text = t(`yearTold.plan.${name}Text`, {...(parameters as Record<string, number>), instrument})
     blocks.push({heading: t(`yearTold.plan.${name}`), text})

@@ -36,10 +36,10 @@ export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
   }
 }
 
-/** A number of the law as it was on the first day of probation, which decides. */
-function numberOn({periods}: LawNumbers, name: string, day: Day): number {
+/** How many evaluations the law asked for on the first day of probation, which decides. */
+function evaluationsAsked({periods}: LawNumbers, day: Day): number {
   const period = periods.findLast(({from}) => from <= day) ?? periods[0]
-  return Number(period?.parameters[name])
+  return Number(period?.parameters.evaluations)
 }
 
 export type OnProbation = {
@@ -60,10 +60,11 @@ export function evaluationsOf({onProbationSince, ...row}: OnProbation, {firstMon
   const since = onProbationSince ?? ''
   const extensions = row.probationExtended + row.probationExtendedAgain
   // the probation itself and each extension end with an evaluation
-  const stages = ['months', 'monthsExtended', 'monthsInAll'].slice(0, extensions + 1).map((months, before) => ({
-    dueOn: addMonths(since, numberOn(all, months, since)),
-    done: row.probationEvaluations >= numberOn(all, 'evaluations', since) + before,
-  }))
+  const asked = evaluationsAsked(all, since)
+  const stages = [asked, asked + 1, asked + 2].slice(0, extensions + 1).flatMap((count) => {
+    const dueOn = all.dueOn({onProbationSince, probationEvaluations: count - 1, probationExtended: true})
+    return dueOn ? [{dueOn, done: row.probationEvaluations >= count}] : []
+  })
   const first = {dueOn: addMonths(since, firstMonths), done: row.probationEvaluations > 0}
   return {first, last: stages.at(-1) ?? first, next: [first, ...stages].find(({done}) => !done)?.dueOn ?? null}
 }

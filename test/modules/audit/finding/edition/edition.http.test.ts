@@ -100,7 +100,7 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
     t.deepEqual([text.includes('เรื่องที่ผิด'), text.includes('เรื่องที่คงไว้')], [false, true], list)
   }
   t.deepEqual(await findingRuleSubject.facts(deps, {ids: [id]}, null), [])
-  t.like(await figuresOf(deps.db, unit, 2570, '2027-01-15'), {issued: 1, toReturn: 1_250_050})
+  t.like(await figuresOf(deps, deps.db, unit, 2570, '2027-01-15'), {issued: 1, toReturn: 1_250_050})
   t.is((await conductRows(deps.db, unit, '2026-10-01', '2027-01-15')).findings.length, 1)
   const report = await textOf(governor, await office.sendsUp())
   t.regex(report, /ข้อตรวจพบ 1 ข้อ.*ข้อตรวจพบที่ 2 เรื่องที่คงไว้.*ถอนภายหลังส่งร่างรายงาน ข้อตรวจพบที่ 1 เรื่องที่ผิด.*ได้รับยกเว้นแล้ว/)
