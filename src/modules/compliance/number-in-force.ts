@@ -10,37 +10,13 @@ import {settingOf} from './office-parameter.ts'
 
 type NumberOf = {rule: string; name: string}
 
-/**
- * A number of a rule on a day, the office's own where it set one, for pages that calculate with it. Null when there is
- * no such rule or number.
- */
-export async function numberInForce(
-  deps: {modules: readonly Module[]},
-  db: Reader,
-  of: NumberOf,
-  day: Day,
-): Promise<number | null> {
-  return (await numbersInForce(deps, db))(of, day)
-}
-
-/** The same for several numbers at once. */
-export async function numbersInForce(
-  deps: {modules: readonly Module[]},
-  db: Reader,
-): Promise<(of: NumberOf, day: Day) => number | null> {
-  return numbersWith(deps, await officeParameters(db))
-}
-
 function numbersWith(deps: {modules: readonly Module[]}, own: readonly OfficeParameter[]) {
   const known = new Map<string, Period[]>()
-  return ({rule: id, name}: NumberOf, day: Day): number | null => {
-    const rule = catalogueOf(deps).rules.get(id)
-    if (!rule) return null
-    const periods = known.get(id) ?? periodsOf(rule, own)
-    known.set(id, periods)
-    const period = periods.findLast(({from}) => from <= day) ?? periods[0]
-    const value = period?.parameters[name]
-    return typeof value === 'number' ? value : null
+  return ({rule: id, name}: NumberOf, day: Day): number => {
+    const periods = known.getOrInsertComputed(id, () => periodsOf(ruleOf(catalogueOf(deps), id), own))
+    const value = (periods.findLast(({from}) => from <= day) ?? periods[0])?.parameters[name]
+    if (typeof value !== 'number') throw new Error(`the rule ${id} has no number ${name}`)
+    return value
   }
 }
 
@@ -57,32 +33,16 @@ export async function numberSources(deps: {modules: readonly Module[]}) {
   }
 }
 
-/** Numbers that a module cannot do without, under names of its own. The answer throws when no rule has one. */
-export async function namedNumbers<Name extends string>(
-  deps: {modules: readonly Module[]},
-  db: Reader,
-  numbers: Record<Name, NumberOf>,
-): Promise<(name: Name, day: Day) => number> {
-  return named(numbers, await numbersInForce(deps, db))
-}
-
-const named =
-  <Name extends string>(numbers: Record<Name, NumberOf>, numberOf: (of: NumberOf, day: Day) => number | null) =>
-  (name: Name, day: Day): number => {
-    const number = numberOf(numbers[name], day)
-    if (number === null) throw new Error(`no rule has the number ${name}`)
-    return number
-  }
-
 export type Deadlines<Deadline extends string, Name extends string = never> = {
   /** Null when there is nothing to count from, or when a fact or a year's holidays are not recorded. */
   dueOn(deadline: Deadline, facts: Facts): Day | null
+  /** The office's own where it set one. @throws Error when the rule has no such number */
   number(name: Name, day: Day): number
 }
 
 /**
  * Last days as the rules' own `dueOn` gives them, under names of the module's own. Whether a rule applies is not asked.
- * `numbers` are those of `namedNumbers`, for a caller that needs both from one query.
+ * `numbers` names the parameters that the caller needs beside them, or alone.
  */
 export async function deadlines<Deadline extends string, Name extends string = never>(
   deps: Pick<Deps, 'modules' | 'clock'>,
@@ -94,7 +54,8 @@ export async function deadlines<Deadline extends string, Name extends string = n
   const numbered = Object.values<NumberOf>(numbers).flatMap(({rule}) => catalogueOf(deps).rules.get(rule) ?? [])
   const own = [...rules, ...numbered].some(hasSettings) ? await officeParameters(db) : []
   const dueOn = await dueOnBy(deps, db, rules, own)
-  return {dueOn: (deadline, facts) => dueOn(ids[deadline], facts), number: named(numbers, numbersWith(deps, own))}
+  const numberOf = numbersWith(deps, own)
+  return {dueOn: (name, facts) => dueOn(ids[name], facts), number: (name, day) => numberOf(numbers[name], day)}
 }
 
 async function dueOnBy({clock}: Pick<Deps, 'clock'>, db: Reader, rules: Rule[], own: readonly OfficeParameter[]) {

@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
-import {certain, deadlines, namedNumbers, provinceUnit} from '#modules/compliance'
+import {certain, deadlines, provinceUnit} from '#modules/compliance'
 import type {Day} from '#thai'
 
 const numbers = {
@@ -10,9 +10,9 @@ const numbers = {
   lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
 } as const
 
-export const lawOf = (deps: Pick<Deps, 'modules'>, db: Reader) => namedNumbers(deps, db, numbers)
+export const lawOf = async (deps: Deps, db: Reader) => (await deadlines(deps, db, {}, numbers)).number
 
-/** The last day for answering a request. The answer throws when the rule gives none, since every request stores one. */
+/** The last day for answering a request. */
 export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day) => Day> {
   const {dueOn} = await deadlines(deps, db, {answer: 'data-protection/access-in-30-days'})
   return (receivedOn) => certain(dueOn('answer', {receivedOn}))

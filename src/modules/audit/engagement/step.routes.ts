@@ -2,7 +2,7 @@
 // agency, closure.
 
 import type {Deps} from '#core'
-import {deadlines, numberInForce} from '#modules/compliance'
+import {deadlines} from '#modules/compliance'
 import {showIssued} from '#services/documents'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
@@ -32,7 +32,9 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     load: loadEngagement(deps, 'lead'),
     above: engagementCrumbs,
   })
-  const step = {values: () => ({onDay: deps.clock.today()}), version: (row: EngagementRow) => row.version}
+  const today = () => deps.clock.today()
+  const law = () => deadlines(deps, deps.db, {answer}, {days: {rule: answer, name: 'days'}})
+  const step = {values: () => ({onDay: today()}), version: (row: EngagementRow) => row.version}
   form('notice', {
     path: `${one}/notice`,
     ...step,
@@ -67,15 +69,8 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         help: 'engagement.form.draftReport.dueHelp',
       }),
     },
-    async widgets() {
-      const days = await numberInForce(deps, deps.db, {rule: answer, name: 'days'}, deps.clock.today())
-      return {responseDueOn: {values: {days: days ?? 0}}}
-    },
-    async values() {
-      const onDay = deps.clock.today()
-      const {dueOn} = await deadlines(deps, deps.db, {answer})
-      return {onDay, responseDueOn: dueOn('answer', {issuedOn: onDay})}
-    },
+    widgets: async () => ({responseDueOn: {values: {days: (await law()).number('days', today())}}}),
+    values: async () => ({onDay: today(), responseDueOn: (await law()).dueOn('answer', {issuedOn: today()})}),
     run: (tx, {id}, input, {version}) => issueDraft(tx, deps, id, {...input, version}),
     flash: 'engagement.said.draftIssued',
   })

@@ -1,6 +1,6 @@
 // An offence so manifest (ความผิดที่ปรากฏชัดแจ้ง) that it needs no inquiry (DP-23).
 
-import {numbersInForce} from '#modules/compliance'
+import {deadlines} from '#modules/compliance'
 import {lines} from '#services/approvals'
 import {addDays, daysBetween} from '#thai'
 import {act} from '../acts.ts'
@@ -49,7 +49,7 @@ export const manifest = stepKind({
     if (!neverBack) refuse('neverBack', 'branch.problem.cameBack')
     if (!absentFrom) refuse('absentFrom', 'branch.problem.absentFrom')
     if (!absentFrom) return {ground}
-    const days = (await numbersInForce(at.deps, at.db))(absenceDays, absentFrom) ?? 0
+    const days = (await deadlines(at.deps, at.db, {}, {absenceDays})).number('absenceDays', absentFrom)
     // the first day of absence counts, and so do the holidays within
     const day = addDays(absentFrom, days)
     const left = leftOn(at)

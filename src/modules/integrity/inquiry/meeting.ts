@@ -1,13 +1,13 @@
 // A meeting of the inquiry committee, with its minutes.
 
 import {heading} from '#services/approvals'
+import {addDays} from '#thai'
 import {lawOf} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {facts, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
 import {within} from './members.ts'
 import {field, keyed, memberChoices} from './naming.ts'
-import {dayAfter} from './numbers.ts'
 import {attendanceProblems, type Purpose, quorumOf} from './quorum.ts'
 import {allHeard, hearingOf, meetingsOf, opinionMeetingOf, type Sitting, sitting, sittingOf} from './stage.ts'
 import {memberLines, part, signing, underOrder} from './wording.ts'
@@ -60,9 +60,10 @@ export const meeting = stepKind({
     const day = before.reduce((latest, step) => (step.onDay > latest ? step.onDay : latest), informed)
     if (onDay < day) refuse('onDay', 'docket.problem.tooEarly', {day})
     if (purpose !== 'first' || !committee.order.details.serious) return {purpose, present}
-    const due = (await lawOf(at)).dueOn('firstMeeting', {inquiryAppointedOn: informed, inquiryFirstMeetingOn: null})
+    const law = await lawOf(at)
+    const due = law.dueOn('firstMeeting', {inquiryAppointedOn: informed, inquiryFirstMeetingOn: null})
     if (due && onDay > due && !whyLate) refuse('whyLate', 'inquiry.problem.firstMeetingLate', {day: due})
-    return {purpose, present, reportBy: await dayAfter(at, onDay, 'reportDelayDays')}
+    return {purpose, present, reportBy: addDays(onDay, law('reportDelayDays', onDay))}
   },
   problems: (at, {details, onDay}) => attendanceProblems(at, details.purpose, details.present, onDay),
   async paper(at, {details, words: text}, {place, whyLate}) {
