@@ -8,6 +8,7 @@ export {
   formModel,
   type Option,
   optionsOf,
+  plainOptions,
 } from './forms/form.ts'
 export type {Form, ShownForm, Submission} from './forms/form-declaration.ts'
 export {formGroup, loadById} from './forms/form-group.ts'

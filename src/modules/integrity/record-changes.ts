@@ -31,10 +31,6 @@ export function requireOpen<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
   return row
 }
 
-/** For `values`. Today is no value of the record, so a refused form must not show it as somebody else's. */
-export const firstDay = (name: string, today: Day, {method}: {method: string}) =>
-  method === 'POST' ? {} : {[name]: today}
-
 /** What is wrong with the day on which something was done. */
 export function dayProblems(field: string, day: Day | null | undefined, today: Day, earliest?: Day | null): Problem[] {
   if (!day) return []

@@ -1,5 +1,4 @@
 // The fields that the forms of accounts, roles and passwords share.
-import {z} from 'zod'
 import {langs} from '#core'
 import {field} from '#web'
 import {optionalChoice, optionalText, requiredText} from '#web/fields'
@@ -28,9 +27,6 @@ export const newAccountFields = {
 }
 
 export const reasonField = field.textarea(2000, {label: 'identity.reason', rows: 3})
-
-/** A field, so that a form without it is refused as invalid rather than as stale. */
-export const requiredVersion = field.hidden(z.coerce.number('form.unreadable').int())
 
 /** The two fields that set a password: the first one of an account, or another. */
 export function passwordFields(which: 'first' | 'another') {

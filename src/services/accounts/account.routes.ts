@@ -2,7 +2,7 @@ import {type Action, can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
-import {nameField, newAccountFields, reasonField, requiredVersion} from './account.fields.ts'
+import {nameField, newAccountFields, reasonField} from './account.fields.ts'
 import {accountCrumbs, accountPage, accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
 import {accountSearch} from './account.ts'
@@ -62,7 +62,8 @@ function changeRoutes(router: Routes, deps: Deps): void {
     path: '/accounts/:id/edit',
     postTo: '/accounts/:id',
     load: (ctx) => accountOf(ctx, deps, 'change'),
-    fields: {name: nameField(), version: requiredVersion},
+    fields: {name: nameField()},
+    requireVersion: true,
     values: (account) => account,
     version: ({version}) => version,
     view: 'accounts/account/edit',
@@ -77,7 +78,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
         refused: refusedNotice(shown.state, t, [theirs]),
       }
     },
-    run: (tx, {id}, input) => renameAccount(tx, id, input),
+    run: (tx, {id}, input, {version}) => renameAccount(tx, id, {...input, version}),
   })
   form('tied', {
     path: '/accounts/:id/person',

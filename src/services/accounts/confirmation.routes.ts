@@ -1,7 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
-import {reasonField, requiredVersion} from './account.fields.ts'
+import {reasonField} from './account.fields.ts'
 import {idOf} from './account.routes.ts'
 import {confirmLink, refuseLink} from './account-link.actions.ts'
 import {visibleLink} from './account-link.store.ts'
@@ -33,12 +33,13 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
   })
   form('confirmed', {
     postTo: '/accounts/links/:id/confirmation',
-    fields: {version: requiredVersion},
-    run: (tx, {id}, input) => confirmLink(tx, id, input),
+    requireVersion: true,
+    run: (tx, {id}, _, {version}) => confirmLink(tx, id, {version}),
   })
   form('refused', {
     path: '/accounts/links/:id/refusal',
-    fields: {reason: reasonField, version: requiredVersion},
+    fields: {reason: reasonField},
+    requireVersion: true,
     version: ({version}) => version,
     view: 'accounts/role-grant/reason',
     model(link, shown, ctx) {
@@ -55,7 +56,7 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
         submit: t('identity.link.refusal.submit'),
       }
     },
-    run: (tx, {id}, input) => refuseLink(tx, id, input),
+    run: (tx, {id}, input, {version}) => refuseLink(tx, id, {...input, version}),
   })
 }
 

@@ -2,7 +2,7 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, invalid, notFound} from '#lib'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
-import {reasonField, requiredVersion} from './account.fields.ts'
+import {reasonField} from './account.fields.ts'
 import {accountCrumbs} from './account.page.ts'
 import {accountOf, idOf} from './account.routes.ts'
 import type {Account} from './account.store.ts'
@@ -72,7 +72,8 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   })
   const withReason = (verb: 'refusal' | 'revocation', action: Action<'RoleGrant'>) => ({
     path: `/accounts/grants/:id/${verb}`,
-    fields: {reason: reasonField, version: requiredVersion},
+    fields: {reason: reasonField},
+    requireVersion: true as const,
     version: ({version}: RoleGrantTable) => version,
     view: 'accounts/role-grant/reason',
     model(grant: RoleGrantTable, shown: ShownForm, ctx: Ctx) {
@@ -83,13 +84,16 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   })
   form('confirmed', {
     postTo: '/accounts/grants/:id/confirmation',
-    fields: {version: requiredVersion},
-    run: (tx, {id}, input) => confirmGrant(tx, id, input),
+    requireVersion: true,
+    run: (tx, {id}, _, {version}) => confirmGrant(tx, id, {version}),
   })
-  form('refused', {...withReason('refusal', 'confirm'), run: (tx, {id}, input) => refuseGrant(tx, id, input)})
+  form('refused', {
+    ...withReason('refusal', 'confirm'),
+    run: (tx, {id}, input, {version}) => refuseGrant(tx, id, {...input, version}),
+  })
   form('revoked', {
     ...withReason('revocation', 'revoke'),
-    run: (tx, {id}, input) => revokeGrant(tx, id, input),
+    run: (tx, {id}, input, {version}) => revokeGrant(tx, id, {...input, version}),
     redirect: (_, {accountId}) => `/accounts/${accountId}`,
   })
 }

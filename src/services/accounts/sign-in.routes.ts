@@ -3,24 +3,23 @@ import {Refusal} from '#lib'
 import {
   type Ctx,
   type Done,
-  type FieldDefinition,
   type FormState,
   formGroup,
   formModel,
   formRoute,
+  parseFields,
   portalsOf,
   type Routes,
   show,
   translatorFor,
 } from '#web'
-import {readForm} from '#web/fields'
 import {demoPeople} from './demo.routes.ts'
 import {inLanguage, refusedNotice} from './form-page.ts'
 import {leadingTo, paths} from './mfa/mfa.ts'
 import {signOut} from './session.actions.ts'
 import {browserOf, giveSession, takeSession} from './session-cookie.ts'
 import {signIn} from './sign-in.actions.ts'
-import {localPath, signInForm} from './sign-in.ts'
+import {localPath, signInFields, signInWidgets} from './sign-in.ts'
 import {admitPassword, signOnOffer} from './sign-on/offer.ts'
 
 // The form has no submission id: sent twice it signs in twice, because the second response needs a cookie too.
@@ -47,7 +46,7 @@ export function signInRoutes(router: Routes, deps: Deps): void {
 }
 
 async function submitSignIn(ctx: Ctx, deps: Deps): Promise<Done> {
-  const form = readForm(signInForm, ctx.state.body)
+  const form = parseFields(signInFields, ctx.state.body)
   const signed = await signIn(deps, ctx.state.caller, form, browserOf(ctx), ({db}, owner) =>
     admitPassword(deps, db, owner),
   )
@@ -66,11 +65,6 @@ export async function withRetryAfter<T>(ctx: Ctx, act: () => Promise<T>): Promis
   }
 }
 
-export const signInFields: FieldDefinition[] = [
-  {name: 'accountName', kind: 'text', label: 'identity.account.accountName', autocomplete: 'username', max: 255},
-  {name: 'password', kind: 'password', label: 'identity.password.one', autocomplete: 'current-password'},
-]
-
 /** Somebody who was working is told why he has to sign in again. */
 function whyAsked(ctx: Ctx) {
   const why = ctx.query.unsaved ? 'unsaved' : browserOf(ctx).sessionToken && 'ended'
@@ -80,7 +74,7 @@ function whyAsked(ctx: Ctx) {
 async function signInPage(ctx: Ctx, deps: Deps, formState: FormState) {
   const t = translatorFor(ctx)
   const accountName = formState.values?.accountName ?? ''
-  const form = formModel({fields: signInFields, submission: null}, {accountName}, formState.problems, t)
+  const form = formModel({fields: signInWidgets(t), submission: null}, {accountName}, formState.problems, t)
   const to = localPath(formState.values ? formState.values.to : ctx.query.to)
   const signOn = await signOnOffer(deps, to)
   const portals = []

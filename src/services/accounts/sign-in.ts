@@ -1,13 +1,23 @@
 // Signing in: the form, how long to wait after wrong answers, and where people may be led afterwards.
-import {z} from 'zod'
+
+import type {Translate} from '#core'
+import {field, widgetsOf} from '#web'
 import {requiredText} from '#web/fields'
 import {plainAccountName} from './account.ts'
 import {typedPassword} from './new-password.ts'
 
-export const signInForm = z.object({
-  accountName: requiredText(255).transform(plainAccountName),
-  password: typedPassword,
-})
+export const signInFields = {
+  accountName: field.custom(
+    {kind: 'text', label: 'identity.account.accountName', autocomplete: 'username', max: 255},
+    requiredText(255).transform(plainAccountName),
+  ),
+  password: field.custom(
+    {kind: 'password', label: 'identity.password.one', autocomplete: 'current-password'},
+    typedPassword,
+  ),
+}
+
+export const signInWidgets = (t: Translate) => widgetsOf(signInFields, 'identity', t).visible
 
 /**
  * After `free` failures the person waits: `first` seconds, then twice as long each time, but never longer than `most`.

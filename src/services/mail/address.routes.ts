@@ -36,11 +36,11 @@ export function addressRoutes(router: Routes, deps: Deps): void {
       return {id, card, email: card.wanted ?? card.offered ?? ''}
     },
     fields: {email: addressField},
-    widgets: ({card, email}, _, ctx) => ({
+    widgets: ({card, email}, _, __, {values: typed}) => ({
       email: {
         autocomplete: 'email',
         ...(card.address && {label: 'mail.own.another'}),
-        ...(email === card.offered && ctx.method !== 'POST' && {help: 'mail.own.fromFile'}),
+        ...(email === card.offered && typed === null && {help: 'mail.own.fromFile'}),
       },
     }),
     values: ({email}) => ({email}),

@@ -20,5 +20,4 @@ export {
   wholeNumber,
   words,
 } from './fields.ts'
-export {readForm} from './read-form.ts'
 export {zodProblems} from './zod-problems.ts'

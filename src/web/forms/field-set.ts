@@ -107,6 +107,26 @@ export function parseFields<F extends Fields>(fields: F, body: Sent['body']): In
   return partial as Input<F>
 }
 
+/** The fields of repeated rows, by a regular expression for the names under which they are sent. */
+const rowPatterns = (fields: Fields) =>
+  Object.values(fields).flatMap(({rows}) =>
+    Object.entries(rows?.fieldsOf('') ?? {}).map(([part, each]): [string, Field] => {
+      const around = String(rows?.nameOf(part, '\n')).split('\n')
+      return [`^${around.map((text) => text.replace(/[.[\]]/g, '\\$&')).join('.+')}$`, each]
+    }),
+  )
+
+const typedKinds = new Set<unknown>(['text', 'textarea', 'email', 'tel', 'number', 'money', 'date'])
+
+/** What was typed into these fields, in the order in which it was sent: no choice, hidden value or password. */
+export function typedTexts(fields: Fields, body: State['body']): string[] {
+  const patterns = rowPatterns(fields)
+  const fieldOf = (name: string) => fields[name] ?? patterns.find(([pattern]) => name.match(pattern))?.[1]
+  return Object.entries(body).flatMap(([name, text]) =>
+    text && typedKinds.has(fieldOf(name)?.widget?.kind) ? text : [],
+  )
+}
+
 const jsonTypes: Partial<Record<Widget['kind'], object>> = {
   number: {type: ['string', 'number', 'null']},
   money: {type: ['string', 'number', 'null']},
@@ -124,12 +144,7 @@ const jsonTypeOf = ({widget: {kind, max}}: Field) => ({
 /** What a program may send. Choices and required fields can depend on the record, so only the form's page names them. */
 export function jsonSchemaOf(fields: Fields): object {
   const single = Object.entries(fields).filter(([, {rows}]) => !rows)
-  const patterns = Object.values(fields).flatMap(({rows}) =>
-    Object.entries(rows?.fieldsOf('') ?? {}).map(([part, each]) => {
-      const around = String(rows?.nameOf(part, '\n')).split('\n')
-      return [`^${around.map((text) => text.replace(/[.[\]]/g, '\\$&')).join('.+')}$`, jsonTypeOf(each)]
-    }),
-  )
+  const patterns = rowPatterns(fields).map(([pattern, each]) => [pattern, jsonTypeOf(each)])
   return {
     type: 'object',
     properties: Object.fromEntries(single.map(([name, field]) => [name, jsonTypeOf(field)])),

@@ -66,8 +66,12 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   widgets?(record: R, t: Translate, ctx: Ctx, state: FormState): Awaitable<WidgetChanges<NoInfer<F>>>
   /** What the form shows at first, as it is stored: days as `YYYY-MM-DD`, money in satang. */
   values?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
+  /** Suggestions in a new form, over `values`. A refused form does not list them as what somebody else has saved. */
+  suggest?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
   /** The version that the form shows. The change is given the one that comes back, and compares it under its lock. */
   version?(record: R): Awaitable<number | undefined>
+  /** A POST without a version is refused as invalid. Otherwise it counts as version 0. */
+  requireVersion?: true
   /** Values for the message `lead`. */
   lead?(record: R, t: Translate, ctx: Ctx): Awaitable<Message['values']>
   /** Replaces what the messages and `above` give. */
@@ -76,6 +80,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   view?: string | ((record: R) => Awaitable<string>)
   /** The view model, if it is not that of a plain form. */
   model?(record: R, shown: ShownForm, ctx: Ctx): Awaitable<Page>
+  /** A checkbox such as 'remove'. When it is ticked nothing is validated, so the change must use no other field. */
+  uncheckedIf?: keyof NoInfer<F>
   /** Rules over several fields. A field that is wrong in itself is undefined here. */
   check?(input: Partial<Input<NoInfer<F>>>, record: R, ctx: Ctx): Awaitable<readonly Problem[]>
   /** Where saving leads, if not back. */

@@ -5,13 +5,23 @@ import {invalid, newId} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {done, show, translatorFor} from '../rendering/page.ts'
-import {type Fields, type Input, jsonSchemaOf, type Present, readInput, typedValues, widgetsOf} from './field-set.ts'
+import {
+  type Fields,
+  type Input,
+  jsonSchemaOf,
+  type Present,
+  readInput,
+  typedTexts,
+  typedValues,
+  widgetsOf,
+} from './field-set.ts'
 import {formModel} from './form.ts'
 import type {Form, Group} from './form-declaration.ts'
 import {type FormPlace, formPage} from './form-page.ts'
 import {callerOf, type Done, type FormState, formRoute} from './form-route.ts'
 
-const versionSchema = z.coerce.number().int().catch(0)
+const versionSchema = z.coerce.number().int()
+const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
 
 const filledIn = (path: string, {params}: Ctx) =>
   path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
@@ -54,7 +64,9 @@ export const formGroup =
       const t = translatorFor(ctx)
       const changes = await form.widgets?.(record, t, ctx, state)
       const {visible, hidden} = widgetsOf(await fieldsFor(record, ctx), form.messages ?? group.messages, t, changes)
-      const values = typedValues([...visible, ...hidden], (await form.values?.(record, ctx)) ?? {}, ctx.state.lang)
+      const stored = await form.values?.(record, ctx)
+      const suggested = state.values === null ? await form.suggest?.(record, ctx) : null
+      const values = typedValues([...visible, ...hidden], {...stored, ...suggested}, ctx.state.lang)
       const shownValues = state.values ?? values
       const version = await form.version?.(record)
       const versioned = version === undefined ? {} : {version}
@@ -78,12 +90,14 @@ export const formGroup =
     async function submit(ctx: Ctx): Promise<Done | null> {
       const record = await load(ctx)
       const read = readInput<Input<F>>(await fieldsFor(record, ctx), ctx.state)
-      const problems = read.problemsWith((await form.check?.(read.partial, record, ctx)) ?? [])
+      const isUnchecked = form.uncheckedIf && read.partial[form.uncheckedIf]
+      const problems = isUnchecked ? [] : read.problemsWith((await form.check?.(read.partial, record, ctx)) ?? [])
+      const {data: version = 0, success} = versionSchema.safeParse(ctx.state.body.version)
+      if (form.requireVersion && !success) problems.push(versionMissing)
       const input = () => {
         if (problems.length > 0) throw invalid(problems)
         return read.partial as Input<F>
       }
-      const version = versionSchema.parse(ctx.state.body.version)
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
       let result!: Result
       const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, translatorFor(ctx))
@@ -105,7 +119,8 @@ export const formGroup =
     }
 
     const takes = () => jsonSchemaOf(form.fields ?? {})
-    formRoute(router, {action: postTo, takes, submit, ...(form.path && {path: form.path, show: showForm})})
+    const typed = ({state}: Ctx) => typedTexts(form.fields ?? {}, state.body)
+    formRoute(router, {action: postTo, takes, typed, submit, ...(form.path && {path: form.path, show: showForm})})
   }
 
 type Entity<Row, Action> = {require(db: Reader, ability: Ability, id: string, action: Action): Promise<Row>}

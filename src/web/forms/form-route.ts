@@ -29,6 +29,8 @@ export type FormRoute = {
   action?: string
   /** The JSON schema of its fields, for the description for programs. */
   takes?(): object
+  /** What the person typed, for a conflict after which the form cannot be shown. */
+  typed?(ctx: Ctx): string[]
   show?(ctx: Ctx, formState: FormState): Promise<void>
   /** Null when the answer was sent already: something shown once, which no address shows again. */
   submit(ctx: Ctx): Promise<Done | null>
@@ -51,7 +53,7 @@ export function formRoute(router: Routes, route: FormRoute): void {
 /** Refusals of no single field that the person can do something about in the form itself. */
 const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'busy'])
 
-async function sendForm(ctx: Ctx, {show, submit}: FormRoute) {
+async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
   try {
     if (ctx.state.unread) throw ctx.state.unread
     const after = await submit(ctx)
@@ -60,14 +62,20 @@ async function sendForm(ctx: Ctx, {show, submit}: FormRoute) {
     if (!(error instanceof Refusal)) throw error
     if (typeof error.detail.location === 'string') return done(ctx, error.detail.location)
     const atFields = error.kind === 'invalid' || error === ctx.state.unread
-    if (!show || !(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
+    if (!(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
+    // Without its form, the error page gives the conflict's reason and what was typed.
+    const refuse = (last: unknown): never => {
+      if (error.kind !== 'conflict' || !(last instanceof Refusal)) throw last
+      throw new Refusal(last.kind, error.reason, error.problems, {typed: typed?.(ctx)})
+    }
+    if (!show) return refuse(error)
     await show(ctx, {
       values: ctx.state.body,
       problems: [...error.problems, ...(error.kind === 'invalid' ? await wrongAttachments(ctx, error.problems) : [])],
       refused: atFields ? null : error.reason,
       detail: error.detail,
       status: statusOf[error.kind],
-    })
+    }).catch(refuse)
   }
 }
 

@@ -53,6 +53,9 @@ export type FieldDefinition = {
 export const optionsOf = (values: readonly string[], keyPrefix: string, t: Translate): Option[] =>
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
+/** Choices that read the same in every language. */
+export const plainOptions = (values: readonly string[]): Option[] => values.map((value) => ({value, label: value}))
+
 /**
  * `submission` is a new one-time id. `version` is the version of the row that the person saw; absent for a new record.
  */
@@ -151,6 +154,14 @@ function errorOf(problem: Problem, fields: readonly FieldDefinition[], t: Transl
   return {href: `#${targetOf(field)}`, text: `${t(field.label, field.values)}${t('layout.colon')}${text}`}
 }
 
+/** An empty choice is to be chosen, not filled in, whichever check found it empty. */
+function worded(problem: Problem, fields: readonly FieldDefinition[]): Problem {
+  const isChoice = fields.some(({name, kind}) => name === problem.field && (kind === 'select' || kind === 'radios'))
+  return isChoice && problem.message.key === 'form.required'
+    ? {...problem, message: {key: 'form.choiceRequired'}}
+    : problem
+}
+
 /** In the order of the fields, with problems of the whole form last. */
 function inOrder(problems: readonly Problem[], fields: readonly FieldDefinition[]): Problem[] {
   const names = fields.map(({name}) => name)
@@ -173,9 +184,10 @@ function summaryOf(errors: ReturnType<typeof errorOf>[], t: Translate) {
 export function formModel(
   {fields, submission, version}: FormDefinition,
   values: FormValues,
-  problems: readonly Problem[],
+  found: readonly Problem[],
   t: Translate,
 ) {
+  const problems = found.map((problem) => worded(problem, fields))
   const list = fields.map((field) =>
     fieldModel(
       field,

@@ -9,7 +9,14 @@ import {shownUrl} from './layout.ts'
 import {show, wantsJson} from './page.ts'
 
 /** `problems`: everything that is wrong, in the order it was found. */
-type Failure = {status: number; kind: string; message: string; fields: Record<string, string>; problems: string[]}
+type Failure = {
+  status: number
+  kind: string
+  message: string
+  fields: Record<string, string>
+  problems: string[]
+  typed?: string | undefined
+}
 
 export const failures = (deps: Deps): Middleware<State> =>
   async function answerFailures(context, next) {
@@ -37,6 +44,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
       message: t(error.reason.key, error.reason.values),
       fields,
       problems,
+      typed: (error.detail.typed as string[] | undefined)?.join('\n\n'),
     }
   }
   const {status} = error as {status?: number}
@@ -58,7 +66,7 @@ function signInUrl(ctx: Ctx): string {
 }
 
 function answer(ctx: Ctx, deps: Deps, failure: Failure): void {
-  const {status, kind, message, fields, problems} = failure
+  const {status, kind, message, fields, problems, typed = null} = failure
   if (status === 503) ctx.set('Retry-After', '5')
   if (wantsJson(ctx)) {
     ctx.status = status
@@ -76,7 +84,7 @@ function answer(ctx: Ctx, deps: Deps, failure: Failure): void {
     ctx,
     deps,
     'error',
-    {title, crumbs: [], status, message, problems, requestId: ctx.state.requestId, retry: status === 503},
+    {title, crumbs: [], status, message, problems, typed, requestId: ctx.state.requestId, retry: status === 503},
     status,
   )
 }

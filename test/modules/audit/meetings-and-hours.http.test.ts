@@ -1,6 +1,7 @@
 import test from 'ava'
 import {formatHours, formatWorkDays} from '#modules/audit/schedule/work-hours.ts'
 import {problemsOf, read, send} from '../../support/audit-plans.ts'
+import {audited} from '../../support/findings.ts'
 import {meeting, programmed} from '../../support/programmes.ts'
 
 test('opening and closing meetings are recorded, changed by one at a time, and printed', async (t) => {
@@ -72,4 +73,17 @@ test('hours of longer ago than thirty days stand', async (t) => {
 test('minutes are said as hours and as days of seven hours', (t) => {
   t.deepEqual([105, 420, 630].map(formatHours), ['1.75', '7', '10.5'])
   t.deepEqual([105, 420, 630].map(formatWorkDays), ['0.3', '1', '1.5'])
+})
+
+test('minutes that are sent after the engagement ended come back with the reason', async (t) => {
+  const {auditor, engagement, bring} = await audited(t)
+  await bring({state: 'closed'})
+  const path = `/audit/engagements/${(await engagement()).id}/meetings`
+  const sent = meeting({minutes: 'รายงานที่พิมพ์ไว้'})
+  const {error} = (await auditor.client.postJson(path, sent)).json()
+  t.is(error.kind, 'conflict')
+  const page = await auditor.client.post(path, sent)
+  t.is(page.status, 403)
+  t.true(page.text.includes(error.message))
+  t.regex(page.text, /<textarea[^>]*>[^<]*รายงานที่พิมพ์ไว้/)
 })

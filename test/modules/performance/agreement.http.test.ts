@@ -144,3 +144,14 @@ test('an agreement names its papers to everybody who reads it, and leads only th
   t.is(paper.href, null)
   t.regex((await clerk.client.get(path)).text, new RegExp(`<div>${paper.title}`))
 })
+
+test('who sends an indicator or weights after the signing is told why not, and keeps what he typed', async (t) => {
+  const {hr, signed} = await agreementOffice(t)
+  const path = await signed()
+  const late = await hr.client.post(`${path}/indicators`, {...indicators[0], name: 'ตัวชี้วัดที่มาช้า'})
+  t.is(late.status, 409)
+  t.regex(late.text, /<textarea[^>]*>[^<]*ตัวชี้วัดที่มาช้า/)
+  t.deepEqual(await htmlProblems(late.text), [])
+  const weights = await hr.client.post(`${path}/weights`, {'weight-a': '61.5', 'weight-b': '38.5'})
+  t.regex(weights.text, /<textarea[^>]*>61\.5\s+38\.5</)
+})

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
-import {forbidden, newId} from '#lib'
+import {conflict, forbidden, newId} from '#lib'
 import {describe} from '#services/api/description.ts'
 import {field, formGroup} from '#web'
-import {problemAt} from '#web/fields'
+import {optionalText, problemAt} from '#web/fields'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
@@ -41,6 +41,19 @@ async function office(t: ExecutionContext) {
           values: () => ({process: 'เดิม', dueOn: '2027-01-05', copy: true}),
           version: () => 3,
           check: ({copy, dueOn}) => (copy && dueOn === null ? [problemAt('dueOn', 'form.required')] : []),
+          run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
+        })
+        formGroup(router, deps, {messages: 'control', keyOf: () => 'control.step.addRow', above})('strict', {
+          path: '/trial/:id/strict',
+          load({params}) {
+            if (params.id === 'over') throw conflict('engagement.problem.over')
+          },
+          fields: {
+            process: field.text(40),
+            kind: field.reference(),
+            secret: field.custom({kind: 'password', label: 'identity.password.one'}, optionalText(9)),
+          },
+          requireVersion: true,
           run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
         })
       },
@@ -114,4 +127,33 @@ once('the description for programs names every declared field', async (t) => {
   const [, {properties}] = paths['/trial/{id}'].post.requestBody.content['application/json'].schema.allOf
   t.deepEqual(Object.keys(properties), Object.keys(fields))
   t.is(properties.process.maxLength, 10)
+})
+
+once('a form that requires its version refuses one without it as invalid', async (t) => {
+  const {client, runs} = await office(t)
+  const refused = await client.postJson('/trial/plain/strict', {process: 'ก', kind: 'ข'})
+  t.is(refused.status, 422)
+  t.deepEqual(Object.keys(refused.json().error.fields), ['version'])
+  t.deepEqual(runs, [])
+  t.is((await client.post('/trial/plain/strict', {process: 'ก', kind: 'ข', version: '2'})).status, 303)
+})
+
+once('an empty list is to be chosen from, not filled in', async (t) => {
+  const {client} = await office(t)
+  const {text} = await client.post('/trial/plain/strict', {process: 'ก', version: '1'})
+  t.regex(text, /โปรดเลือกหนึ่งรายการ/)
+  t.notRegex(text, /โปรดกรอกข้อมูลในช่องนี้/)
+})
+
+once('a conflict after which the form cannot be shown gives back what was typed, and nothing else', async (t) => {
+  const {client} = await office(t)
+  const sent = {process: '<b>ที่พิมพ์ไว้', kind: 'ที่เลือก', secret: 'ที่เป็นความลับ', other: 'ที่ไม่รู้จัก'}
+  const page = await client.post('/trial/over/strict', sent)
+  t.is(page.status, 409)
+  t.regex(page.text, /readonly>&lt;b&gt;ที่พิมพ์ไว้<\/textarea>/)
+  t.deepEqual(Object.keys((await client.postJson('/trial/over/strict', sent)).json().error), [
+    'kind',
+    'message',
+    'fields',
+  ])
 })

@@ -55,11 +55,12 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     },
     fields: responseFields,
     widgets: (finding, _, ctx) => (confirms(ctx, finding) ? {} : {confirm: null}),
-    async values(finding, ctx) {
+    async values(finding) {
       const {waiting, confirmed} = await responsesTo(finding)
-      // A further answer begins with the text of the last. The box is ticked only on a new form.
-      return {...(waiting ?? confirmed), ...(ctx.method !== 'POST' && {confirm: true})}
+      // A further answer begins with the text of the last.
+      return waiting ?? confirmed
     },
+    suggest: () => ({confirm: true}),
     version: async (finding) => (await responsesTo(finding)).waiting?.version ?? 0,
     lead,
     // a refused form carries the present edition too, so that it can be sent again

@@ -1,5 +1,5 @@
 import type {Problem} from '#lib'
-import {field, type Input} from '#web'
+import {field, type Input, plainOptions} from '#web'
 import {choices, problemAt, wholeNumber} from '#web/fields'
 import {auditKinds} from '../audit-kind.ts'
 
@@ -29,7 +29,7 @@ export function checkSpan({fromYear, toYear}: Partial<LongTermPlanInput>): Probl
 /** At least one of the years of a plan. */
 export const yearsField = (years: readonly string[]) =>
   field.custom(
-    {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: years.map((value) => ({value, label: value}))},
+    {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: plainOptions(years)},
     choices(years)
       .refine((chosen) => chosen.length > 0, {message: 'form.tooFew', params: {min: 1}})
       .transform((chosen) => [...new Set(chosen)].map(Number).sort((a, b) => a - b)),

@@ -58,9 +58,8 @@ export function tortFormRoutes(router: Routes, deps: Deps): void {
     requireOpen: (tort, ctx) => requirePossible(ctx, tort, tort.kind),
     fields: {...stepFields, files},
     adapt: ({kind}) => stepFieldsOf(kind),
-    // The report and the order begin with the amount and the persons known so far. A refused form must not show them.
-    async values(tort, ctx) {
-      if (ctx.method === 'POST') return null
+    // The report and the order begin with the amount and the persons known so far.
+    async suggest(tort, ctx) {
       if (tort.kind === 'reported') return {amount: moneyOf(tort.finding, tort.taken).amount}
       if (tort.kind !== 'order') return null
       await noteViewed(ctx, deps, tort)

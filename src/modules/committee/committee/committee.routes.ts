@@ -6,7 +6,7 @@ import {type Day, isDay, readThaiDate} from '#thai'
 import {type Ctx, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
-import {changeFields, closureFields, newCommitteeFields} from './committee.fields.ts'
+import {closureFields, headFields, newCommitteeFields} from './committee.fields.ts'
 import {committeePage, type DayParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
@@ -42,20 +42,20 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
   })
   form('change', {
     path: `${one}/change`,
-    fields: changeFields,
-    widgets: () => ({version: null}),
+    fields: headFields,
+    requireVersion: true,
     values: (row) => row,
     version: (row) => row.version,
-    run: (tx, {id}, input) => changeCommittee(tx, id, input),
+    run: (tx, {id}, input, {version}) => changeCommittee(tx, id, {...input, version}),
     flash: 'committee.said.changed',
   })
   form('closure', {
     path: `${one}/closure`,
     fields: closureFields,
-    widgets: () => ({version: null}),
+    requireVersion: true,
     version: (row) => row.version,
     page: () => ({grave: true}),
-    run: (tx, {id}, input) => closeCommittee(tx, id, input),
+    run: (tx, {id}, input, {version}) => closeCommittee(tx, id, {...input, version}),
     flash: 'committee.said.closed',
   })
 }

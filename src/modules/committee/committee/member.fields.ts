@@ -1,8 +1,8 @@
 // The fields of a member's forms. They depend on how he is named, on his capacity and on the kind of committee.
 import type {Day} from '#thai'
-import {field, type Input} from '#web'
+import {field, type Input, type Versioned} from '#web'
 import {choices, problemAt} from '#web/fields'
-import {letterField, reasonField, versionField} from './committee.fields.ts'
+import {letterField, reasonField} from './committee.fields.ts'
 import type {KindVersion} from './committee-kind.ts'
 import type {Seating} from './member.ts'
 
@@ -58,20 +58,18 @@ export const newMemberFields = {
 export type NewMember = Partial<Input<typeof newMemberFields>> & Input<typeof termFields> & {replacesId: string | null}
 
 /** A change cannot replace the person. Only the name of somebody from outside can be corrected. */
-export const memberChangeFields = {...detailFields, ...termFields, version: versionField}
-export type MemberChange = Input<typeof memberChangeFields>
+export const memberChangeFields = {...detailFields, ...termFields}
+export type MemberChange = Versioned<typeof memberChangeFields>
 
 export const renewalFields = {
   fromDay: field.date({label: 'committee.fromDay', help: 'committee.renewedFromHelp'}),
   toDay,
   letter: letterField,
-  version: versionField,
 }
-export type TermRenewal = Input<typeof renewalFields>
+export type TermRenewal = Versioned<typeof renewalFields>
 
 export const endFields = {
   lastDay: field.date({label: 'committee.lastDay', help: 'committee.lastDayHelp'}),
   reason: reasonField,
-  version: versionField,
 }
-export type MemberEnd = Input<typeof endFields>
+export type MemberEnd = Versioned<typeof endFields>

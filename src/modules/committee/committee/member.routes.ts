@@ -59,7 +59,7 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   const ofSeat = (name: string, path = name, grave = false) => ({
     path: `${members}/:member/${path}`,
     load: (ctx: Ctx) => seatToKeep(ctx, deps),
-    widgets: () => ({version: null}),
+    requireVersion: true as const,
     version: ({seat}: {seat: CommitteeMemberTable}) => seat.version,
     page: ({seat}: {seat: CommitteeMemberTable}, t: Translate) => ({
       lead: `${seat.name} · ${t(`committee.form.${name}.lead`)}`,
@@ -78,20 +78,21 @@ export function memberRoutes(router: Routes, deps: Deps): void {
       localExecutive: seat.localExecutive === null ? null : seat.localExecutive === 1 ? 'yes' : 'no',
     }),
     check: checkTerm,
-    run: (tx, {committee, seat}, input) => changeMember(tx, committee.id, seat.id, seatingOf(seat), input),
+    run: (tx, {committee, seat}, input, {version}) =>
+      changeMember(tx, committee.id, seat.id, seatingOf(seat), {...input, version}),
     flash: 'committee.said.memberChanged',
   })
   form('renewal', {
     ...ofSeat('renewal'),
     fields: renewalFields,
     check: checkTerm,
-    run: (tx, {committee, seat}, input) => renewMember(tx, committee.id, seat.id, input),
+    run: (tx, {committee, seat}, input, {version}) => renewMember(tx, committee.id, seat.id, {...input, version}),
     flash: 'committee.said.renewed',
   })
   form('end', {
     ...ofSeat('end', 'end', true),
     fields: endFields,
-    run: (tx, {committee, seat}, input) => endMember(tx, committee.id, seat.id, input),
+    run: (tx, {committee, seat}, input, {version}) => endMember(tx, committee.id, seat.id, {...input, version}),
     flash: 'committee.said.ended',
   })
 }

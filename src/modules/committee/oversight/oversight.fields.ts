@@ -1,7 +1,7 @@
 // The fields of a watched project, of a visit to it and of a letter about it.
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, plainOptions, type Versioned} from '#web'
 import {choice, choices, problemAt} from '#web/fields'
 import {addressees} from './letter.ts'
 import {findings} from './oversight.ts'
@@ -18,10 +18,7 @@ export type ProjectInput = Input<typeof projectFields>
 
 /** Members are ticked by their names. */
 export const membersField = (names: readonly string[]) =>
-  field.custom(
-    {kind: 'checkboxes', options: names.map((value) => ({value, label: value})), optional: true},
-    choices(names),
-  )
+  field.custom({kind: 'checkboxes', options: plainOptions(names), optional: true}, choices(names))
 
 export const visitFields = {
   visitedOn: field.date(),

@@ -1,5 +1,5 @@
 // The fields of a vote, of a dissent and of a task.
-import {field, type Input} from '#web'
+import {field, type Input, plainOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {Remark} from '../minutes/minutes.store.ts'
@@ -51,7 +51,7 @@ export const voteFields = {
     {
       kind: 'radios',
       help: 'resolution.field.penaltyHelp',
-      options: penaltyChoices.map((value) => ({value, label: value})),
+      options: plainOptions(penaltyChoices),
     },
     optionalChoice(penaltyChoices),
   ),

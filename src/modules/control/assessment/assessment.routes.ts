@@ -87,9 +87,10 @@ const rowRoutes: DefinePages = (router, deps) => {
       const assessment = await writable(ctx)
       const offered = await findingsOffered(deps.db, ctx.state.caller.ability, assessment)
       const finding = offered.find(({id}) => id === ctx.params.finding)
-      // a form that was filled in comes back when its finding was closed or taken up meanwhile
-      if (!finding && ctx.method !== 'POST') throw notFound()
       return {...assessment, findingId: String(ctx.params.finding), finding}
+    },
+    requireOpen({finding}) {
+      if (!finding) throw notFound()
     },
     ...newRow,
     values: ({finding}) => ({

@@ -35,7 +35,5 @@ export const tickedIds = (label: string) =>
     z.custom<string | string[] | undefined>().transform((ids) => [ids ?? []].flat()),
   )
 
-export const plainOptions = (values: readonly string[]) => values.map((value) => ({value, label: value}))
-
 /** An action finds its own problems. A form asks for them only when a wrong field keeps the action from running. */
 export const hasWrongField = (input: object): boolean => Object.values(input).includes(undefined)

@@ -44,9 +44,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
           files: act.by === 'answer' && (act.words || onPaper) ? {} : null,
         }
       },
-      // they are no values of the link, so a refused form must not show them as somebody else's
-      values: async (_, {method}) =>
-        method === 'POST' ? {} : {onDay: clock.today(), dueOn: (await linkClock(deps, db)).dueAfter(clock.today())},
+      suggest: async () => ({onDay: clock.today(), dueOn: (await linkClock(deps, db)).dueAfter(clock.today())}),
       version: ({version}) => version,
       async page({id, title, agencyName: agency, onPaper}, t) {
         const lead = onPaper ? t('link.form.paperLead', {agency}) : t(`link.act.${name}.lead`)

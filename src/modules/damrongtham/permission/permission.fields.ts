@@ -1,9 +1,8 @@
 // The fields of a manual, and of a request at the counter.
 import type {Day} from '#thai'
-import {field, type Input} from '#web'
+import {field, type Input, plainOptions} from '#web'
 import {choices, words} from '#web/fields'
 import {dayWithin} from '../counter/step.ts'
-import {plainOptions} from '../desk/matter-form.ts'
 
 const mostLines = 40
 

@@ -2,10 +2,9 @@
 
 import {archiveIssued} from '#services/documents'
 import {addDays} from '#thai'
-import {field} from '#web'
+import {field, plainOptions} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {dayWithin, letter, longText, optionalDayWithin, type Steps, stepOf} from '../counter/step.ts'
-import {plainOptions} from '../desk/matter-form.ts'
 import {requestPapers} from './permission.papers.ts'
 import {delays, requests} from './permission.store.ts'
 import {type Case, isLate, listIn} from './permission.ts'

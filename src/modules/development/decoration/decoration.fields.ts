@@ -2,11 +2,11 @@
 import {z} from 'zod'
 import {decorationNames} from '#modules/personnel'
 import type {Day} from '#thai'
-import {field, type Input} from '#web'
+import {field, type Input, plainOptions} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {thisYear, type View} from './list.ts'
 
-const decorations = decorationNames.map((value) => ({value, label: value}))
+const decorations = plainOptions(decorationNames)
 
 export const stepFields = {
   step: field.custom({kind: 'radios'}, z.unknown()),

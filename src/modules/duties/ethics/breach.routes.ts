@@ -4,13 +4,13 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, listPage, plainOptions, type Routes, show, translatorFor} from '#web'
 import {choice, thaiDate} from '#web/fields'
 import {breaches, officialsNamed} from './ethics.store.ts'
 import {type BreachTable, breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 
 const standardField = (standards: string[]) =>
-  field.custom({kind: 'radios', options: standards.map((value) => ({value, label: value}))}, choice(standards))
+  field.custom({kind: 'radios', options: plainOptions(standards)}, choice(standards))
 
 const breachFields = ({clock}: Deps) => ({
   standard: standardField([]),

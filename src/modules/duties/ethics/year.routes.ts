@@ -1,10 +1,9 @@
-import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
-import {flag, thaiDate} from '#web/fields'
+import {thaiDate} from '#web/fields'
 import {dutyForms} from '../forms.ts'
 import {dueIn} from '../list/list.ts'
 import {type OpenedYear, openedYear} from '../year/opened.ts'
@@ -19,10 +18,6 @@ import {
 import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
 import {ethicsYearPath} from './ethics.ts'
 import {reportPaper} from './report.ts'
-
-const unchecked = Object.fromEntries(
-  Object.entries(activityFields).map(([name, each]) => [name, field.parsedBy(each, z.any().optional())]),
-)
 
 export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'duty')
@@ -75,8 +70,8 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       return {...opened, row}
     },
     fields: {...activityFields, remove: field.checkbox({label: 'ethics.remove', optional: true})},
-    // an activity is removed whatever its fields hold
-    adapt: (opened, {state}) => (flag().safeParse(state.body.remove).data ? unchecked : heldInYear(opened)),
+    adapt: heldInYear,
+    uncheckedIf: 'remove',
     values: ({row}) => row,
     version: ({row}) => row.version,
     run: (tx, {duty, row}, {remove, ...input}, {version}) =>

@@ -4,7 +4,7 @@ import {forbidden, type Problem} from '#lib'
 import {type Day, isCalled} from '#thai'
 import {type Ctx, formGroup, loadById, optionsOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {dayProblems, firstDay, requireOpen} from '../record-changes.ts'
+import {dayProblems, requireOpen} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {gifts} from './gift.store.ts'
@@ -141,7 +141,7 @@ export function giftChangeRoutes(router: Routes, deps: Deps): void {
     ...change('sending'),
     fields: fields.sendingFields,
     widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
-    values: (_, ctx) => firstDay('sentUpOn', clock.today(), ctx),
+    suggest: () => ({sentUpOn: clock.today()}),
     check: ({sentUpOn}, {reportedOn}) => dayProblems('sentUpOn', sentUpOn, clock.today(), reportedOn),
     run: (tx, {id}, input, {version}) => act.sendGiftUp(tx, id, {...input, version}),
   })
@@ -169,7 +169,7 @@ export function giftChangeRoutes(router: Routes, deps: Deps): void {
       },
       settledWords: {optional: gift.ruling !== 'handed-over'},
     }),
-    values: (_, ctx) => firstDay('settledOn', clock.today(), ctx),
+    suggest: () => ({settledOn: clock.today()}),
     check: ({outcome, settledOn, settledWords}, gift) => [
       ...problemIf(outcome && !settlementsOf(gift).includes(outcome), 'outcome', 'gift.ordered.handed-over'),
       ...dayProblems('settledOn', settledOn, clock.today(), gift.receivedOn),

@@ -4,7 +4,7 @@ import {provinceUnit} from '#modules/compliance'
 import {decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, loadById, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, listPage, loadById, plainOptions, type Routes, readerOf, show} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
@@ -13,10 +13,7 @@ import {policyPaper, policySheet} from './policy.paper.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
 const yearField = (years: string[]) =>
-  field.custom(
-    {kind: 'radios', options: years.map((year) => ({value: year, label: year}))},
-    choice(years).transform(Number),
-  )
+  field.custom({kind: 'radios', options: plainOptions(years)}, choice(years).transform(Number))
 
 const routeOptions = (t: Translate) => policyPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))
 

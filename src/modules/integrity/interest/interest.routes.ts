@@ -9,7 +9,7 @@ import {flag} from '#web/fields'
 import {agencyField, agencyOptions, files, reasonFields} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
 import {giftLaw} from '../gift/law.ts'
-import {dayProblems, firstDay, requireOpen} from '../record-changes.ts'
+import {dayProblems, requireOpen} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
 import {endFields, interestFields, noticeFields} from './interest.fields.ts'
 import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
@@ -65,7 +65,7 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
     path: `${interestPath(':id')}/end`,
     requireOpen: (interest) => requireOpen(act.interestChanges.all.end, interest),
     fields: endFields,
-    values: (_, ctx) => firstDay('givenUpOn', clock.today(), ctx),
+    suggest: () => ({givenUpOn: clock.today()}),
     version: ({version}) => version,
     page: ({party}, t) => ({lead: `${party} · ${t('interest.form.end.lead')}`}),
     check: ({givenUpOn}) => dayProblems('givenUpOn', givenUpOn, clock.today()),
@@ -103,7 +103,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   form('notice', {
     ...step('notice'),
     fields: noticeFields,
-    values: (_, ctx) => firstDay('naccToldOn', deps.clock.today(), ctx),
+    suggest: () => ({naccToldOn: deps.clock.today()}),
     check: ({naccToldOn}, {orderedOn}) => dayProblems('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
     run: (tx, {id}, input, {version}) => act.recordNotice(tx, id, {...input, version}),
   })

@@ -3,7 +3,6 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
-import {checkVersion} from '../fields.ts'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -79,7 +78,8 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
       ...(await page()),
       text: await certificateWords(deps.db, official, row),
     }),
-    check: (input, _, ctx) => [...checkVersion(ctx), ...checkAnswer(input)],
+    requireVersion: true,
+    check: checkAnswer,
     run: (tx, {row}, input, {version}) => settleCertificate(tx, deps, row.id, {...input, version}),
     redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrint(row.id) : certificatesPath),
     flash: (outcome) => `certificate.said.${outcome}`,

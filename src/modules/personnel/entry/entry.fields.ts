@@ -2,8 +2,7 @@
 import {z} from 'zod'
 import {acceptedFiles} from '#lib/file-kinds'
 import {titles} from '#thai'
-import {field, type Input} from '#web'
-import {plainOptions} from '../fields.ts'
+import {field, type Input, plainOptions} from '#web'
 import {approvalKinds} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 

@@ -3,7 +3,6 @@ import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
 import {type Asks, asFor} from '../asks.ts'
-import {checkVersion} from '../fields.ts'
 import {noteFileViewed} from '../official/file/index.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -94,11 +93,8 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     },
     requireOpen: (record: WithEntry, ctx: Ctx) =>
       requireByHand(deps.db, ctx.state.caller.ability, {...record, entryId: found(record).entryId, verb}),
-    values: (record: WithEntry, ctx: Ctx) => ({
-      ...storedValues(record.kind, found(record), readerOf(ctx, deps)),
-      // after a conflict, what was typed is compared with what is stored
-      ...(ctx.method !== 'POST' && record.asks?.values),
-    }),
+    values: (record: WithEntry, ctx: Ctx) => storedValues(record.kind, found(record), readerOf(ctx, deps)),
+    suggest: ({asks}: WithEntry) => asks?.values,
     version: (record: WithEntry) => found(record).version,
     page(record: WithEntry, t: Translate, ctx: Ctx) {
       const {row, kind, asks} = record
@@ -114,14 +110,14 @@ export function entryRoutes(router: Routes, deps: Deps): void {
         ...(verb === 'removal' && {grave: true as const}),
       })
     },
-    check: (_: object, __: Loaded, ctx: Ctx) => checkVersion(ctx),
+    requireVersion: true as const,
     flash: flash(verb),
   })
   form('correction', {
     ...ofEntry('correction'),
     fields: {...entryFields, document: documentField, reason: reasonField},
     adapt: ({kind}) => fieldsOfKind(kind),
-    check: (input, record, ctx) => [...check(input, record), ...checkVersion(ctx)],
+    check,
     async run(tx, record, {document, reason, ...input}, {version, param, ctx}) {
       const sent = {input: entryInput(record.kind, input), uploads: document, keys: deps.keys, reason, version}
       await correctEntry(tx, place(record), param('entry'), sent)

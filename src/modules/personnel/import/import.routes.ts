@@ -5,7 +5,6 @@ import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableUplo
 import {jobProgress} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {type Ctx, formGroup, type Routes, type ShownForm, sendWorkbook, show, translatorFor} from '#web'
-import {checkVersion} from '../fields.ts'
 import {cellsOfRows} from '../workbook/cells-of-rows.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
 import {importPage, isUnderWay} from './import.page.ts'
@@ -47,7 +46,7 @@ export function importRoutes(router: Routes, deps: Deps): void {
   ] as const)
     form(noun, {
       postTo: `${importsPath}/:id/${noun}`,
-      check: (_, __, ctx) => checkVersion(ctx, 'form.unreadable'),
+      requireVersion: true,
       run(tx, _, __, {param, version}) {
         const seen = {id: param('id'), version}
         return verb === 'remove' ? removeImport(tx, seen) : planImport(tx, seen, verb)

@@ -11,6 +11,7 @@ import {
   formGroup,
   type Input,
   loadById,
+  plainOptions,
   queryOf,
   type Routes,
   rowsBefore,
@@ -22,7 +23,6 @@ import {
   translatorFor,
 } from '#web'
 import {choice, problemAt} from '#web/fields'
-import {plainOptions} from '../fields.ts'
 import {confirmationFields, confirmingIfAsked} from '../official/unusual.fields.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {removeComparison} from './comparison.actions.ts'

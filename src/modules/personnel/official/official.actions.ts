@@ -60,7 +60,7 @@ export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<st
 }
 
 const correction = z.object({
-  version: z.coerce.number('official.form.versionMissing').int(),
+  version: z.coerce.number('form.versionMissing').int(),
   reason: requiredText(2000),
 })
 

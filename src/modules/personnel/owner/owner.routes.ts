@@ -6,7 +6,6 @@ import {fullName} from '#thai'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
 import {validEntryIds} from '../entry/entry.store.ts'
-import {checkVersion} from '../fields.ts'
 import {officialPath} from '../official/official.ts'
 import {answersRead, countUnread} from '../requests.store.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
@@ -45,7 +44,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
       lead: `${aboutText(row.about, t)}${t('layout.colon')}${row.request}`,
       verb: t('entry.owner.answerSubmit'),
     }),
-    check: (_, __, ctx) => checkVersion(ctx),
+    requireVersion: true,
     run: (tx, {id}, input, {version}) => answerCorrection(tx, id, {...input, version}),
     flash: 'entry.owner.saidAnswered',
   })

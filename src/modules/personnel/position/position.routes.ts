@@ -5,7 +5,6 @@ import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {checkVersion} from '../fields.ts'
 import {personnelTypes} from '../official/official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {abolishPosition, changePosition, createPosition, freezePosition, releasePosition} from './position.actions.ts'
@@ -83,6 +82,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
       if (abolishedOn !== null) throw conflict('position.problem.isAbolished')
     },
     version: ({version}: PositionTable) => version,
+    requireVersion: true as const,
     page: (row: PositionTable, t: Translate) => ({
       ...texts(name, t),
       lead: nameOf(row),
@@ -94,8 +94,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     fields: changeFields,
     widgets: (row, _, ctx) => unitWidget(ctx, row.unitId),
     values: (row) => row,
-    check: (input, _, ctx) => [
-      ...checkVersion(ctx, 'form.unreadable'),
+    check: (input) => [
       ...checkLevels(input),
       ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
     ],
@@ -110,7 +109,6 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
       ...change(name),
       fields: dayFields,
       values: () => ({since: deps.clock.today()}),
-      check: (_, __, ctx) => checkVersion(ctx, 'form.unreadable'),
       run: (tx, {id}, input, {version}) => act(tx, id, {...input, version}),
     })
 }

@@ -2,7 +2,6 @@ import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {checkVersion} from '../fields.ts'
 import {closeUnit, moveUnit, openInside, openUnit, renameUnit} from './unit.actions.ts'
 import {namingFields, newUnitFields, placingFields, since} from './unit.fields.ts'
 import {allUnits, visibleUnit} from './unit.store.ts'
@@ -83,16 +82,13 @@ function changeRoutes(router: Routes, deps: Deps): void {
       const place = {...texts, action: `${back}/${name}`, back, follows: await follows(record, t)}
       return unitChangePage(place, record, shown, t)
     },
-    check: (_: object, __: Loaded, ctx: Ctx) => checkVersion(ctx, 'form.unreadable'),
+    requireVersion: true as const,
   })
   form('naming', {
     ...change('naming', 'rename'),
     fields: namingFields,
     values: ({unit}) => unit,
-    check: (input, _, ctx) => [
-      ...checkVersion(ctx, 'form.unreadable'),
-      ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
-    ],
+    check: (input) => (input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
     run: (tx, {unit}, input, {version}) => renameUnit(tx, unit.id, {...input, version}),
   })
   form('placing', {

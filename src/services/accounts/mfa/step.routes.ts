@@ -1,15 +1,24 @@
 // The pages for a proof, a new app and a new passkey, used both during sign-in and afterwards.
 import encodeQR from 'qr'
-import {z} from 'zod'
 import {type Deps, type Tx, transact} from '#core'
 import {conflict, newId} from '#lib'
-import {type Ctx, type Done, type FieldDefinition, type FormState, formModel, show, translatorFor} from '#web'
-import {optionalText, readForm, requiredText} from '#web/fields'
+import {
+  type Ctx,
+  type Done,
+  type FieldDefinition,
+  type FormState,
+  field,
+  formModel,
+  parseFields,
+  show,
+  translatorFor,
+} from '#web'
+import {requiredText} from '#web/fields'
 import {deviceOf} from '../device.ts'
 import {refusedNotice, sent} from '../form-page.ts'
-import {typedPassword} from '../new-password.ts'
 import {giveToken} from '../session-cookie.ts'
 import {withRetryAfter} from '../sign-in.routes.ts'
+import {signInFields, signInWidgets} from '../sign-in.ts'
 import {appUrl, inFours, offeredKey, plainCode} from './codes.ts'
 import {type Added, addApp, addPasskey} from './mfa.actions.ts'
 import {isDemanded} from './mfa.store.ts'
@@ -19,14 +28,8 @@ import {goOnWithout, type Proven, proveByCode, proveByPasskey, proveByPassword} 
 import {resetNotices} from './reset.page.ts'
 import {proofFor, requireRecentProof, showCodes, type Visit, visitOf} from './visit.ts'
 
-const codeForm = z.object({code: requiredText(60).transform(plainCode)})
+const codeFields = {code: field.custom({kind: 'text'}, requiredText(60).transform(plainCode))}
 const code = {name: 'code', autocomplete: 'one-time-code', max: 60} as const
-const password: FieldDefinition = {
-  name: 'password',
-  kind: 'password',
-  label: 'identity.password.one',
-  autocomplete: 'current-password',
-}
 
 /** The view model shared by all steps. A typed code is never echoed back. */
 function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: FieldDefinition[], formState: FormState) {
@@ -69,7 +72,7 @@ async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     factors.length > 0
       ? [{...code, kind: 'text', label: `factor.proof.${method}`, help: `factor.proof.${method}Help`}]
       : owner.hasPassword
-        ? [password]
+        ? signInWidgets(t).filter(({kind}) => kind === 'password')
         : []
   const page = {
     ...stepPage(ctx, visit, 'proof', fields, formState),
@@ -86,9 +89,9 @@ function prove(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: 
   const caller = {...by, submission: null}
   if (sent(ctx, 'answer'))
     return transact(deps, caller, (tx) => proveByPasskey(tx, session, sent(ctx, 'answer'), asking))
-  if (factors.length > 0) return proveByCode(deps, caller, session, readForm(codeForm, body).code)
+  if (factors.length > 0) return proveByCode(deps, caller, session, parseFields(codeFields, body).code)
   if (atGate) return transact(deps, caller, (tx) => goOnWithout(tx, session))
-  return proveByPassword(deps, caller, session, readForm(z.object({password: typedPassword}), body).password)
+  return proveByPassword(deps, caller, session, parseFields({password: signInFields.password}, body).password)
 }
 
 async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
@@ -117,7 +120,7 @@ async function showApp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
 
 async function submitApp(ctx: Ctx, deps: Deps): Promise<Done | null> {
   const visit = await requireRecentProof(ctx, deps)
-  const input = readForm(codeForm, ctx.state.body)
+  const input = parseFields(codeFields, ctx.state.body)
   return add(ctx, deps, visit, (tx) => addApp(tx, deps.keys, visit.session, input.code))
 }
 
@@ -139,7 +142,8 @@ async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {
   const {asking, session} = visit
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const {key, values} = deviceOf(ctx.get('User-Agent'))
-  const name = readForm(z.object({name: optionalText(60)}), ctx.state.body).name ?? translatorFor(ctx)(key, values)
+  const name =
+    parseFields({name: field.text(60, {optional: true})}, ctx.state.body).name ?? translatorFor(ctx)(key, values)
   return add(ctx, deps, visit, (tx) => addPasskey(tx, session, {answer: sent(ctx, 'answer'), name}, asking))
 }
 

@@ -2,12 +2,11 @@
 
 import {type Deps, type Provider, signOnProvider, transact} from '#core'
 import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
-import {type Ctx, type Done, done, type FormState, formModel, show, translatorFor, wantsJson} from '#web'
-import {readForm} from '#web/fields'
+import {type Ctx, type Done, done, type FormState, formModel, parseFields, show, translatorFor, wantsJson} from '#web'
 import {refusedNotice} from '../form-page.ts'
 import {browserOf, giveSession} from '../session-cookie.ts'
-import {signInFields, withRetryAfter} from '../sign-in.routes.ts'
-import {localPath, signInForm} from '../sign-in.ts'
+import {withRetryAfter} from '../sign-in.routes.ts'
+import {localPath, signInFields, signInWidgets} from '../sign-in.ts'
 import {passwordsAreOff, signOnPath} from './offer.ts'
 import {ProviderFault, whoCame} from './provider.ts'
 import {enter, matchOf, prove} from './sign-on.actions.ts'
@@ -109,7 +108,7 @@ export async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Pro
     title: t('signOn.proof.title'),
     crumbs: [],
     name: provider.name,
-    form: formModel({fields: signInFields, submission: null}, typed, formState.problems, t),
+    form: formModel({fields: signInWidgets(t), submission: null}, typed, formState.problems, t),
     refused: refusedNotice(formState, t),
   }
   show(ctx, deps, 'sign-on/proof', page, formState.status)
@@ -119,7 +118,7 @@ export async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   const provider = providerOf(deps)
   const {match, to} = visitOf(ctx, deps) ?? {}
   if (!match || !to) throw stale()
-  const typed = readForm(signInForm, ctx.state.body)
+  const typed = parseFields(signInFields, ctx.state.body)
   const signed = await withRetryAfter(ctx, () => prove(deps, ctx.state.caller, provider, match, typed, browserOf(ctx)))
   setVisitCookie(ctx, deps, null)
   giveSession(ctx, deps.config, signed)

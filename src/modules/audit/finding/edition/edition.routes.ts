@@ -132,12 +132,11 @@ function newEditionRoutes(router: Routes, deps: Deps): void {
     widgets: async ({severity}) => ({
       severity: {options: wordOptions(await severitiesOn(deps.db, deps.clock.today()), severity)},
     }),
-    async values(finding, ctx) {
-      // A stale form would list suggestions as what somebody else has saved.
-      if (ctx.method === 'POST') return finding
+    values: (finding) => finding,
+    async suggest(finding, ctx) {
       const dropped = (await editionsOf(deps.db, finding.id)).find(({id}) => id === queryOf(ctx).from)
       const answerDays = dropped?.answerDays ?? (await readSetting(deps.db, 'audit.answerAnewDays', deps.clock.today()))
-      return {...finding, ...(dropped && {...contentOf(dropped).changes, reason: dropped.reason}), answerDays}
+      return {...(dropped && {...contentOf(dropped).changes, reason: dropped.reason}), answerDays}
     },
     run: (tx, {id}, input, {version}) => act.proposeAmendment(tx, id, {...input, version}),
   })

@@ -84,9 +84,7 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
       const options = (await ofSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
       return {also: options.length > 0 ? {options} : null}
     },
-    async values(row, ctx) {
-      // A stale form would list these suggestions as what somebody else has saved.
-      if (ctx.method === 'POST') return null
+    async suggest(row) {
       return {also: (await ofSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id)}
     },
     version: (row) => row.version,

@@ -4,6 +4,7 @@ import {differs} from '#core'
 import {conflict} from '#lib'
 import {administrations, levelsOf, personnelTypes} from '#modules/personnel'
 import {bareName, isCalled} from '#thai'
+import {plainOptions} from '#web'
 import * as ask from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
 import {writeStep} from '../../step/step-write.ts'
@@ -24,7 +25,6 @@ function requireOpen(at: At): void {
   if (!takesAccused(at)) throw conflict('dockets.problem.ended')
 }
 
-const asTyped = (values: readonly string[]) => values.map((value) => ({value, label: value}))
 const ranks = Object.entries(levelsOf).flatMap(([type, levels]) => levels.map((level) => `${type} ${level}`))
 
 export const accusation = peopleForm({
@@ -49,8 +49,8 @@ export const outsider = peopleForm({
   asks: async ({db}) => ({
     name: ask.text(240, {label: 'dockets.field.fullName'}),
     post: ask.text(240, {label: 'docket.field.post'}),
-    personnelType: ask.optionalOne(asTyped(personnelTypes), {label: 'docket.field.personnelType'}),
-    rank: ask.optionalOne(asTyped(ranks), {label: 'position.rank'}),
+    personnelType: ask.optionalOne(plainOptions(personnelTypes), {label: 'docket.field.personnelType'}),
+    rank: ask.optionalOne(plainOptions(ranks), {label: 'position.rank'}),
     agency: ask.optionalText(240, {label: 'docket.field.agency'}),
     ministry: ask.optionalText(240, {label: 'docket.field.ministry', suggestions: await ministriesKnown(db)}),
     department: ask.optionalText(240, {label: 'docket.field.department'}),

@@ -1,9 +1,8 @@
 // The fields of a line. Orders that give power and orders that renew a contract have their own.
 
 import {offices} from '#core'
-import {field, type Input, type Option} from '#web'
+import {field, type Input, type Option, plainOptions} from '#web'
 import {anyTicked, choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
-import {plainOptions} from '../../fields.ts'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFacts, resignationFacts} from '../facts/facts.fields.ts'
 import {kindsOfAction, type OrderAction} from '../order.ts'
