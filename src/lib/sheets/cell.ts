@@ -22,7 +22,7 @@ export type Row = {row: number; cells: readonly Cell[]; hidden?: true; struck?: 
 /** Cells shown as one, whose value stands in the first. Rows as shown (from 1), columns from 0, both ends included. */
 export type Merge = {top: number; left: number; bottom: number; right: number}
 
-/** Rows from `first` to `last`, as `pack` makes them. `hasWords`: one of them `isWords`. */
+/** Rows from `first` to `last`, as `pack` makes them. `hasWords`: one of them `isTextRow`. */
 export type Packed = {first: number; last: number; hasWords: boolean; bytes: Uint8Array}
 
 export type Sheet = {

@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
-import {deadlines, namedNumbers, provinceUnit} from '#modules/compliance'
+import {certain, deadlines, provinceUnit} from '#modules/compliance'
 import type {Day} from '#thai'
 
 const numbers = {
@@ -10,16 +10,12 @@ const numbers = {
   lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
 } as const
 
-export const lawOf = (deps: Pick<Deps, 'modules'>, db: Reader) => namedNumbers(deps, db, numbers)
+export const lawOf = async (deps: Deps, db: Reader) => (await deadlines(deps, db, {}, numbers)).number
 
-/** The last day for answering a request. The answer throws when the rule gives none, since every request stores one. */
+/** The last day for answering a request. */
 export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day) => Day> {
   const {dueOn} = await deadlines(deps, db, {answer: 'data-protection/access-in-30-days'})
-  return (receivedOn) => {
-    const day = dueOn('answer', {receivedOn})
-    if (day === null) throw new Error(`no last day for a request received on ${receivedOn}`)
-    return day
-  }
+  return (receivedOn) => certain(dueOn('answer', {receivedOn}))
 }
 
 /** @throws Refusal not-found: the installation has no units yet */

@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
-import {nameField, newAccountFields, reasonField, requiredVersion} from './account.fields.ts'
+import {nameField, newAccountFields, reasonField} from './account.fields.ts'
 import {accountCrumbs, accountPage, accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
 import {accountSearch} from './account.ts'
@@ -67,7 +67,8 @@ function changeRoutes(router: Routes, deps: Deps): void {
     path: '/accounts/:id/edit',
     postTo: '/accounts/:id',
     load: (ctx) => accountOf(ctx, deps, 'change'),
-    fields: {name: nameField(), version: requiredVersion},
+    fields: {name: nameField()},
+    requireVersion: true,
     values: (account) => account,
     version: ({version}) => version,
     view: 'accounts/account/edit',
@@ -82,7 +83,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
         refused: refusedNotice(shown.state, t, [theirs]),
       }
     },
-    run: (tx, {id}, input) => renameAccount(tx, id, input),
+    run: (tx, {id}, input, {version}) => renameAccount(tx, id, {...input, version}),
   })
   form('tied', {
     path: '/accounts/:id/person',

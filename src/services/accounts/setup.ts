@@ -19,8 +19,10 @@ export function setupCode(keys: Pick<Keys, 'index'>): string {
 /** Compares what was typed, ignoring case and dashes. */
 export function isSetupCode(keys: Pick<Keys, 'index'>, typed: string): boolean {
   const plain = (code: string) => code.toUpperCase().replace(/[^0-9A-Z]/g, '')
-  const [input, right] = [plain(typed), plain(setupCode(keys))].map((code) => Buffer.from(code.padEnd(10).slice(0, 40)))
-  return input !== undefined && right !== undefined && input.length === right.length && timingSafeEqual(input, right)
+  const bytesOf = (code: string) => Buffer.from(plain(code).padEnd(10).slice(0, 40))
+  const input = bytesOf(typed)
+  const right = bytesOf(setupCode(keys))
+  return input.length === right.length && timingSafeEqual(input, right)
 }
 
 /** Two first runs at the same time use the same id, so that the second one fails. */

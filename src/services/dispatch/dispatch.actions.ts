@@ -31,7 +31,7 @@ export const standOf = ({name, label, edition}: Outgoing, links: readonly Delive
 type DispatchInput = {accounts: string[]; addresses: string | null; stand: string | null}
 type Addressee = {name: string; address: string; accountId: string | null; content: Content}
 
-/** @throws Refusal as `paperToSend`; conflict: changed or sent meanwhile; invalid */
+/** @throws Refusal as `documentToSend`; conflict: changed or sent meanwhile; invalid */
 export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input: DispatchInput): Promise<Outgoing> {
   const deps = {...all, db: tx.db}
   await (await dispatchingOf(deps, of.subject))?.lock?.(tx, of.id)

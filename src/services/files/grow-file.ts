@@ -13,7 +13,7 @@ export type GrowingFile = {name: string; mediaType: string; subject: string; sub
 const unfinishedMs = 86_400_000
 
 /**
- * Writes the only file of a record, encrypted, replacing what an earlier attempt left there. Until `keepFile` completes
+ * Writes the only file of a record, encrypted, replacing what an earlier attempt left there. Until `completeFile` completes
  * it, nobody can read it.
  */
 export async function growFile(

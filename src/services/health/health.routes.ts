@@ -96,6 +96,8 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
 }
 
 function uptimeText(seconds: number, t: Translate): string {
-  const [days, hours, minutes] = [seconds / 86_400, (seconds / 3600) % 24, (seconds / 60) % 60].map(Math.floor)
+  const days = Math.floor(seconds / 86_400)
+  const hours = Math.floor((seconds / 3600) % 24)
+  const minutes = Math.floor((seconds / 60) % 60)
   return t('health.uptime', {days: days ?? 0, hours: hours ?? 0, minutes: minutes ?? 0})
 }

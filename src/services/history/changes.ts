@@ -23,7 +23,8 @@ export function changesOf(
   // Fields of `after` come first, because they begin with the unchanged ones that say what the change is about.
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): Change[] => {
     const label = may(field) ? fieldLabel(event.subject, field, t, kind) : null
-    const [was, is] = [before, after].map((fields) => describeValue(field, fields[field], lang, names, kind))
+    const was = describeValue(field, before[field], lang, names, kind)
+    const is = describeValue(field, after[field], lang, names, kind)
     const isShown = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)
     return isShown ? [{field, label, before: was, after: is}] : []
   })

@@ -87,7 +87,7 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
   return openPaper(tx, ledger.engagementId, {...parseFields(paperFields, texts), version: 0})
 }
 
-/** Earlier signatures still name it. @throws Refusal as `paperToWrite`; conflict: it is not in the paper */
+/** Earlier signatures still name it. @throws Refusal as `lockPaperForWriting`; conflict: it is not in the paper */
 export async function takeFromPaper(tx: Tx, engagementId: string, paperId: string, resultId: string): Promise<void> {
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const attached = resultsIn(paper)

@@ -14,7 +14,7 @@ export type Audit = {id: string; title: string; fiscalYear: number; auditedOn: D
 /** An open finding of another body. `money` is in satang. */
 export type FoundByOthers = {id: string; title: string; source: string; agencyId: string; money: number}
 
-/** What a unit knows. `line`: the `lineOf` the thing that it is about; `kin`: those things in all their years. */
+/** What a unit knows. `line`: the `lineageOf` the thing that it is about; `kin`: those things in all their years. */
 export type Sources = {
   audits: (Audit & {line: string})[]
   others: (FoundByOthers & {line: string | null})[]

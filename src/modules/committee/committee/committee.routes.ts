@@ -7,7 +7,7 @@ import {type Day, isDay, readThaiDate} from '#thai'
 import {type Ctx, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
-import {changeFields, closureFields, newCommitteeFields} from './committee.fields.ts'
+import {closureFields, headFields, newCommitteeFields} from './committee.fields.ts'
 import {committeePage, type DayParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
@@ -47,20 +47,20 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
   })
   form('change', {
     path: `${one}/change`,
-    fields: changeFields,
-    widgets: () => ({version: null}),
+    fields: headFields,
+    requireVersion: true,
     values: (row) => row,
     version: (row) => row.version,
-    run: (tx, {id}, input) => changeCommittee(tx, id, input),
+    run: (tx, {id}, input, {version}) => changeCommittee(tx, id, {...input, version}),
     flash: 'committee.said.changed',
   })
   form('closure', {
     path: `${one}/closure`,
     fields: closureFields,
-    widgets: () => ({version: null}),
+    requireVersion: true,
     version: (row) => row.version,
     page: () => ({grave: true}),
-    run: (tx, {id}, input) => closeCommittee(tx, id, input),
+    run: (tx, {id}, input, {version}) => closeCommittee(tx, id, {...input, version}),
     flash: 'committee.said.closed',
   })
 }
@@ -80,7 +80,7 @@ async function loadCommittees(ctx: Ctx, deps: Deps) {
     text: searchText(query.q),
   }
   const rows = await visibleCommittees(deps.db, reader.ability, filter)
-  const found = await readCommittees(deps.db, rows, reader.today)
+  const found = await readCommittees(deps, rows, reader.today)
   return committeesPage(found, filter, reader)
 }
 
@@ -112,7 +112,7 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const reader = readerOf(ctx, deps)
   const params = requestedDay(ctx.query.on, reader.today)
-  const [committee] = await readCommittees(deps.db, [row], params.day)
+  const [committee] = await readCommittees(deps, [row], params.day)
   if (!committee) throw notFound()
   const around = {
     asked: params,

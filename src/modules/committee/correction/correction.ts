@@ -15,12 +15,10 @@ type Span = {from: string; to: string}
  * Moves a moment of the meeting as it was recorded into the meeting as it really was, so that everything keeps its order.
  */
 export function movedInto(at: string, was: Span, is: Span): string {
-  const [from, to, begin, end] = [was.from, was.to, is.from, is.to].map((each) => Date.parse(each)) as [
-    number,
-    number,
-    number,
-    number,
-  ]
+  const from = Date.parse(was.from)
+  const to = Date.parse(was.to)
+  const begin = Date.parse(is.from)
+  const end = Date.parse(is.to)
   const share = to === from ? 0 : (Date.parse(at) - from) / (to - from)
   return new Date(Math.round(begin + Math.min(1, Math.max(0, share)) * (end - begin))).toISOString()
 }

@@ -36,7 +36,8 @@ export const linkTasks: NonNullable<Module['tasks']> = async ({db, clock}, {abil
 export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'open', linkSubject)) return []
   const counts = await liveCounts(db, ability, clock.today())
-  const [sent, proposed] = ['sent', 'proposed'].map((is) => counts.find(({state}) => state === is))
+  const sent = counts.find(({state}) => state === 'sent')
+  const proposed = counts.find(({state}) => state === 'proposed')
   const tile = (bucket: Bucket, count: number | undefined, tone: Tile['tone']): Tile[] =>
     Number(count) > 0
       ? [{label: {key: `link.tile.${bucket}`}, count: Number(count), href: `${linksPath}?show=${bucket}`, tone}]

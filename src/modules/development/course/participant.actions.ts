@@ -33,10 +33,9 @@ async function officialsIn(tx: Tx, course: Course, list: string): Promise<string
       (it) => mayName(it.id) && (!post || numberKey(it.positionNumber ?? '') === numberKey(post)),
     ),
   }))
-  const [unknown = '', several = ''] = [
-    found.filter(({ids}) => ids.length === 0),
-    found.filter(({ids}) => ids.length > 1),
-  ].map((wrong) => wrong.map(({line}) => line.slice(0, 100)).join(', '))
+  const listed = (wrong: typeof found) => wrong.map(({line}) => line.slice(0, 100)).join(', ')
+  const unknown = listed(found.filter(({ids}) => ids.length === 0))
+  const several = listed(found.filter(({ids}) => ids.length > 1))
   const key = unknown && several ? 'both' : unknown ? 'unknown' : 'several'
   if (unknown || several) throw invalidField('names', `course.problem.${key}`, {unknown, several})
   return found.flatMap(({ids}) => ids.map(({id}) => id))

@@ -4,13 +4,13 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, plainOptions, type Routes} from '#web'
 import {choice, thaiDate} from '#web/fields'
 import {breaches, officialsNamed} from './ethics.store.ts'
 import {breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 
 const standardField = (standards: string[]) =>
-  field.custom({kind: 'radios', options: standards.map((value) => ({value, label: value}))}, choice(standards))
+  field.custom({kind: 'radios', options: plainOptions(standards)}, choice(standards))
 
 const breachFields = ({clock}: Deps) => ({
   standard: standardField([]),

@@ -104,7 +104,7 @@ export type StepTable = Recorded & {
   said: string
   /** JSON: the form of a proposal, to begin from if it is returned. */
   typed: string | null
-  /** JSON: its `StepPaper`, and the lines under the signature. */
+  /** JSON: its `StepDocument`, and the lines under the signature. */
   paper: string | null
   signature: string | null
   decisionId: string | null

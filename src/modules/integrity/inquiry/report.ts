@@ -33,7 +33,9 @@ function opinionAsks(at: At, who: AccusedTable): ask.Asks {
 
 function opinionOn(at: At, who: AccusedTable, input: Record<string, unknown>, refuse: Refuse): Opinion {
   const place = placeOf(at, who)
-  const [guilt, section, penalty] = ['guilt', 'section', 'penalty'].map((name) => input[`${name}${place}`])
+  const guilt = input[`guilt${place}`]
+  const section = input[`section${place}`]
+  const penalty = input[`penalty${place}`]
   const opinion = {accusedId: who.id, guilt, section, penalty} as Opinion
   const reportProblem = (name: string, key: string) => refuse(`${name}${place}`, `inquiry.problem.${key}`)
   if (guilt === 'none') {

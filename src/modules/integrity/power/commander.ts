@@ -28,7 +28,8 @@ export const commanderOf = (who: Serving, t: Translate): string =>
 export async function pastGovernor({db, today, bars}: {db: Reader; today: Day} & Pick<Dossier, 'bars'>) {
   if (bars.length === 0) return null
   const watchers = await watchersOn(db, today)
-  const [barred, free] = [true, false].map((is) => watchers.filter((one) => isBarred({bars}, one) === is))
-  if (!barred?.some(({holds}) => holds.includes('governor'))) return null
-  return free?.some(({holds}) => holds.includes('deputy-governor')) ? 'deputy-governor' : 'head-of-office'
+  const barred = watchers.filter((one) => isBarred({bars}, one))
+  const free = watchers.filter((one) => !barred.includes(one))
+  if (!barred.some(({holds}) => holds.includes('governor'))) return null
+  return free.some(({holds}) => holds.includes('deputy-governor')) ? 'deputy-governor' : 'head-of-office'
 }

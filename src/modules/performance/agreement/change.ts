@@ -66,10 +66,10 @@ function indicatorsChanged(
   after: readonly IndicatorTable[],
   t: Translate,
 ): Difference[] {
-  const [was, is] = [before, after].map(
-    (rows) => new Map(rows.filter((row) => !isDropped(row)).map((row) => [row.id, row])),
-  )
-  if (!was || !is) return []
+  const byId = (rows: readonly IndicatorTable[]) =>
+    new Map(rows.filter((row) => !isDropped(row)).map((row) => [row.id, row]))
+  const was = byId(before)
+  const is = byId(after)
   const dropped = [...was.values()].filter(({id}) => !is.has(id))
   return [
     ...[...is.values()].flatMap((row): Difference[] => {

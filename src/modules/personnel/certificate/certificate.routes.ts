@@ -4,7 +4,6 @@ import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
-import {checkVersion} from '../fields.ts'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -84,7 +83,8 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
       ...(await page()),
       text: await certificateContent(deps.db, official, row),
     }),
-    check: (input, _, ctx) => [...checkVersion(ctx), ...checkAnswer(input)],
+    requireVersion: true,
+    check: checkAnswer,
     run: (tx, {row}, input, {version}) => settleCertificate(tx, deps, row.id, {...input, version}),
     redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrint(row.id) : certificatesPath),
     flash: (outcome) => `certificate.said.${outcome}`,

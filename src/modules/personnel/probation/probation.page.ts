@@ -36,7 +36,9 @@ export const inOrder = (rows: readonly ProbationRow[], law: ProbationLaw, today:
 
 /** Compares two places; negative if the first comes first. */
 export function before(one: DayPlace, other: DayPlace): number {
-  const [left, right] = [one, other].map(({day, sortKey, id}) => `${day}${sortKey} ${id}`) as [string, string]
+  const keyOf = ({day, sortKey, id}: DayPlace) => `${day}${sortKey} ${id}`
+  const left = keyOf(one)
+  const right = keyOf(other)
   return left < right ? -1 : left > right ? 1 : 0
 }
 

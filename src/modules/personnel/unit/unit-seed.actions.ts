@@ -52,7 +52,7 @@ const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
   seedUnits(tx, unitImportRows(table, await allUnits(tx.db)))
 
 /**
- * Opens the units of a table (see `unitLines`) that do not exist yet, without a first day. Existing units stay as
+ * Opens the units of a table (see `unitImportRows`) that do not exist yet, without a first day. Existing units stay as
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */

@@ -83,7 +83,7 @@ function state(
 
 const tones = {done: 'good', late: 'attention', soon: 'info', ahead: 'neutral'} as const
 
-/** The steps on an assessment's own page. `workOf` is null for readers who may not change them. */
+/** The steps on an assessment's own page. `taskOf` is null for readers who may not change them. */
 export const stepRows = (
   steps: readonly CycleStepTable[],
   taskOf: ((step: CycleStepTable) => StepTask | null) | null,

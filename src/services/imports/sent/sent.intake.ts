@@ -28,7 +28,7 @@ export type Intake<F extends string = string> = {
       take(tx: Tx, taken: Taken, table: Table<F>): Promise<Destination>
     }
   | {
-      /** Plans a job that reads it, and that calls `keepReading`. */
+      /** Plans a job that reads it, and that calls `saveImportReading`. */
       later(tx: Tx, taken: Taken): Promise<Destination>
     }
 )

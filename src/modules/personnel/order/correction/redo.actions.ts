@@ -107,11 +107,12 @@ async function recordEvents(
   {order, wrong, right, reason}: Redo,
   files: Awaited<ReturnType<typeof lockOfficials>>,
 ) {
-  const [was, is] = [wrong, right].map((lines) => new Map(lines.map((line) => [line.officialId, line.toSalary])))
+  const was = new Map(wrong.map((line) => [line.officialId, line.toSalary]))
+  const is = new Map(right.map((line) => [line.officialId, line.toSalary]))
   for (const [id, next] of await lockOfficials(tx.db, [...files.keys()])) {
     const {before, after} = fieldsChanged(files.get(id) ?? next, next)
-    const typed = was?.get(id) ?? null
-    const meant = is?.get(id) ?? null
+    const typed = was.get(id) ?? null
+    const meant = is.get(id) ?? null
     tx.record({
       ...happened('corrected', next),
       before: {...(typed !== meant && {salary: typed}), ...before},
