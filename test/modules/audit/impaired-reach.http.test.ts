@@ -98,3 +98,13 @@ test('an impaired member of a team brings in no ledger and writes no working pap
   await send(t, auditor, `${base}/team/impairments`, {what: 'เคยเป็นกรรมการตรวจรับ', declaredOn: '15/1/2570'})
   t.deepEqual(await writes('A-2'), [403, 403])
 })
+
+test("he does not answer that agency's finding along with another agency's of the same letter", async (t) => {
+  const {auditor, id, finding, impair} = await inCharge(t)
+  const other = await send(t, auditor, others, letter(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
+  await impair()
+  const reply = {letter: 'มห 1/9', sentOn: '5/1/2570', version: '1'}
+  const also = finding.split('/').at(-1) ?? ''
+  t.is((await auditor.client.post(`${other}/source-reply`, {...reply, also})).status, 403)
+  await send(t, auditor, `${other}/source-reply`, reply)
+})

@@ -343,3 +343,12 @@ test("the head of the centre loses the request for a letter's signature with its
   await take(matter, 'concern', {named: ['centre-head']})
   t.deepEqual(await statuses(request, head, officer), [404, 200])
 })
+
+test('a matter that is corrected to be about a closed one is closed to the same people', async (t) => {
+  const {enter, take, governor, statuses} = await office(t)
+  await enter({named: ['governor']})
+  const later = await enter()
+  t.deepEqual(await statuses(later.address, governor), [200])
+  await take(later, 'correction', {...bribe, receivedOn: '2027-01-04', about: '1/2570'})
+  t.deepEqual(await statuses(later.address, governor), [404])
+})

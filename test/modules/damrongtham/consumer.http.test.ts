@@ -5,7 +5,10 @@ import {notices} from '#modules/damrongtham/consumer/consumer.ts'
 import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
 import type {Identity} from '#modules/damrongtham/matter/petitioner.ts'
 import {centreOffice, villager} from '../../support/centre.ts'
+import {committeeIn} from '../../support/committees.ts'
 import {officeOn, tasksOf} from '../../support/counter.ts'
+import {send} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
 
 const sheet = {
   firmName: 'ร้านโขงการไฟฟ้า',
@@ -185,4 +188,20 @@ test('the example takes disputes to every end', async (t) => {
   await bySystem((tx) => consumerDemo(tx, deps, rows))
   const states = await Promise.all(all.map(async ({page}) => (await page()).state))
   t.deepEqual(states, ['checked', 'ours', 'ours', 'ours', 'checked', 'ours'])
+})
+
+test('a dispute is offered to its committee with the names of those whom its matter concerns', async (t) => {
+  const {on, deps, province, id, address: path} = await dispute(t)
+  const {take, officer} = await on('2027-01-15')
+  await take('sheet', sheet)
+  await take('invitation', invitation('14/1/2570'))
+  await take('record', record('14/1/2570', 'failed'))
+  await take('referral', {opinion: 'ควรคืนเงิน', referredOn: '15/1/2570'})
+  await officialIn(deps, province, {firstName: 'หุ้นส่วน', surname: 'ของร้าน'})
+  const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
+  await send(t, officer, `${path}/concern`, {accused: 'หุ้นส่วน ของร้าน', version: String(version)})
+  const committeeId = await committeeIn(deps, province, {kind: 'fact-finding'})
+  await send(t, officer, '/meetings/offers', {subject: 'ConsumerDispute', ids: id, committeeId})
+  const {concerned} = await deps.db.selectFrom('agendaOffer').select('concerned').executeTakeFirstOrThrow()
+  t.regex(concerned, /ร้านโขงการไฟฟ้า.*หุ้นส่วน ของร้าน/)
 })

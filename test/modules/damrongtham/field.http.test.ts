@@ -232,3 +232,19 @@ test('a secretary may not place the offer of a matter that concerns his other of
   await send(t, officer, `${path}/concern`, {named: 'head-of-office', version: '1'})
   t.false(await mayPlace())
 })
+
+test('a secretary who takes up a barred post later reads neither the item nor its resolution', async (t) => {
+  const {deps, officer, secretary, seats, meeting, place, address: path, province} = await offered(t)
+  const item = await place()
+  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
+  for (const memberId of seats) await send(t, secretary, `${meeting}/arrivals`, {memberId})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ให้ร่วมกันซ่อม', version: '1'})
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, officer, `${path}/concern`, {named: 'head-of-office', version: '1'})
+  const pages = [item, '/resolutions']
+  t.deepEqual(await traces(secretary, pages), pages)
+  const {cookie} = await person(deps, {roles: ['committee-secretary', 'head-of-office'], unitId: province})
+  t.deepEqual(await traces(secretary.as(cookie), pages), [])
+})

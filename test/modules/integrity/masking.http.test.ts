@@ -54,3 +54,14 @@ test('who sends the same letter, or is joined, reads nothing from before and no 
   await joined.visitor.post('/report/follow/words', {reference: joined.reference, words: 'มีใบโอนเงิน'})
   for (const {address} of [first, joined]) t.regex((await head.get(address)).text, /มีใบโอนเงิน/)
 })
+
+test('a writer reads no result that was told in another docket before his was joined to it', async (t) => {
+  const {deps, report, bySystem} = await openOffice(t)
+  const write = (id: string, step: object) =>
+    bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step as never))
+  const first = await report(writer)
+  const joined = await report({what: 'เรื่องเดียวกัน'})
+  await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'ก่อนรวม'})
+  await write(joined.id, {kind: 'joined', details: {docketId: first.id}})
+  t.deepEqual((await joined.visitor.getJson('/report/follow')).json().told, [])
+})

@@ -85,3 +85,25 @@ test('the evidence of a request goes to the entry that answers it, and to no ent
   t.false(await isStoredPlain(deps, 'ปริญญาบัตร'))
   t.notRegex(await answered('file', 'บัตรประชาชน.pdf', {}), /บัตรประชาชน\.pdf/)
 })
+
+test('the scan of a paper that was sent back with a pen is encrypted when its order becomes secret', async (t) => {
+  const {deps, holder, hr, official} = await register(t)
+  const governor = await holder('governor')
+  const front = hr.as((await holder('front-office')).cookie)
+  const order = await send(t, hr, '/personnel/orders', draft)
+  await send(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+  const returned = {
+    signer: governor.accountId,
+    outcome: 'return',
+    returnTo: '0',
+    words: 'ให้เป็นลับ',
+    signedOn: '15/1/2570',
+    version: '1',
+  }
+  t.is((await front.upload(`${paper}/paper`, returned, pdfNamed('ใบสั่งการ.pdf', 'scan'))).status, 303)
+  t.true(await isStoredPlain(deps, 'ใบสั่งการ'))
+  const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  await send(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: String(version)})
+  t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
+})

@@ -253,3 +253,16 @@ test('a Service Link letter goes without its informant, and not at all once its 
   await past(deps, (_, tx) => wipe(tx, {Link: [other.id]}))
   t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
 })
+
+test('a Service Link letter is mailed without a text that names a petitioner who was joined later', async (t) => {
+  const {deps, officer, sorted, matter: enter} = await linkOffice(t)
+  const smtp = await withMail(t, deps)
+  const lead = await sorted()
+  const link = await lead.sent({what: 'ถนนขาดหน้าบ้านนายสมปอง ทองดี'})
+  const joined = await enter({}, {name: 'นายสมปอง ทองดี', address: null, phone: null, email: null})
+  await joined.put({state: 'joined', joinedToId: lead.id})
+  await mail(t, officer, (await papersOn(officer, link.address))[0]?.href, 'saraban@example.go.th')
+  const text = await textOf((await smtp.deliver())[0])
+  t.true(text.includes(letter.title))
+  t.notRegex(text, /สมปอง/)
+})

@@ -183,3 +183,21 @@ test('progress opens on the round of the province, although an agency opened one
     .execute()
   t.is((await office.hr.getJson('/appraisal/progress')).json().tiles[0].value, '4')
 })
+
+test('the published names cite no number that the register gave to another paper, or has still to give', async (t) => {
+  const office = await appraisalOffice(t)
+  const {hr, official} = office
+  const round = await openRound(t, office)
+  await scored(t, office, official.id, '4')
+  await send(t, hr, `${round}/results`)
+  await hr.postJson('/registers', {})
+  const {items} = (await hr.getJson('/registers')).json()
+  const register = items.find(({name}: {name: string}) => name === 'ประกาศจังหวัด')
+  for (const takenOn of ['4/1/2570', '5/4/2570'])
+    await send(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
+  const published = {publishedOn: '5/4/2570', percent0: '3.5', percent1: '3', version: '0'}
+  const publish = (number: string) => hr.postJson(`${round}/honours`, {...published, number})
+  for (const number of ['1/2570', '3/2570'])
+    t.deepEqual(Object.keys((await publish(number)).json().error?.fields ?? {}), ['number'])
+  t.is((await publish('2/2570')).status, 200)
+})
