@@ -56,6 +56,12 @@ test.serial('an upgrade encrypts the files of secret records, and brings papers 
   await db.updateTable('personnelOrder').set({secret: 1}).where('id', '=', secretOrder).execute()
   await oldFile(db, 'Order', secretOrder, 'ปกปิด คำสั่ง.pdf')
   await oldFile(db, 'Order', openOrder, 'คำสั่งทั่วไป.pdf')
+  const offer = await db.selectFrom('agendaOffer').select('id').executeTakeFirstOrThrow()
+  await db
+    .updateTable('agendaOffer')
+    .set({subject: 'Order', subjectId: secretOrder, secrecy: 'open'})
+    .where('id', '=', offer.id)
+    .execute()
   const paper = await db
     .selectFrom('decision')
     .select('id')
@@ -68,6 +74,8 @@ test.serial('an upgrade encrypts the files of secret records, and brings papers 
     (await filesOfRecord(db, 'AgendaItem', id)).map((file) => fileName(deps, file)).sort()
   t.false(await isStoredPlain(deps, 'ปกปิด'))
   t.true(await isStoredPlain(deps, 'คำสั่งทั่วไป'))
+  const offers = await db.selectFrom('agendaOffer').select('secrecy').where('id', '=', offer.id).execute()
+  t.deepEqual(offers, [{secrecy: 'secret'}], 'its order became secret after it was offered')
   const ofTorts = await db.selectFrom('file').select('sealed').distinct().where('subject', '=', 'TortStep').execute()
   t.deepEqual(ofTorts, [{sealed: 1}])
   t.deepEqual(await namesOf(third), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'one was attached again by hand')

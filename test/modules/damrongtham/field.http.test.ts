@@ -248,3 +248,13 @@ test('a secretary who takes up a barred post later reads neither the item nor it
   const {cookie} = await person(deps, {roles: ['committee-secretary', 'head-of-office'], unitId: province})
   t.deepEqual(await traces(secretary.as(cookie), pages), [])
 })
+
+test('the note for a committee does not name a petitioner who was joined', async (t) => {
+  const {deps, province, officer, matter} = await centreOffice(t)
+  const lead = await matter()
+  const joined = await matter({}, {name: 'นายสมปอง ทองดี', address: null, phone: null, email: null})
+  await joined.put({state: 'joined', joinedToId: lead.id})
+  const committeeId = await committeeIn(deps, province, {kind: 'fact-finding'})
+  const offer = {subject: 'Matter', ids: lead.id, committeeId, note: 'นายสมปองแจ้ง'}
+  t.regex((await officer.post('/meetings/offers', offer)).text, /ใช้คำว่า “ผู้ร้อง”/)
+})

@@ -213,3 +213,12 @@ test('a matter is closed to a relative of whom it accuses, as a docket is', asyn
   await take(one, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', accused: accused.name})
   t.deepEqual([(await chief.get(one.address)).status, (await governor.get(one.address)).status], [404, 200])
 })
+
+test('a complaint that HR sends to the centre is closed to an officer there whom its text names', async (t) => {
+  const {nobody, write, matters, colleague, clerk} = await bothGroups(t)
+  const named = await colleague('สมปอง ทองดี', ['centre-officer'])
+  await nobody.postJson('/report', {...letter, ...writer, what: 'นายสมปอง ทองดี ไม่ยอมรับเรื่อง'})
+  await write(toCentre)
+  const path = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
+  t.deepEqual([(await named.get(path)).status, (await clerk.get(path)).status], [404, 200])
+})
