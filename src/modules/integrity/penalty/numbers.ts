@@ -17,6 +17,7 @@ export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
     /** In satang. */
     step: law('roundingBaht', day) * 100,
     appeal: law('appealDays', day),
+    grievance: law('grievanceDays', day),
     extensions: law('mostAppealExtensions', day),
     supremeCourt: law('courtDays', day),
     court: law('findingCourtDays', day),
