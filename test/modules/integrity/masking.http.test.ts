@@ -58,7 +58,7 @@ test('who sends the same letter, or is joined, reads nothing from before and no 
 test('a writer reads no result that was told in another docket before his was joined to it', async (t) => {
   const {deps, report, bySystem} = await openOffice(t)
   const write = (id: string, step: object) =>
-    bySystem(async (tx) => writeStep(tx, atWork(tx, deps, await lockDocket(tx, id)), step as never))
+    bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step as never))
   const first = await report(writer)
   const joined = await report({what: 'เรื่องเดียวกัน'})
   await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'ก่อนรวม'})
