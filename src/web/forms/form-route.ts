@@ -66,7 +66,8 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
     // Without its form, the error page gives the conflict's reason and what was typed.
     const refuse = (last: unknown): never => {
       if (error.kind !== 'conflict' || !(last instanceof Refusal)) throw last
-      throw new Refusal(last.kind, error.reason, error.problems, {typed: typed?.(ctx)})
+      const {reason, problems} = last.kind === 'conflict' ? last : error
+      throw new Refusal(last.kind, reason, problems, {typed: typed?.(ctx)})
     }
     if (!show) return refuse(error)
     await show(ctx, {
