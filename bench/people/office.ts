@@ -1,0 +1,59 @@
+// The example province with an account, a personnel file and a session for each of many people.
+import type {Deps} from '#core'
+import {demoPeople} from '#example/people.ts'
+import {newId} from '#lib'
+import {sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session.store.ts'
+
+/** How many people are like each example account. There is one like each of the others. */
+const shares: Record<string, number> = {
+  official: 40,
+  'unit-contact': 12,
+  'agency-clerk': 12,
+  'unit-head': 8,
+  'hr-officer': 8,
+  member: 6,
+  auditor: 3,
+  'hr-head': 2,
+  secretary: 2,
+  'chief-auditor': 2,
+}
+
+const mix = demoPeople.flatMap(({account}) => Array<string>(shares[account] ?? 1).fill(account))
+
+/** A prime that does not divide the length of the mix, so that people of one kind do not all come in a row. */
+const stride = 37
+
+export type Person = {like: string; officialId: string; cookie: string}
+
+/** Each person has the roles of an example account, and a file like that account's or like the ordinary official's. */
+export async function addPeople({db, clock}: Deps, count: number): Promise<Person[]> {
+  const accounts = new Map((await db.selectFrom('account').selectAll().execute()).map((row) => [row.accountName, row]))
+  const grants = Map.groupBy(await db.selectFrom('roleGrant').selectAll().execute(), ({accountId}) => accountId)
+  const people: Person[] = []
+  for (let nth = 0; nth < count; nth++) {
+    const like = mix[(nth * stride) % mix.length] ?? ''
+    const account = accounts.get(like)
+    if (!account) throw new Error(`The example province has no account ${like}`)
+    const fileId = account.officialId ?? accounts.get('official')?.officialId ?? ''
+    const file = await db.selectFrom('official').selectAll().where('id', '=', fileId).executeTakeFirstOrThrow()
+    const officialId = newId()
+    const accountId = newId()
+    await db
+      .insertInto('official')
+      .values({...file, id: officialId, positionId: null, nationalIdIndex: String(nth).padStart(64, 'a')})
+      .execute()
+    await db
+      .insertInto('account')
+      .values({...account, id: accountId, accountName: `${like}-${nth}-of-many`, officialId})
+      .execute()
+    for (const grant of grants.get(account.id) ?? [])
+      await db
+        .insertInto('roleGrant')
+        .values({...grant, id: newId(), accountId})
+        .execute()
+    const token = await openSession(db, {accountId, now: clock.now(), address: '127.0.0.1', agent: 'bench'})
+    people.push({like, officialId, cookie: `${sessionCookie}=${token}`})
+  }
+  return people
+}
