@@ -11,6 +11,7 @@ import {
   UpdateQueryNode,
 } from 'kysely'
 import {type Clock, conflict, forbidden, Refusal} from '#lib'
+import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
 import {tryAgain} from './db/try-again.ts'
@@ -189,7 +190,7 @@ function writtenTable(node: RootOperationNode): string | null {
 }
 
 const named = (node: OperationNode | undefined): string =>
-  node && TableNode.is(node) ? node.table.identifier.name : 'a table'
+  node && TableNode.is(node) ? snakeCase(node.table.identifier.name) : 'a table'
 
 /** Claims a submission id. @throws Refusal conflict for a repeated one, with the location of the first result */
 async function claim(db: Writer, tx: Tx, submission: string): Promise<void> {

@@ -15,8 +15,9 @@ import {
   SelectQueryNode,
   TableNode,
 } from 'kysely'
-import {camelCase} from './camel-case.ts'
+import {camelCase, snakeCase} from './camel-case.ts'
 import type {Database} from './database.ts'
+import {readAtOnce} from './dialect.ts'
 
 type Waiting = {query: CompiledQuery; columns: string[]; told: PromiseWithResolvers<QueryResult<unknown>>}
 
@@ -27,9 +28,11 @@ export const isGathered = (db: object): boolean => gathers.has(db)
 
 /**
  * The same database for a page with many queries. Start them without waiting in between (`Promise.all`): those of one
- * turn of the event loop are sent as one statement. Handwritten statements are sent separately.
+ * turn of the event loop are sent as one statement. Handwritten statements are sent separately. The embedded database
+ * has no round trip to save, and answers many small prepared statements sooner than one large one.
  */
 export function batched(db: Kysely<Database>): Kysely<Database> {
+  if (readAtOnce(db)) return db
   const known = cache.get(db)
   if (known) return known
   const executor = gathering(db)
@@ -139,7 +142,7 @@ function columnsOf(query: OperationNode): string[] | null {
   for (const {selection} of query.selections ?? []) {
     const names = namesOf(selection, query)
     if (!names) return null
-    found.push(...names)
+    found.push(...names.map(snakeCase))
   }
   return found.length > 0 && new Set(found).size === found.length ? found : null
 }
@@ -154,4 +157,4 @@ function namesOf(selection: OperationNode, {from, joins}: SelectQueryNode): stri
   return selection.table ? columnsOfTable(nameOf(selection.table)) : null
 }
 
-const nameOf = ({table}: TableNode): string => table.identifier.name
+const nameOf = ({table}: TableNode): string => snakeCase(table.identifier.name)

@@ -5,32 +5,61 @@ import {markReusable} from './cached-texts.ts'
 import {camelCase} from './camel-case.ts'
 import type {Database, Reader} from './database.ts'
 import {isServer, readAtOnce} from './dialect.ts'
+import {SqlCondition} from './sql-condition.ts'
 
 const mark = '\u0000'
 
-type Values = Record<string, string | number | null | undefined>
+/** A list is for `in`; a condition is what `visible` returns. */
+type Value = string | number | null | undefined | readonly string[] | SqlCondition
+type Values = Record<string, Value>
 
-/** `rowOf` is made when the first row arrives. */
-type Built<R> = {query: CompiledQuery<R>; at: [number, string][]; rowOf: ((row: Row) => R) | null}
+/** `at`: where each value stands among the parameters. `rowOf` is made when the first row arrives. */
+type Built<R> = {query: CompiledQuery<R>; at: [parameter: number, value: number][]; rowOf: ((row: Row) => R) | null}
+
+/** Lists of every length would otherwise fill the memory. */
+const mostShapes = 100
+
+/** What decides the text of the query. */
+function shapeOf(value: Value): string {
+  if (value instanceof SqlCondition) return value.text
+  return Array.isArray(value) ? String(value.length) : value === undefined ? '' : '?'
+}
+
+const flattened = (value: Value): readonly unknown[] =>
+  value instanceof SqlCondition ? value.values : Array.isArray(value) ? value : value === undefined ? [] : [value]
+
+/** The same values, each replaced by a mark with its number. */
+function placeholders(values: Values): Values {
+  let count = 0
+  const next = () => mark + count++
+  const placeholder = (value: Value): Value => {
+    if (value instanceof SqlCondition) return new SqlCondition(value.text, value.values.map(next))
+    return Array.isArray(value) ? value.map(next) : value === undefined ? value : next()
+  }
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, placeholder(value)]))
+}
 
 /**
- * Turns a query into a function of its values. `build` is called once for each kind of database and each combination of
- * given values. It gets placeholders, and must pass each one into the query unchanged.
+ * Turns a query into a function of its values. `build` is called once for each kind of database and each shape of the
+ * values: which are given, how long a list is, what a condition says. It gets placeholders, and must pass each one into
+ * the query unchanged.
  */
 export function cachedQuery<V extends Values, R>(
   build: (db: Reader, value: V) => Compilable<R>,
 ): (db: Reader, values: V) => Promise<R[]> {
   const cache = new Map<string, Built<R>>()
   return async (db, values) => {
-    const defined = Object.keys(values).filter((name) => values[name] !== undefined)
-    const shape = `${isServer(db)} ${defined.join()}`
+    let shape = String(isServer(db))
+    for (const name in values) shape += ` ${name}=${shapeOf(values[name])}`
     let found = cache.get(shape)
     if (!found) {
-      found = built(build(db, Object.fromEntries(defined.map((name) => [name, mark + name])) as V))
+      found = built(build(db, placeholders(values) as V))
+      if (cache.size >= mostShapes) cache.clear()
       cache.set(shape, found)
     }
+    const all = ([] as unknown[]).concat(...Object.values(values).map(flattened))
     const parameters = [...found.query.parameters]
-    for (const [index, name] of found.at) parameters[index] = values[name]
+    for (const [index, place] of found.at) parameters[index] = all[place]
     if (isGathered(db)) return (await db.executeQuery<R>({...found.query, parameters})).rows
     const read = readAtOnce(db)
     if (read) return read<R>(found.query.sql, parameters, true)
@@ -44,8 +73,8 @@ export function cachedQuery<V extends Values, R>(
 
 function built<R>(compilable: Compilable<R>): Built<R> {
   const query = compilable.compile()
-  const at = query.parameters.flatMap((value, index): [number, string][] =>
-    typeof value === 'string' && value.startsWith(mark) ? [[index, value.slice(1)]] : [],
+  const at = query.parameters.flatMap((value, index): Built<R>['at'] =>
+    typeof value === 'string' && value.startsWith(mark) ? [[index, Number(value.slice(1))]] : [],
   )
   return {query, at, rowOf: null}
 }

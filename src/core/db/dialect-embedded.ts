@@ -21,7 +21,7 @@ import {sharedView} from './dialect-shared-view.ts'
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
 
 /** Prepared statements are cached by their SQL, because preparing one costs ten times as much as running it. */
-const maxCachedStatements = 400
+const maxCachedStatements = 1500
 
 type RowOf = (values: unknown[]) => unknown
 /** `rowOf` is null for a statement that returns no rows. `inCamelCase` is made when it is first asked for. */

@@ -2,7 +2,6 @@
 import {mkdirSync} from 'node:fs'
 import {dirname} from 'node:path'
 import {
-  CamelCasePlugin,
   type Dialect,
   type Expression,
   type Insertable,
@@ -12,6 +11,7 @@ import {
   sql,
   type Updateable,
 } from 'kysely'
+import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import {embeddedDialect, type ReadAtOnce} from './dialect-embedded.ts'
 import {serverDialect} from './dialect-server.ts'
@@ -23,11 +23,11 @@ import {writingsOf} from '#thai'
 import {wholeTransactions} from './dialect-whole-transactions.ts'
 
 /** A duplicate key is the only error after which a transaction may go on. */
-const whole = (dialect: Dialect): Dialect => wholeTransactions(dialect, isDuplicate)
+const whole = (dialect: Dialect): Dialect => withSnakeCase(wholeTransactions(dialect, isDuplicate))
 
 /** Opens the database of a `sqlite:` or `mysql:` address. Close it with `destroy()`. */
 export function openDatabase(url: string): Kysely<Database> {
-  const plugins = [new CamelCasePlugin()]
+  const plugins = [camelCasePlugin]
   if (!url.startsWith('sqlite:')) return new Kysely<Database>({dialect: whole(serverDialect(url)), plugins})
   const file = url.slice('sqlite:'.length)
   mkdirSync(dirname(file), {recursive: true, mode: 0o700})

@@ -1,6 +1,7 @@
 // A condition on a row, read once and evaluated in two ways: by `ability.can` for one row, by SQL for a list. Both are
 // two-valued.
-import {type Expression, type SqlBool, sql} from 'kysely'
+import {snakeCase} from '../db/camel-case.ts'
+import {joined, SqlCondition} from '../db/sql-condition.ts'
 
 type Value = string | number | boolean | null
 type Operator = 'eq' | 'ne' | 'lt' | 'lte' | 'gt' | 'gte' | 'in' | 'nin'
@@ -74,35 +75,37 @@ const plain = (value: unknown): Plain =>
 const list = (value: Value | Value[]): Plain[] =>
   (Array.isArray(value) ? value : [value]).map(plain).filter((each) => each !== null)
 
-const symbols = {lt: sql.raw('<'), lte: sql.raw('<='), gt: sql.raw('>'), gte: sql.raw('>=')}
+const symbols = {eq: '=', lt: '<', lte: '<=', gt: '>', gte: '>='}
 
-/** The same condition as SQL on the columns of `alias`. */
-export function toSql(condition: Condition, alias: string): Expression<SqlBool> {
+/** Both databases take backticks. Aliases and fields are written in the source, and are never what somebody typed. */
+const quoted = (name: string) => `\`${snakeCase(name)}\``
+
+export function toSql(condition: Condition, alias: string): SqlCondition {
   if (condition.kind !== 'compare') return together(condition.kind, condition.of, alias)
-  const column = sql.ref(`${alias}.${condition.field}`)
+  const column = `${quoted(alias)}.${quoted(condition.field)}`
   const {operator, value} = condition
   if (operator === 'in' || operator === 'nin') {
     const values = value as Value[]
     if (values.length === 0) return operator === 'in' ? never : always
-    if (operator === 'in') return sql<SqlBool>`(${column} is not null and ${column} in (${sql.join(values)}))`
-    return sql<SqlBool>`(${column} is null or ${column} not in (${sql.join(values)}))`
+    const list = `(?${', ?'.repeat(values.length - 1)})`
+    if (operator === 'in') return new SqlCondition(`(${column} is not null and ${column} in ${list})`, values)
+    return new SqlCondition(`(${column} is null or ${column} not in ${list})`, values)
   }
   const wanted = plain(value)
-  if (operator === 'eq')
-    return wanted === null ? sql`(${column} is null)` : sql`(${column} is not null and ${column} = ${wanted})`
-  if (operator === 'ne')
-    return wanted === null ? sql`(${column} is not null)` : sql`(${column} is null or ${column} <> ${wanted})`
-  if (wanted === null) return never
-  return sql`(${column} is not null and ${column} ${symbols[operator]} ${wanted})`
+  if (wanted === null) {
+    if (operator === 'eq') return new SqlCondition(`(${column} is null)`)
+    return operator === 'ne' ? new SqlCondition(`(${column} is not null)`) : never
+  }
+  if (operator === 'ne') return new SqlCondition(`(${column} is null or ${column} <> ?)`, [wanted])
+  return new SqlCondition(`(${column} is not null and ${column} ${symbols[operator]} ?)`, [wanted])
 }
 
-export const never: Expression<SqlBool> = sql<SqlBool>`(1 = 0)`
-export const always: Expression<SqlBool> = sql<SqlBool>`(1 = 1)`
+export const never = new SqlCondition('(1 = 0)')
+export const always = new SqlCondition('(1 = 1)')
 
-function together(kind: 'and' | 'or' | 'not', of: Condition[], alias: string): Expression<SqlBool> {
+function together(kind: 'and' | 'or' | 'not', of: Condition[], alias: string): SqlCondition {
   if (of.length === 0) return kind === 'or' ? never : always
-  const parts = of.map((part) => toSql(part, alias))
-  if (kind === 'and') return sql<SqlBool>`(${sql.join(parts, sql` and `)})`
-  const any = sql<SqlBool>`(${sql.join(parts, sql` or `)})`
-  return kind === 'or' ? any : sql<SqlBool>`(not ${any})`
+  const all = of.map((part) => toSql(part, alias))
+  const some = joined(kind === 'and' ? 'and' : 'or', all)
+  return kind === 'not' ? new SqlCondition(`(not ${some.text})`, some.values) : some
 }

@@ -2,6 +2,7 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {cacheFor} from '#lib'
+import {joined, type SqlCondition} from '../db/sql-condition.ts'
 import type {Ability, Action, Subject} from './ability.ts'
 import {always, type ConditionSource, never, readCondition, toSql} from './conditions.ts'
 
@@ -15,14 +16,14 @@ export function visible<S extends Subject>(
   subject: S,
   alias: string,
   field?: string,
-): Expression<SqlBool> {
+): SqlCondition {
   const rules = [...ability.rulesFor(action, subject, field)].reverse()
   let rows = never
   for (const rule of rules) {
     if (rule.inverted && rule.fields && field === undefined) continue
     const condition = rule.conditions ? toSql(readCondition(rule.conditions as ConditionSource), alias) : always
-    if (rule.inverted) rows = rows === never ? never : sql<SqlBool>`(${rows} and not ${condition})`
-    else rows = rows === never || condition === always ? condition : sql<SqlBool>`(${rows} or ${condition})`
+    if (rule.inverted) rows = rows === never ? never : joined('and not', [rows, condition])
+    else rows = rows === never || condition === always ? condition : joined('or', [rows, condition])
   }
   return rows
 }

@@ -1,0 +1,29 @@
+import {type Expression, RawNode, type SqlBool, ValueNode} from 'kysely'
+
+/**
+ * A condition as SQL text, with a `?` for each value. Kysely takes it like any expression, and `cachedQuery` as a
+ * value: conditions with the same text share one compiled query.
+ */
+export class SqlCondition implements Expression<SqlBool> {
+  readonly text: string
+  readonly values: readonly unknown[]
+
+  constructor(text: string, values: readonly unknown[] = []) {
+    this.text = text
+    this.values = values
+  }
+
+  get expressionType(): SqlBool | undefined {
+    return undefined
+  }
+
+  toOperationNode(): RawNode {
+    return RawNode.create(this.text.split('?'), this.values.map(ValueNode.create))
+  }
+}
+
+export const joined = (operator: 'and' | 'or' | 'and not', all: readonly SqlCondition[]): SqlCondition =>
+  new SqlCondition(
+    `(${all.map(({text}) => text).join(` ${operator} `)})`,
+    ([] as unknown[]).concat(...all.map(({values}) => values)),
+  )
