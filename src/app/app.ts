@@ -8,6 +8,7 @@ import {
   assets,
   begin,
   body,
+  compress,
   countRequests,
   failures,
   health,
@@ -19,6 +20,7 @@ import {
   type State,
   sameOrigin,
   securityHeaders,
+  shedLoad,
   uploadMegabytes,
 } from '#web'
 
@@ -31,10 +33,12 @@ export function createApp(deps: Deps): Koa<State> {
   app.use(logged(deps))
   app.use(securityHeaders(deps.config))
   app.use(assets())
+  app.use(compress())
   app.use(failures(deps))
   if (deps.config.demo) app.use(localhostOnly())
   // before anybody is looked up, so that the traffic log also has those who are refused at once
   app.use(noteRequests(deps))
+  app.use(shedLoad())
   app.use(bearer(deps))
   app.use(sameOrigin(deps.config))
   app.use(portals(deps, fileLimitMiddleware(deps)))

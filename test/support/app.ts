@@ -79,7 +79,13 @@ const json = {accept: 'application/json'}
 
 function clientOf(url: string, cookie: string | null): Client {
   const ask = async (path: string, init: RequestInit, headers: Record<string, string> = {}): Promise<Answer> => {
-    const sent = {origin: url, accept: 'text/html', ...(cookie ? {cookie} : {}), ...headers}
+    const sent = {
+      origin: url,
+      accept: 'text/html',
+      'accept-encoding': 'identity',
+      ...(cookie ? {cookie} : {}),
+      ...headers,
+    }
     const response = await fetch(url + path, {redirect: 'manual', ...init, headers: sent})
     const text = await response.text()
     return {

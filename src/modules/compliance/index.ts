@@ -41,8 +41,9 @@ export const compliance: Module = {
     {
       label: 'compliance.title',
       href: paths.overview,
-      icon: 'scale',
-      shows: (ability, actor, modules) => worksHere(actor) && mayKnowResults(modules, ability),
+      group: 'governance',
+      order: 1,
+      shows: (ability, actor, {modules}) => worksHere(actor) && mayKnowResults(modules, ability),
     },
   ],
   calendar: {entries: lazy(async () => (await import('./calendar.ts')).lawEntries)},

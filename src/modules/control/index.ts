@@ -25,8 +25,8 @@ export const control: Module = {
     {
       label: 'control.nav',
       href: controlPath,
-      icon: 'clipboard',
-      seldom: (ability) => !canSome(ability, 'edit', reportSubject),
+      group: 'governance',
+      order: 3,
       shows: (ability) => canSome(ability, 'read', assessmentSubject),
     },
   ],

@@ -33,7 +33,8 @@ export const damrongtham: Module = {
     {
       label: 'desk.title',
       href: deskPath,
-      icon: 'inbox',
+      group: 'complaints',
+      order: 3,
       shows: (ability) => canSome(ability, 'know', matterSubject),
     },
     ...link.linkNav,

@@ -20,8 +20,8 @@ export const development: Module = {
     {
       label: 'development.nav',
       href: developmentPath,
-      icon: 'chart',
-      seldom: () => true,
+      group: 'people',
+      order: 5,
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', yearSubject),
     },
     decorationsNav,

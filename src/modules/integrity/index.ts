@@ -1,6 +1,6 @@
 // Complaints against officials, discipline, gifts and private interests.
 
-import type {Module} from '#core'
+import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {counting} from '#services/live-pages'
 import {tilesOf} from '#services/tasks'
@@ -11,13 +11,15 @@ import {complaintsPath, disciplineMatter} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {gifts} from './gift/gift.store.ts'
-import {giftTiles, policyMatter} from './gift/gift.ts'
+import {giftSubject, giftsPath, policyMatter} from './gift/gift.ts'
 import {policies} from './gift/policy.store.ts'
 import {giftsRuleSubject} from './gift/rule-subject.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
+import {interestsPath} from './interest/interest.ts'
 import {postChangesRuleSubject} from './interest/rule-subject.ts'
 import {ownTiles} from './own/own.tiles.ts'
+import {ownPath} from './own/own.ts'
 import {complaintRecords, giftRecords} from './records-begin.store.ts'
 import {reportPortal} from './report/report.portal.ts'
 import {matterListener} from './resolution/listener.ts'
@@ -60,18 +62,33 @@ export const integrity: Module = {
     {
       label: 'dockets.nav',
       href: complaintsPath,
-      icon: 'lock',
-      under: ['cases', 'grievances', 'clocks', 'statistics', 'dockets', 'items', 'own'].map(
-        (page) => `/integrity/${page}`,
-      ),
+      group: 'complaints',
+      order: 1,
+      under: ['cases', 'grievances', 'clocks', 'dockets', 'items'].map((page) => `/integrity/${page}`),
       shows: (ability, actor) => actor.kind === 'account' && hasLists(ability),
     },
     {
       label: 'tally.many',
       href: statisticsPath,
-      icon: 'lock',
-      seldom: () => true,
-      shows: (ability, actor) => actor.kind === 'account' && mayCount(ability) && !hasLists(ability),
+      group: 'complaints',
+      order: 2,
+      shows: (ability, actor) => actor.kind === 'account' && mayCount(ability),
+    },
+    {
+      label: 'gift.nav',
+      href: giftsPath,
+      group: 'complaints',
+      order: 5,
+      under: [interestsPath],
+      shows: (ability) => canSome(ability, 'report', giftSubject),
+    },
+    // for every official, so that it says nothing to whoever looks at his screen
+    {
+      label: 'dockets.own.title',
+      href: ownPath,
+      group: 'work',
+      order: 6,
+      shows: (_, actor) => actor.officialId !== null,
     },
   ],
   // a docket's deadlines stay out of the calendar, even without a name
@@ -83,7 +100,6 @@ export const integrity: Module = {
     admissionTiles,
     ownTiles,
     unsealingTiles,
-    giftTiles,
     lazy(async () => (await import('./clock/tasks.ts')).clockTiles),
   ),
   tasks: async (...args) => (await Promise.all([clockTasks(...args), giftTasks(...args)])).flat(),

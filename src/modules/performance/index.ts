@@ -76,18 +76,17 @@ export const performance: Module = {
     {
       label: 'agreement.nav',
       href: agreementsPath,
-      icon: 'flag',
+      group: 'performance',
+      order: 1,
       under: [indicatorsPath],
-      // the HR group needs this place in the navigation for complaints
-      seldom: (ability) => canSome(ability, 'draft', 'Order'),
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Agreement'),
     },
     {
       label: 'appraisalRound.nav',
       href: appraisalsPath,
-      icon: 'chart',
+      group: 'performance',
+      order: 2,
       under: [formsPath],
-      seldom: (ability) => !canSome(ability, 'remind', roundSubject),
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', roundSubject),
     },
   ],

@@ -24,8 +24,8 @@ export const privacy: Module = {
     {
       label: 'privacy.title',
       href: privacyPath,
-      icon: 'lock',
-      seldom: (ability) => !canSome(ability, 'edit', 'ProcessingActivity'),
+      group: 'governance',
+      order: 4,
       shows: (ability) => canSome(ability, 'know', breachSubject),
     },
   ],

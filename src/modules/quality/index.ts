@@ -29,7 +29,8 @@ export const quality: Module = {
     {
       label: 'quality.nav',
       href: qualityPath,
-      icon: 'circle-check',
+      group: 'audit',
+      order: 6,
       shows: (ability) => canSome(ability, 'read', 'QualityAssessment'),
     },
   ],

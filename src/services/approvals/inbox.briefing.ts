@@ -1,10 +1,10 @@
-import type {Module} from '#core'
-import {asText, mostLines} from '#services/briefing'
+import type {Caller, Deps} from '#core'
+import {asText, type BriefingNews, mostLines} from '#services/briefing'
 import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
-/** The requests that have waited longest. A printed briefing lies on a desk, so secret ones appear without a title. */
-export const briefingNews: NonNullable<Module['briefing']> = async ({db, modules}, {ability}) => {
+/** The requests that have waited longest. A briefing lies on a desk and Today stays open, so secret ones appear without a title. */
+export async function requestsToSign({db, modules}: Deps, {ability}: Caller): Promise<BriefingNews[]> {
   const [{count}, rows, kinds] = await Promise.all([
     countWaiting(db, ability, 'decide'),
     waiting(db, ability, 'decide', null),

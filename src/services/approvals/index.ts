@@ -11,7 +11,7 @@ import {records} from './records.ts'
 export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
-export {approvalKinds, contentOf, decisionPath, hashOf, isIssuedState} from './decision.ts'
+export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState} from './decision.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
   type ApprovalKind,
@@ -35,6 +35,8 @@ export {type Names, postOf, signatureLines} from './signature.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
 export {type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
+
+export const requestsToSign = lazy(async () => (await import('./inbox.briefing.ts')).requestsToSign)
 
 const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {
   const {accountId} = actor
@@ -63,19 +65,20 @@ export const approvals: Module = {
   abilities,
   records,
   tiles,
-  briefing: lazy(async () => (await import('./inbox.briefing.ts')).briefingNews),
+  briefing: requestsToSign,
   nav: [
     {
       label: 'decision.nav',
       href: decisionsPath,
-      icon: 'inbox',
+      group: 'work',
+      order: 3,
       shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
     },
     {
       label: 'decision.navPaper',
       href: listPath('paper'),
-      icon: 'file',
-      seldom: () => true,
+      group: 'work',
+      order: 4,
       shows: (ability) => canSome(ability, 'record', 'DecisionStep'),
     },
   ],

@@ -17,10 +17,15 @@ export const briefing: Module = {
   abilities({allow, has}) {
     if (has('governor', 'deputy-governor')) allow('read', 'Monday')
   },
-  tiles: async (_deps, {ability}) =>
-    can(ability, 'read', 'Monday', {})
-      ? [{label: {key: 'monday.title'}, count: null, href: '/monday', tone: 'neutral', icon: 'clipboard'}]
-      : [],
+  nav: [
+    {
+      label: 'monday.title',
+      href: '/monday',
+      group: 'work',
+      order: 2,
+      shows: (ability) => can(ability, 'read', 'Monday', {}),
+    },
+  ],
   panels: async (deps, caller, {subject, id}) =>
     subject === 'Account' && id === caller.actor.accountId && hasMail(deps) && can(caller.ability, 'read', 'Monday', {})
       ? [await (await import('./briefing.mail.ts')).wishPanel(deps, id)]

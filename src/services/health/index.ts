@@ -18,11 +18,14 @@ export const health: Module = {
   abilities({actor, allow}) {
     if (hasRole(actor, 'administrator')) allow('read', 'Health')
   },
-  tiles: async (deps, caller) =>
-    canSome(caller.ability, 'read', 'Health')
-      ? [
-          ...(await firstSteps(deps, caller)),
-          {label: {key: 'health.title'}, count: null, href: '/health', tone: 'neutral', icon: 'shield'},
-        ]
-      : [],
+  tiles: async (deps, caller) => (canSome(caller.ability, 'read', 'Health') ? firstSteps(deps, caller) : []),
+  nav: [
+    {
+      label: 'health.title',
+      href: '/health',
+      group: 'office',
+      order: 8,
+      shows: (ability) => canSome(ability, 'read', 'Health'),
+    },
+  ],
 }

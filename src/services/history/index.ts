@@ -21,5 +21,5 @@ export const history: Module = {
   abilities({actor: {accountId}, allow}) {
     if (accountId) allow('read', 'Reading', {accountId})
   },
-  nav: [{label: 'trail.title', href: '/trail', icon: 'history', place: 'end', shows: () => true}],
+  nav: [{label: 'trail.title', href: '/trail', group: 'office', order: 4, shows: () => true}],
 }

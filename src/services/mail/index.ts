@@ -30,9 +30,7 @@ async function tiles(deps: Deps, {actor: {accountId}, ability}: Caller): Promise
     canSome(ability, 'read', 'Health') ? mailCheck(deps) : null,
   ])
   return [
-    ...(check
-      ? [check.ok ? link('mail.title', '/health/mail', 'neutral') : link('mail.tile', '/health/mail', 'due')]
-      : []),
+    ...(check && !check.ok ? [link('mail.tile', '/health/mail', 'due')] : []),
     ...(own.size === 0 ? [link('mail.own.set', '/account/mail', 'neutral')] : []),
   ]
 }
@@ -43,6 +41,15 @@ export const mail: Module = {
   name: 'mail',
   pages: {under: ['account', 'health'], read: async () => (await import('./routes.ts')).routes},
   tiles,
+  nav: [
+    {
+      label: 'mail.title',
+      href: '/health/mail',
+      group: 'office',
+      order: 9,
+      shows: (ability, _, deps) => hasMail(deps) && canSome(ability, 'read', 'Health'),
+    },
+  ],
   panels: async (deps, {actor}, {subject, id}, lang) =>
     subject === 'Account' && id === actor.accountId && hasMail(deps)
       ? [{view: 'mail/_card', model: await addressCard(deps, id, lang)}]

@@ -23,8 +23,8 @@ export const mandates: Module = {
     {
       label: 'mandate.nav',
       href: mandatesPath,
-      icon: 'link',
-      seldom: () => true,
+      group: 'office',
+      order: 1,
       shows: (ability) => canSome(ability, 'record', 'Mandate') || canSome(ability, 'confirm', 'Mandate'),
     },
   ],

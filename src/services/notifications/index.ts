@@ -4,7 +4,6 @@ import type {Module} from '#core'
 import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
 import {choices} from './notice.store.ts'
-import {linesPath} from './notice.ts'
 import {digestJob, lookJob, noteChanges, planDigests} from './planning.ts'
 
 export {linePath} from './notice.ts'
@@ -13,7 +12,6 @@ export const notifications: Module = {
   name: 'notice',
   pages: {under: ['account', 'line'], read: async () => (await import('./notice.routes.ts')).noticeRoutes},
   records: choices.record,
-  tiles: async () => [{label: {key: 'notice.line.own'}, count: null, href: linesPath, tone: 'neutral', icon: 'link'}],
   panels: async (deps, _caller, {subject}) =>
     subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notice/_card', model: {}}] : [],
   listeners: (deps) => [noteChanges(deps)],

@@ -28,16 +28,14 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
   nav: [
+    {label: 'setting.holiday.title', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
     {
       label: 'setting.title',
       href: '/settings',
-      icon: 'settings',
-      place: 'end',
+      group: 'office',
+      order: 7,
       shows: (ability) => canSome(ability, 'read', 'Setting'),
     },
-  ],
-  tiles: async () => [
-    {label: {key: 'setting.holiday.title'}, count: null, href: '/settings/holidays', tone: 'neutral', icon: 'calendar'},
   ],
   records: {
     Setting: {

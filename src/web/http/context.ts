@@ -24,6 +24,8 @@ export type State = {
   uploads: Upload[]
   /** Why the files that were sent were not read. The fields were, so that the form can be shown with them. */
   unread?: Refusal
+  /** How much waits for the reader, by the path of an entry of the navigation. */
+  navCounts?: ReadonlyMap<string, number>
   /** The request has an API token, valid or not. */
   byProgram?: true
   /** For a request with a token: whether the token may read this path. */

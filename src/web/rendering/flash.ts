@@ -14,6 +14,10 @@ export const setFlash = (ctx: Ctx, message?: Message): unknown =>
     ? ctx.cookies.set(flashCookie, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
     : ctx.cookies.set(saved, 'yes', {sameSite: 'lax'})
 
+/** Whether the browser was sent here after a change. */
+export const followsChange = (ctx: Pick<Ctx, 'get'>): boolean =>
+  Boolean(cookieOf(ctx, saved) || cookieOf(ctx, flashCookie))
+
 /** Whether this page follows a form that was accepted, whose draft the browser may then forget. It is true once. */
 export function takeSaved(ctx: Ctx): boolean {
   const isMarked = Boolean(cookieOf(ctx, saved))

@@ -1,21 +1,102 @@
-import type {Ability, Actor, Module} from '#core'
-/**
- * `place: 'end'` puts an entry after those of the departments. When the navigation rail is full, entries that the
- * reader needs only `seldom` are the first to move to the home page.
- */
+// The navigation: each module declares its entries, and a person sees all that are his, in the same groups and order.
+import {type Ability, type Actor, type Caller, type Deps, translator} from '#core'
+import {cacheFor} from '#lib'
+import type {Lang} from '#thai'
+
+/** The groups in their order, each with its icon. */
+const groupIcons = {
+  work: 'home',
+  audit: 'briefcase',
+  people: 'people',
+  performance: 'chart',
+  committees: 'gavel',
+  complaints: 'inbox',
+  governance: 'shield',
+  office: 'settings',
+} as const
+
 export type NavEntry = {
   label: string
   href: string
-  icon: string
-  /** Further addresses that belong to this entry, where they do not begin with its own. */
+  group: keyof typeof groupIcons
+  /** Its place within the group. Without one it comes last. */
+  order?: number
+  /** Further paths that belong to this entry, where they do not begin with its own. */
   under?: string[]
-  place?: 'end'
-  seldom?: (ability: Ability) => boolean
-  shows(ability: Ability, actor: Actor, modules: readonly Module[]): boolean
+  shows(ability: Ability, actor: Actor, deps: Pick<Deps, 'modules' | 'config'>): boolean
 }
 
 declare module '#core' {
   interface Module {
     nav?: NavEntry[]
   }
+}
+
+const groups = Object.keys(groupIcons)
+
+/** The entries of an ability, cached as long as the ability lives. */
+const cachedEntries = cacheFor<Ability, (NavEntry & {icon: string})[]>(1)
+
+/** The entries of a caller, in the order of the navigation. */
+export function entriesFor(
+  deps: Pick<Deps, 'modules' | 'config'>,
+  {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
+) {
+  const rank = ({group, order = 99}: NavEntry) => groups.indexOf(group) * 100 + order
+  return cachedEntries(ability, '', () =>
+    deps.modules
+      .flatMap((module) => module.nav ?? [])
+      .filter((entry) => entry.shows(ability, actor, deps))
+      .map((entry) => ({...entry, icon: groupIcons[entry.group]}))
+      .sort((one, other) => rank(one) - rank(other)),
+  )
+}
+
+const isUnder = (path: string, href: string) =>
+  href === '/' ? path === '/' : path === href || path.startsWith(`${href}/`)
+
+/** The entry that matches a path best, by its own path or by one of those under it. */
+export function entryAt(path: string, entries: readonly NavEntry[]): NavEntry | null {
+  let found: NavEntry | null = null
+  let longest = 0
+  for (const entry of entries)
+    for (const href of [entry.href, ...(entry.under ?? [])])
+      if (href.length > longest && isUnder(path, href)) {
+        found = entry
+        longest = href.length
+      }
+  return found
+}
+
+/** So many entries fit on a small screen with all groups open. */
+const mostWhenAllOpen = 14
+
+/** How much waits for the reader, by the path of an entry. */
+export type NavCounts = ReadonlyMap<string, number>
+
+/** The first group and the current one are open; from the first, also the one in which most waits, or the largest. */
+export function navigation(entries: readonly NavEntry[], path: string, counts: NavCounts | undefined, lang: Lang) {
+  const t = translator(lang)
+  const current = entryAt(path, entries)
+  const all = [...Map.groupBy(entries, ({group}) => group)].map(([group, own]) => ({
+    group,
+    label: t(`layout.group.${group}`),
+    icon: groupIcons[group],
+    count: own.reduce((sum, {href}) => sum + (counts?.get(href) ?? 0), 0),
+    entries: own.map((entry) => ({
+      label: t(entry.label),
+      href: entry.href,
+      current: entry === current,
+      count: counts?.get(entry.href) ?? 0,
+    })),
+  }))
+  const [main] = all
+    .filter(({group}) => group !== 'work' && group !== 'office')
+    .sort((one, other) => other.count - one.count || other.entries.length - one.entries.length)
+  const second = current === null || current.group === 'work' ? main?.group : current.group
+  return all.map(({group, ...shown}) => ({
+    ...shown,
+    isLink: shown.entries.length === 1,
+    isOpen: entries.length <= mostWhenAllOpen || group === 'work' || group === second,
+  }))
 }

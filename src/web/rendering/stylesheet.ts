@@ -20,6 +20,8 @@ export const own = [
   'open',
   'record',
   'tiles',
+  'rows',
+  'today',
   'notices',
   'forms',
   'calendar',
@@ -52,7 +54,7 @@ export const own = [
 
 /** The font files, by the name under which they are served, each with the characters it holds. */
 export const fonts = ['thai', 'latin'].flatMap((script) =>
-  [400, 700].map((weight) => ({
+  [400, 600, 700].map((weight) => ({
     name: `sarabun-${script}-${weight}.woff2`,
     file: new URL(import.meta.resolve(`@fontsource/sarabun/files/sarabun-${script}-${weight}-normal.woff2`)),
     weight,

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {byDay} from '#app/home-days.ts'
-import {translator} from '#core'
+import {todayPage} from '#app/today.page.ts'
+import {nobody, translator} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
 import type {Staff} from '../../support/audit-office.ts'
@@ -122,7 +122,9 @@ onceOf(test)('every task stands in the list exactly once, whatever its day', (t)
     fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
       const labels = {label: {key: 'home.title'}, about: {key: 'home.title'}}
       const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
-      const shown = byDay(tasks, [], today, 'th', translator('th')).flatMap(({items}) => items)
+      const found = {tasks, tiles: [], entries: [], toSign: null, incomplete: false}
+      const {first, queues, coming} = todayPage(found, {actor: nobody, today, lang: 'th', t: translator('th')})
+      const shown = [first, queues, coming].flatMap(({rows, more}) => [...rows, ...more])
       t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())
     }),
     {seed: 51, numRuns: 100},

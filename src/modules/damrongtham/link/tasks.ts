@@ -54,14 +54,15 @@ export const linkNav: NavEntry[] = [
   {
     label: 'link.many',
     href: linksPath,
-    icon: 'mail',
+    group: 'complaints',
+    order: 4,
     shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'edit', linkSubject),
   },
   {
     label: 'link.navAgency',
     href: linksPath,
-    icon: 'mail',
-    seldom: (ability) => !canSome(ability, 'attend', linkSubject),
+    group: 'complaints',
+    order: 4,
     shows: (ability) => canSome(ability, 'answer', linkSubject) && !canSome(ability, 'edit', linkSubject),
   },
 ]

@@ -64,7 +64,7 @@ export const proposals = entity('decorationProposal', {
 export const decorationsNav: NavEntry = {
   label: 'decoration.title',
   href: decorationsPath,
-  icon: 'flag',
-  seldom: () => true,
+  group: 'people',
+  order: 6,
   shows: (ability) => canSome(ability, 'read', 'DecorationProposal'),
 }

@@ -1,6 +1,6 @@
 // A gift that an official or his family received. He reports it, the governor decides, and it is returned, handed over
 // to the state, or kept by custom.
-import {type Actor, canSome, type DefineAbilities, type Module} from '#core'
+import type {Actor, DefineAbilities} from '#core'
 import {isOfOneRecord} from '#services/accounts'
 import type {GiftTable} from './tables.ts'
 
@@ -43,11 +43,6 @@ export const countsFrom = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'r
 /** Assessors, members of committees and administrators may be people from outside. */
 const isOfficial = ({officialId, grants}: Actor): boolean =>
   officialId !== null || grants.some(({role}) => role !== 'administrator' && !isOfOneRecord(role))
-
-export const giftTiles: NonNullable<Module['tiles']> = async (_, {ability}) =>
-  canSome(ability, 'report', giftSubject)
-    ? [{label: {key: 'gift.nav'}, count: null, href: giftsPath, tone: 'neutral', icon: 'shield'}]
-    : []
 
 /**
  * A report is for its reporter, for HR, and for the governor or whoever acts in his absence; a delegation does not reach

@@ -18,10 +18,15 @@ export const retention: Module = {
   records: {...periods.record, ...disposals.record, ...holds.record},
   approvalKinds: {[disposalMatter]: async () => (await import('./disposal.paper.ts')).proposedList},
   jobs: {[destroyJob]: lazy(async () => (await import('./disposal.actions.ts')).destroyListed)},
-  tiles: async (_deps, {ability}) =>
-    canSome(ability, 'edit', disposalSubject) && !canSome(ability, 'edit', periodSubject)
-      ? [{label: {key: 'retention.many'}, count: null, href: retentionPath, tone: 'neutral', icon: 'trash'}]
-      : [],
+  nav: [
+    {
+      label: 'retention.many',
+      href: retentionPath,
+      group: 'governance',
+      order: 5,
+      shows: (ability) => canSome(ability, 'edit', disposalSubject) || canSome(ability, 'edit', periodSubject),
+    },
+  ],
   async tasks({db}, {ability}) {
     const lists = canSome(ability, 'edit', disposalSubject) ? await approvedLists(db, ability) : []
     return lists

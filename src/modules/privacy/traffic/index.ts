@@ -46,10 +46,15 @@ export const traffic: Module = {
   records: logs.record,
   ruleSubjects: [logRuleSubject],
   jobs: {[forgetJob]: lazy(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
-  tiles: async (_deps, {ability}) =>
-    canSome(ability, 'take', logSubject)
-      ? [{label: {key: 'traffic.one'}, count: null, href: trafficPath, tone: 'neutral', icon: 'download'}]
-      : [],
+  nav: [
+    {
+      label: 'traffic.one',
+      href: trafficPath,
+      group: 'office',
+      order: 11,
+      shows: (ability) => canSome(ability, 'take', logSubject),
+    },
+  ],
   start: async (deps) => startTrafficWriter(deps),
   stop: writeTraffic,
 }

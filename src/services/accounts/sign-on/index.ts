@@ -28,10 +28,15 @@ export const signOn: Module = {
       }
     },
   },
-  tiles: async ({config}, {ability}) =>
-    config.provider && canSome(ability, 'change', 'Setting')
-      ? [{label: {key: 'signOn.title'}, count: null, href: '/sign-on/provider', tone: 'neutral', icon: 'key'}]
-      : [],
+  nav: [
+    {
+      label: 'signOn.title',
+      href: '/sign-on/provider',
+      group: 'office',
+      order: 10,
+      shows: (ability, _, {config}) => config.provider !== null && canSome(ability, 'change', 'Setting'),
+    },
+  ],
   async panels(deps, {actor}, {subject, id}, lang) {
     const provider = signOnProvider(deps.config)
     if (!provider || subject !== 'Account' || id !== actor.accountId) return []

@@ -1,0 +1,114 @@
+// Today: what to sign, what to do first, what waits, what is coming, and a few figures. One rule ranks the work of all
+// modules: by its last day, the longest overdue first.
+
+import type {Actor, Translate} from '#core'
+import type {Message} from '#lib'
+import type {BriefingNews} from '#services/briefing'
+import {type Collected, type ToDo, toDo, waits} from '#services/tasks'
+import {addDays, type Day, daysBetween, formatDay, formatNumber, type Lang, weekdayOf} from '#thai'
+import {entryAt, type NavEntry} from '#web'
+
+/** How many rows of each card show; the others are folded. */
+const most = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
+
+const weeksShown = 4
+
+type Reader = {actor: Actor; today: Day; lang: Lang; t: Translate}
+type Found = Collected & {toSign: BriefingNews | null; entries: readonly NavEntry[]}
+
+export const dayText = (day: Day, lang: Lang, t: Translate): string =>
+  t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
+
+const folded = <T>(rows: T[], shown: number) => ({
+  rows: rows.slice(0, shown),
+  more: rows.slice(shown),
+  moreCount: Math.max(0, rows.length - shown),
+})
+
+/** Without a last day, what the law finds comes first, then what has waited longest. */
+const rank = ({dueOn, tone, cameOn}: ToDo) => dueOn ?? `${tone === 'breached' ? 'a' : 'b'}${cameOn ?? 'z'}`
+
+export function todayPage(found: Found, reader: Reader) {
+  const {actor, today, lang, t} = reader
+  const {tiles, toSign, entries, incomplete} = found
+  const text = ({key, values}: Message) => t(key, values)
+  const placeOf = (href: string) => entryAt(href.replace(/[?#].*/, ''), entries)?.label
+  const rowOf = ({label, about, href, count}: Pick<ToDo, 'label' | 'about' | 'href' | 'count'>) => {
+    const place = placeOf(href)
+    const note = about ? text(about) : place ? t(place) : null
+    return {label: text(label), note, href, count: count === null ? null : formatNumber(count)}
+  }
+
+  const all = toDo(found)
+    .filter(({href}) => href !== toSign?.href)
+    .sort((one, other) => rank(one).localeCompare(rank(other)))
+  const first = all.flatMap((each) => {
+    if (!each.dueOn || each.dueOn > today) return []
+    const days = daysBetween(each.dueOn, today)
+    const when = days === 0 ? t('home.dueToday') : t('home.daysLate', {count: days})
+    return [{...rowOf(each), when, tone: days === 0 ? 'attention' : 'danger'}]
+  })
+  const isQueued = ({dueOn, count}: ToDo) => !dueOn || (dueOn > today && count !== null)
+  const queues = all.filter(isQueued).map((each) => {
+    const row = rowOf(each)
+    const since = each.cameOn ? t('home.waited', {count: daysBetween(each.cameOn, today)}) : null
+    const due = each.dueOn ? t('home.dueOn', {day: formatDay(each.dueOn, lang, 'short')}) : null
+    const note = [row.note, since ?? due].filter(Boolean).join(' · ')
+    return {...row, note, count: row.count ?? '1', tone: each.tone === 'breached' ? 'danger' : 'neutral'}
+  })
+  const dated = [...all.filter((each) => !isQueued(each)), ...tiles.filter((tile) => !waits(tile))]
+    .flatMap((each) => (each.dueOn && each.dueOn >= today ? [{...each, dueOn: each.dueOn}] : []))
+    .filter((each) => each.dueOn > today || !waits(each))
+    .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
+  const coming = dated.map((each) => {
+    const [dayOfMonth, month] = formatDay(each.dueOn, lang, 'short').split(' ')
+    return {...rowOf(each), on: each.dueOn, dayOfMonth, month}
+  })
+  const others = tiles.filter((tile) => !waits(tile) && !tile.dueOn)
+  const figures = others.flatMap((tile) => (tile.count === null ? [] : [rowOf(tile)]))
+  const waiting = queues.length + (toSign?.count ?? 0)
+
+  return {
+    title: t('home.title'),
+    crumbs: [{label: t('home.title'), href: null}],
+    date: dayText(today, lang, t),
+    today,
+    greeting: t('home.greeting', {name: actor.name}),
+    summary: [
+      ...(first.length > 0 ? [t('home.summary.first', {count: first.length})] : []),
+      ...(waiting > 0 ? [t('home.summary.waiting', {count: waiting})] : []),
+    ],
+    toSign: toSign && {
+      count: toSign.count,
+      href: toSign.href,
+      rows: toSign.lines
+        .slice(0, most.toSign)
+        .map((row) => ({label: text(row.text), note: text(row.note), href: row.href})),
+    },
+    first: folded(first, most.first),
+    queues: folded(queues, most.queues),
+    coming: folded(coming, most.coming),
+    isIdle: first.length + waiting === 0,
+    weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
+    figures: folded(figures, most.figures),
+    notes: others.flatMap((tile) => (tile.count === null ? [rowOf(tile)] : [])),
+    incomplete,
+    lost: actor.grants.length === 0 && all.length + figures.length === 0 ? t('home.noRole') : null,
+  }
+}
+
+/** This week and the next ones, from Sunday. */
+function weeksFrom(marked: ReadonlySet<Day>, {today, t}: Reader) {
+  const sunday = addDays(today, -weekdayOf(today))
+  return {
+    weekdays: t('home.weekdays').split(' '),
+    days: Array.from({length: weeksShown * 7}, (_, at) => {
+      const day = addDays(sunday, at)
+      const isOff = day < today || at % 7 === 0 || at % 7 === 6
+      return {
+        date: Number(day.slice(8)),
+        kind: day === today ? 'now' : marked.has(day) ? 'due' : isOff ? 'off' : 'plain',
+      }
+    }),
+  }
+}
