@@ -11,12 +11,13 @@ import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
 import {modules} from './modules.ts'
 import {prepare} from './prepare.ts'
+import {warmUp} from './warm-up.ts'
 
 // importing it would load fetch and WebSocket too: 8 MB that nothing here uses
 const {createServer} = process.getBuiltinModule('node:http')
 
 /** Reading the rules loads much of the program, so it is delayed to let the first request be answered before. */
-const firstPageMs = 1000
+const firstPageMs = 300
 
 /**
  * Opens everything and starts to listen; returns the address. SIGTERM and SIGINT close it cleanly.
@@ -45,6 +46,7 @@ export async function serve(config: Config, furnish?: (deps: Deps) => Promise<vo
   if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
   await pause(firstPageMs)
   await loadRules(deps)
+  warmUp(deps).catch((err) => deps.log.error({err}, 'warm-up'))
   return path
 }
 

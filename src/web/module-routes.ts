@@ -1,6 +1,6 @@
 import type {Middleware} from 'koa'
 import type {Deps} from '#core'
-import {once} from '#lib'
+import {cacheFor, once} from '#lib'
 import type {Ctx, State} from './http/context.ts'
 import {Router, type Routes} from './http/router.ts'
 
@@ -59,9 +59,17 @@ function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> 
   return byWord
 }
 
+const cachedPages = cacheFor<Deps, ReturnType<typeof pagesByWord>>(1)
+const pagesOf = (deps: Deps) => cachedPages(deps, '', () => pagesByWord(deps))
+
+/** Loads the code of all pages, awaiting `between` before each module's. */
+export async function preloadPages(deps: Deps, between: () => Promise<void>): Promise<void> {
+  for (const read of new Set(pagesOf(deps).values())) await between().then(read)
+}
+
 /** The pages for people who are signed in. It sets `dispatch`, so that a POST can answer with the next page's JSON. */
 export function pages(deps: Deps): Middleware<State> {
-  const byWord = pagesByWord(deps)
+  const byWord = pagesOf(deps)
   const answer = async (ctx: Ctx, next: () => Promise<void>) => {
     const read = byWord.get(ctx.path.split('/', 2)[1]?.toLowerCase() ?? '')
     if (!read) return next()

@@ -6,7 +6,7 @@ import type {Middleware} from 'koa'
 import {Refusal} from '#lib'
 import {followsChange} from './rendering/flash.ts'
 
-export const overloadLimits = {
+const overloadLimits = {
   /** Requests that begin together; between two batches the program looks for new requests. */
   batch: 4,
   /** More than this only wait for the database. */

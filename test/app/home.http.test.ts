@@ -30,60 +30,11 @@ test('what awaits somebody stands first, numbers after it, and what leads on las
   t.deepEqual(hrefs(page.awaits), ['/d', '/b'])
   t.deepEqual(page.awaits[1], {label: 'งานของฉัน', note: '1,234 รายการ', href: '/b', tone: 'danger'})
   t.deepEqual(hrefs(page.tiles), ['/n', '/nothing'])
-  t.deepEqual(hrefs(page.links), ['/way', '/account'])
+  t.deepEqual(hrefs(page.links), ['/way', '/jobs', '/line', '/account'])
   t.is(page.greeting, 'สวัสดี นางสาวมุกดา ใจดี')
   t.is(page.date, 'วันศุกร์ที่ 15 มกราคม พ.ศ. 2570')
   t.is((await client.get('/')).status, 200)
   t.is((await client.get('/?lang=en')).status, 200)
-})
-
-test('the first entry of everybody’s menu is his own work', async (t) => {
-  const deps = await testDeps(t, {modules: [settings, home]})
-  const {cookie} = await person(deps, {roles: ['administrator']})
-  const page = (await (await serve(t, deps)).as(cookie).get('/')).text
-  const rail = [...page.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href]) => href)
-  t.deepEqual(rail, ['/', '/settings'])
-  const onPhones = [...page.matchAll(/class="way-railed"><a class="way" href="([^"]+)"/g)].map(([, href]) => href)
-  t.deepEqual(onPhones, ['/settings'], 'a phone hides the rail, so its entries stand on the page too')
-})
-
-test('a way that the menu has no room for is on the first page', async (t) => {
-  const ways: Module = {
-    name: 'ways',
-    nav: Array.from({length: 9}, (_, at) => ({
-      label: 'home.title',
-      href: `/way/${at}`,
-      icon: 'home',
-      shows: () => true,
-    })),
-  }
-  const deps = await testDeps(t, {modules: [home, ways]})
-  const {cookie} = await person(deps)
-  const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
-  t.deepEqual(
-    page.links.map(({href}: {href: string}) => href),
-    ['/way/6', '/way/7', '/way/8', '/account'],
-  )
-})
-
-test('what is needed seldom gives way first where the menu is full', async (t) => {
-  const ways: Module = {
-    name: 'ways',
-    nav: Array.from({length: 8}, (_, at) => ({
-      label: 'home.title',
-      href: `/way/${at}`,
-      icon: 'home',
-      ...(at === 0 || at === 3 ? {seldom: () => true} : {}),
-      shows: () => true,
-    })),
-  }
-  const deps = await testDeps(t, {modules: [home, ways]})
-  const {cookie} = await person(deps)
-  const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
-  t.deepEqual(
-    page.links.map(({href}: {href: string}) => href),
-    ['/way/0', '/way/3', '/account'],
-  )
 })
 
 test('the roles one holds are named with their place, and the office by its settled name', async (t) => {

@@ -16,7 +16,8 @@ export async function signIn(page: Page, accountName: string, password: string):
 }
 
 export async function signOut(page: Page): Promise<void> {
-  await page.locator('summary.topbar-user').click()
+  await openMenu(page)
+  await page.locator('.account-menu > summary').click()
   await page.getByRole('button', {name: 'ออกจากระบบ'}).click()
   await page.getByText('ท่านออกจากระบบแล้ว').waitFor()
 }
@@ -38,8 +39,22 @@ export async function openFile(page: Page, text: string): Promise<void> {
 /** The page's own heading, where it holds this. */
 export const heading = (page: Page, text: string) => page.getByRole('heading', {level: 1}).getByText(text)
 
-/** The entries of the menu, from top to bottom. */
-export const menuOf = (page: Page): Promise<string[]> => page.locator('.rail-link').allInnerTexts()
+/** On a phone the menu is a drawer. */
+async function openMenu(page: Page): Promise<void> {
+  if (!(await page.locator('#rail').isVisible())) await page.locator('.topbar-menu').click()
+}
+
+/** The paths of the menu's entries, from top to bottom. */
+export const menuOf = (page: Page): Promise<(string | null)[]> =>
+  page.locator('.rail-link').evaluateAll((links) => links.map((link) => link.getAttribute('href')))
+
+/** Follows the entry of the menu with this path, and opens its group first if that is closed. */
+export async function goByMenu(page: Page, path: string): Promise<void> {
+  await openMenu(page)
+  const link = `.rail-link[href="${path}"]`
+  if (!(await page.locator(link).isVisible())) await page.locator(`#rail details:has(${link}) > summary`).click()
+  await goOnBy(page.locator(link))
+}
 
 /** The box one types in under this label. */
 export const box = (page: Page, label: string) => page.getByRole('textbox', {name: label})

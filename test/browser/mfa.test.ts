@@ -53,7 +53,7 @@ test.serial(
       await signIn(page, accountName, password)
       await page.locator('#f-code:focus').fill(code)
       await press(page, 'ยืนยัน')
-      await page.locator('.topbar-user').waitFor()
+      await page.locator('.account-menu').waitFor({state: 'attached'})
     }
     await page.getByText('เหลืออีก 9 รหัส').waitFor()
 

@@ -28,7 +28,7 @@ test.serial('the first page comes with its letters, and they are ours', async (t
   await page.goto('/')
   t.is(new URL(page.url()).pathname, '/sign-in')
   const faces = await facesLoaded(page)
-  for (const face of ['Sarabun 400', 'Sarabun 700']) t.true(faces.includes(face), face)
+  for (const face of ['Sarabun 400', 'Sarabun 600']) t.true(faces.includes(face), face)
 })
 
 test.serial('pages of nobody are sound', async (t) => {
@@ -73,7 +73,7 @@ test.serial('on a phone the menu opens over the page, and the filters within it'
   await page.goto('/personnel/officials')
   t.false(await page.locator('#rail').isVisible())
   await page.getByRole('button', {name: 'เมนู', exact: true}).click()
-  await page.getByRole('link', {name: 'ตรวจตามเกณฑ์'}).waitFor()
+  await page.locator('#rail').getByRole('link', {name: 'อัตรากำลัง'}).waitFor()
   t.deepEqual(await axe(page), [])
   await page.keyboard.press('Escape')
   await page.locator('#rail').waitFor({state: 'hidden'})

@@ -3,6 +3,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {assessedUnit} from '../support/assessors.ts'
 import {documentOf} from '../support/word.ts'
+import {goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 import {fillIn, follow, press} from './typing.ts'
 
@@ -91,7 +92,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
 
   // she finds her assessment, looks into the work, scores, and hears the unit
   await assessor.goto('/')
-  await assessor.locator('.rail-link', {hasText: 'คุณภาพงานตรวจสอบ'}).click()
+  await goByMenu(assessor, '/audit/quality')
   await assessor.locator(`main a[href="${assessment}"]`).first().click()
   await follow(assessor, '/sample')
   await assessor.locator('main tbody a[href^="/audit/engagements/"]').first().click()

@@ -104,6 +104,12 @@ export async function touchSession(db: Kysely<Database>, sessionId: string, now:
   await db.updateTable('session').set({lastSeenAt: now}).where('id', '=', sessionId).execute()
 }
 
+/** The accounts of the sessions that were used last. */
+export async function recentlySeenAccounts(db: Reader, most: number): Promise<string[]> {
+  const rows = await db.selectFrom('session').select('accountId').orderBy('lastSeenAt', 'desc').limit(most).execute()
+  return [...new Set(rows.map(({accountId}) => accountId))]
+}
+
 /** The sessions of an account that can still be used, last used first. */
 export async function sessionsOf(db: Reader, accountId: string, {now, today}: Instant) {
   const {idleHours, absoluteHours} = await sessionLimits(db, today)

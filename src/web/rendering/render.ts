@@ -1,8 +1,10 @@
 // Renders pages from Handlebars templates: strict, compiled once per language, with no computation in them.
+
 import Handlebars from 'handlebars'
 import {langs, translator} from '#core'
 import {once} from '#lib'
 import type {Lang} from '#thai'
+import {cachedText} from './cached-text.ts'
 import {compose} from './compose.ts'
 import {readViews, viewsFolder} from './read-views.ts'
 import {present, viewLabels} from './view-labels.ts'
@@ -36,7 +38,18 @@ function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<stri
   const t = translator(lang)
   const templates = new Map<string, Handlebars.TemplateDelegate>()
   for (const [path, source] of sources) {
-    const template = once(() => handlebars.compile(compose(source, sources, t), options))
+    const template = once(() => {
+      const composed = compose(source, sources, t)
+      const compile = () => String(handlebars.precompile(composed, options))
+      // compiling takes ten times as long as reading what an earlier start has compiled
+      const code = cachedText(
+        `${path.replaceAll('/', '.')}.${lang}.js`,
+        import.meta.url,
+        [composed, Handlebars.VERSION],
+        compile,
+      )
+      return handlebars.template(new Function(`return ${code}`)())
+    })
     templates.set(path, (model, input: RenderOptions = {}) => {
       for (const name in input.hash) present(input.hash[name], `> ${path} ${name}`)
       return template()(model, input)

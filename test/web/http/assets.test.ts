@@ -80,7 +80,7 @@ test('an address of another content is not found, other addresses pass on', asyn
 test('fonts are named in the stylesheet and are there', async (t) => {
   const css = (await get(assetUrl('mukda.css'))).body.toString()
   const fonts = [...css.matchAll(/url\((\/assets\/[^)]+\.woff2)\)/g)].map(([, path]) => path ?? '')
-  t.is(fonts.length, 4)
+  t.is(fonts.length, 6)
   for (const font of fonts) t.is((await get(font)).headers['content-type'], 'font/woff2')
 })
 
@@ -92,9 +92,9 @@ test('all that a first visit fetches beside the page is under 100 kB', async (t)
     'htmx.js',
     'mark.svg',
     'sarabun-thai-400.woff2',
-    'sarabun-thai-700.woff2',
+    'sarabun-thai-600.woff2',
     'sarabun-latin-400.woff2',
-    'sarabun-latin-700.woff2',
+    'sarabun-latin-600.woff2',
   ]
   const answers = await Promise.all(names.map((name) => get(assetUrl(name), {'accept-encoding': 'br'})))
   const bytes = answers.reduce((sum, {body}) => sum + body.length, 0)

@@ -47,7 +47,7 @@ test('every part a view names exists', (t) => {
 
 test('every static file a view names exists', (t) => {
   const named = found(/\{\{asset "[^"]+"/g).map((text) => text.split('"')[1] ?? '')
-  const built = /^(htmx\.js|mukda\.(css|js)|sarabun-(thai|latin)-(400|700)\.woff2)$/
+  const built = /^(htmx\.js|mukda\.(css|js)|sarabun-(thai|latin)-(400|600|700)\.woff2)$/
   t.true(named.length > 4)
   t.deepEqual(
     named.filter((name) => !built.test(name) && !existsSync(`${viewsFolder}/assets/${name}`)),

@@ -1,0 +1,116 @@
+import test, {type ExecutionContext} from 'ava'
+import {home} from '#app/home.ts'
+import type {Module} from '#core'
+import type {Task, Tile} from '#services/tasks'
+import {listPage, type NavEntry, show, translatorFor} from '#web'
+import {serve, testDeps} from '../support/app.ts'
+import {exampleProvince, seeded} from '../support/example.ts'
+import {person, signedIn} from '../support/people.ts'
+
+const label = {key: 'home.title'}
+const tile = (href: string, more: Partial<Tile> = {}): Tile => ({label, count: 1, href, tone: 'due', ...more})
+const task = (href: string, dueOn: string | null): Task => ({label, about: label, href, dueOn})
+const entry = (href: string, group: NavEntry['group'], more: Partial<NavEntry> = {}): NavEntry => ({
+  label: label.key,
+  href,
+  group,
+  shows: () => true,
+  ...more,
+})
+
+/** Its pages are every path below `/a`, and a POST there calls `change`. */
+const moduleWith = (own: Partial<Module>, change = () => {}): Module => ({
+  name: 'one',
+  pages: {
+    under: ['a'],
+    read: async () => (router, deps) => {
+      router.get('/a/:name', (ctx) => {
+        const place = {title: '-', crumbs: [], empty: {why: '-', todo: null, action: null}}
+        show(ctx, deps, 'list', listPage(place, label.key, [], [], translatorFor(ctx)))
+      })
+      router.post('/a/:name', (ctx) => {
+        change()
+        ctx.body = {}
+      })
+    },
+  },
+  ...own,
+})
+
+async function opened(t: ExecutionContext, ...modules: Module[]) {
+  const deps = await testDeps(t, {modules: [home, ...modules]})
+  const nobody = await serve(t, deps)
+  const somebody = async () => nobody.as((await person(deps)).cookie)
+  return {client: await somebody(), somebody}
+}
+
+const hrefs = ({rows}: {rows: {href: string}[]}) => rows.map(({href}) => href)
+const railOf = (html: string) => [...html.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href]) => href)
+const countAt = (html: string, href: string) =>
+  new RegExp(`class="rail-link" href="${href}"(?:(?!</a>).)*?rail-count">(\\d+)`, 's').exec(html)?.[1]
+
+test('the work of all modules is ranked together: the longest overdue first, then queues, then what is ahead', async (t) => {
+  const tiles = [tile('/queue'), tile('/late-61', {dueOn: '2026-11-15'}), tile('/breach', {tone: 'breached'})]
+  const tasks = [task('/ahead', '2027-01-18'), task('/today', '2027-01-15'), task('/late-2', '2027-01-13')]
+  const {client} = await opened(t, {name: 'one', tasks: async () => tasks}, {name: 'two', tiles: async () => tiles})
+  const {first, queues, coming} = (await client.getJson('/')).json()
+  t.deepEqual(hrefs(first), ['/late-61', '/late-2', '/today'])
+  t.deepEqual(
+    first.rows.map(({when}: {when: string}) => when),
+    ['เกินกำหนด 61 วัน', 'เกินกำหนด 2 วัน', 'ครบกำหนดวันนี้'],
+  )
+  t.deepEqual(hrefs(queues), ['/breach', '/queue'])
+  t.deepEqual(hrefs(coming), ['/ahead'])
+})
+
+test('a tile that only counts tasks is not a second task, and what is past five is folded but there', async (t) => {
+  const tasks = Array.from({length: 7}, (_, at) => task(`/late/${at}`, `2027-01-0${at + 1}`))
+  const tiles = [tile('/counted', {notice: 'none', count: 7})]
+  const {client} = await opened(t, {name: 'one', tasks: async () => tasks, tiles: async () => tiles})
+  const {first, queues} = (await client.getJson('/')).json()
+  t.deepEqual([first.rows.length, first.moreCount, queues.rows], [5, 2, []])
+  t.regex((await client.get('/')).text, /href="\/late\/6"/)
+})
+
+test('the navigation holds all entries of the reader in the order of the groups, and marks where he is', async (t) => {
+  const many = Array.from({length: 15}, (_, at) => entry(`/a/p${at}`, 'people', {order: 15 - at}))
+  const audit = [entry('/a/audit', 'audit', {under: ['/a/other']}), entry('/a/plans', 'audit')]
+  const hidden = entry('/a/hidden', 'work', {shows: () => false})
+  const {client} = await opened(t, moduleWith({nav: [...many, hidden, ...audit]}))
+  const {text} = await client.get('/a/other')
+  t.deepEqual(railOf(text), ['/', '/a/audit', '/a/plans', ...many.map(({href}) => href).reverse()])
+  t.deepEqual(text.match(/href="[^"]+" aria-current/g), ['href="/a/audit" aria-current'])
+  t.deepEqual(text.match(/<details( open)?><summary>/g), ['<details open><summary>', '<details><summary>'])
+})
+
+test('the navigation counts what waits on every page, for this reader alone, and anew after his own change', async (t) => {
+  let waiting = 3
+  const own = {
+    nav: [entry('/a/list', 'audit')],
+    tiles: async () => [tile('/a/list?state=open', {count: waiting}), tile('/a/list', {count: 50, tone: 'info'})],
+    tasks: async () => [task('/a/list/late', '2027-01-14'), task('/a/list/ahead', '2027-01-16')],
+  }
+  const {client, somebody} = await opened(
+    t,
+    moduleWith(own, () => {
+      waiting -= 1
+    }),
+  )
+  t.is(countAt((await client.get('/')).text, '/a/list'), '4')
+  t.is(countAt((await client.get('/a/other')).text, '/a/list'), '4')
+  t.is(countAt((await (await somebody()).get('/a/other')).text, '/a/list'), undefined)
+  await client.post('/a/other')
+  t.is(countAt((await client.get('/a/other')).text, '/a/list'), '3')
+})
+
+test('the governor is shown his papers by name, and a secret one without it', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const {toSign, queues} = (await (await signedIn(deps, nobody, 'governor')).getJson('/')).json()
+  const names = toSign.rows.map((row: {label: string}) => row.label)
+  t.is(names.length, toSign.count)
+  t.true(names.some((name: string) => name.startsWith('ขออนุมัติออกคำสั่ง')))
+  t.true(names.some((name: string) => name.startsWith('เรื่องลับ')))
+  t.false(hrefs(queues).includes('/decisions'))
+  t.is((await (await signedIn(deps, nobody, 'official')).getJson('/')).json().toSign, null)
+})
