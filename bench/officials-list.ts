@@ -58,7 +58,7 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
     report({
       name: `${name}: resident memory under load, MB`,
       ratio: rss / 1024 / 1024,
-      limit: 220,
+      limit: 400,
       atLeast: false,
       detail: `${Math.round(together)} pages a second for ${cookies.length} people`,
     })

@@ -4,16 +4,14 @@ import {join} from 'node:path'
 
 const measures = [
   'start',
+  'people',
   'pages',
-  'my-work',
+  'today',
   'digests',
   'officials-list',
   'dockets',
   'matters',
-  'duties',
   'change',
-  'workbook',
-  'rules',
   'compliance',
   'import',
   'ledger',

@@ -16,8 +16,8 @@ const shareOfForms = 1 / 20
 
 /** Links to pages: not to files, and not the switch of language. */
 const linksOn = (html: string): string[] =>
-  [...html.matchAll(/<a [^>]*?href="(\/[^"#]*)/g)]
-    .map(([, href = '']) => href.replaceAll('&amp;', '&').replaceAll('&#x3D;', '='))
+  [...html.matchAll(/<a [^>]*?href="(\/[^"]*)"/g)]
+    .map(([, href = '']) => href.replaceAll('&amp;', '&').replaceAll('&#x3D;', '=').replace(/#.*/, ''))
     .filter((href) => !/^[^?]*\.\w+(\?|$)|^\/files\/|[?&]lang=/.test(href))
 
 /** The same numbers between 0 and 1 in every run (Lehmer's generator). */
