@@ -49,11 +49,14 @@ export type Tx = {
 /** Runs in the same transaction after events were recorded, for instance to plan a check. */
 export type Listener = EventFilter & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
 
-/** The subjects whose events a listener handles; by default all. For others its code is neither run nor loaded. */
+/** The subjects whose changes a listener handles; by default every event. For others its code is neither run nor loaded. */
 export type EventFilter = {hears?: readonly string[]}
 
+/** Looking at a record does not change it. */
+const looks = /\.(viewed|revealed|exported|printed|downloaded)$/
+
 export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): readonly Recorded[] =>
-  hears ? events.filter(({subject}) => hears.includes(subject)) : events
+  hears ? events.filter(({subject, type}) => hears.includes(subject) && !looks.test(type)) : events
 
 /** The part of an event that says which record it is about. */
 export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'>

@@ -20,17 +20,13 @@ const maxIds = 5000
 /** Events about these change the rules for everybody. */
 const lawful = ['Holiday', 'OfficeParameter']
 
-/** Looking at a record does not change it. */
-const looks = /\.(viewed|revealed|exported|printed|downloaded)$/
-
 /** Plans one check for everything that a transaction changed, within that transaction. */
 export function checkWhatChanges(modules: readonly Module[]): Listener {
   const subjects = ruleSubjectsOf(modules)
   const secret = secretSubjects(modules)
   return {
     hears: [...lawful, ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
-    async listen(tx, events) {
-      const changes = events.filter(({type}) => !looks.test(type))
+    async listen(tx, changes) {
       const marks = []
       for (const ruleSubject of subjects) marks.push(...(await marksOf(tx, ruleSubject, changes)))
       const isLawChanged = changes.some(({subject}) => lawful.includes(subject))

@@ -8,7 +8,7 @@ import {courses, participants} from './course/course.ts'
 import {decorationsNav, proposals} from './decoration/decoration.ts'
 import {followJob, plans} from './plan/plan.ts'
 import {courseRecords} from './records-begin.store.ts'
-import {developmentPath, yearSubject, years} from './year/year.ts'
+import {developmentPath, forgetCounts, yearSubject, years} from './year/year.ts'
 
 const panels = lazy(async () => (await import('./panels.ts')).panels)
 
@@ -26,6 +26,7 @@ export const development: Module = {
     },
     decorationsNav,
   ],
+  listeners: [{hears: ['Official', 'OfficialEntry', 'IndividualPlan'], listen: forgetCounts}],
   calendar: {deadline: plainDeadline},
   tasks: lazy(async () => (await import('./tasks.ts')).developmentTasks),
   panels: async (deps, caller, of, lang) =>

@@ -8,6 +8,7 @@ import {deletedOfYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {planSubject} from '../plan/plan.ts'
+import {countsKept} from './year.ts'
 
 export type Year = {unitId: string; fiscalYear: number}
 
@@ -139,16 +140,31 @@ export async function measuresOn(db: Reader, day: Day) {
   return {days, hoursPerDay, percent}
 }
 
-/** All that the page of a year and its papers count. */
-export async function figuresOf(db: Reader, year: Year, today: Day) {
+/** How many people a province has in a year, and the hours of each who has any. It goes through all their files. */
+async function staffHoursOf(db: Reader, year: Year) {
   const end = fiscalYearEnd(year.fiscalYear)
   const staff = staffOf(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
-  const [plan, courses, measures, hours, people, states, deleted] = await Promise.all([
+  const [hours, people] = await Promise.all([
+    hoursIn(db, year.fiscalYear, staff.select('official.id').$asScalar()),
+    staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
+  ])
+  return {hours, people}
+}
+
+const hoursByYear = countsKept((db: Reader, year) => staffHoursOf(db, JSON.parse(year)))
+
+/** For the page of a year, which every official may open. */
+export const cachedStaffHours: typeof staffHoursOf = (db, {unitId, fiscalYear}) =>
+  hoursByYear(db, JSON.stringify({unitId, fiscalYear}))
+
+/** All that the page of a year and its papers count. */
+export async function figuresOf(db: Reader, year: Year, today: Day, staffHours = staffHoursOf) {
+  const end = fiscalYearEnd(year.fiscalYear)
+  const [plan, courses, measures, {hours, people}, states, deleted] = await Promise.all([
     yearPlanOf(db, year),
     coursesOf(db, year),
     measuresOn(db, end < today ? end : today),
-    hoursIn(db, year.fiscalYear, staff.select('official.id').$asScalar()),
-    staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
+    staffHours(db, year),
     db
       .selectFrom('individualPlan')
       .select(({fn}) => ['state', fn.countAll().as('count')])
