@@ -19,7 +19,7 @@ const listImports = (found: {path: string; target: string}[]) => list(found.map(
 const layers = ['app', 'example', 'modules', 'services', 'web', 'core', 'lib']
 
 /** Folders with an alias of their own inside another, so that they can be loaded without it, or it without them. */
-const nested = /^src\/(lib\/sheets\/parse|lib\/[a-z-]+|core\/rules\/engine|core\/rules|web\/fields)\//
+const nested = /^src\/(lib\/sheets\/parse|lib\/[a-z-]+|core\/rules\/engine|core\/rules|web\/fields|web\/charts)\//
 
 const folderOf = (path: string): string =>
   (nested.exec(path) ?? /^src\/((?:modules\/|services\/)?[a-z-]+)\//.exec(path))?.[1] ?? 'app'

@@ -22,6 +22,8 @@ export const own = [
   'tiles',
   'rows',
   'today',
+  'charts',
+  'overview',
   'notices',
   'forms',
   'calendar',

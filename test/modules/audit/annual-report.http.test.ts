@@ -49,7 +49,7 @@ test('the yearly report takes its figures from the records, freezes them when it
   await send(t, governor, `${again}/signature`, takenNote)
   t.is((await read(governor, report)).badge.label, 'รับทราบแล้ว')
   const page = await governor.client.get(report)
-  t.regex(page.text, /<rect width="100" height="8"/)
+  t.regex(page.text, /<rect class="chart-mid" width="100%"/)
   t.regex(
     (await governor.client.get(`${report}/print`)).text,
     /การจัดซื้อวิธีเฉพาะเจาะจง[\s\S]*<p>หัวหน้าหน่วยงานตรวจสอบภายใน<\/p>/,

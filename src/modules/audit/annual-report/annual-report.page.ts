@@ -65,7 +65,12 @@ export type AnnualReportRead = {
 /** The bars of one figure. Lengths are in percent of the longest. */
 const bars = (rows: readonly Counted[]) => {
   const most = Math.max(1, ...rows.map(({count}) => count))
-  return rows.map(({label, count}) => ({label, value: String(count), width: String(Math.round((count * 100) / most))}))
+  return rows.map(({label, count}) => ({
+    label,
+    href: null,
+    value: String(count),
+    width: String(Math.round((count * 100) / most)),
+  }))
 }
 
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)

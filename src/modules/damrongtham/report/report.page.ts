@@ -76,6 +76,7 @@ function barsOf(shares: readonly Share[], t: Translate) {
   const most = Math.max(1, ...shares.map(({count}) => count ?? 0))
   return shares.map(({name, count}) => ({
     label: name ?? t('centreReport.noPlace'),
+    href: null,
     value: count === null ? '*' : formatNumber(count),
     width: Math.round((100 * (count ?? 0)) / most),
   }))

@@ -75,6 +75,7 @@ function ageBars({conduct: {open}}: Grounds, today: Day, t: Translate) {
   const most = Math.max(1, ...counts.map(({count}) => count))
   return counts.map(({age, count}) => ({
     label: t(`annualReport.age.${age}`),
+    href: null,
     value: t('monitoring.findings', {count}),
     width: String(Math.round((count * 100) / most)),
   }))

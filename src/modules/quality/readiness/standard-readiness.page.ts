@@ -48,6 +48,7 @@ export function standardPage(read: StandardRead, reader: PageReader) {
     standards: standardsBehind(readiness, standard).map((each) => shownBy(each, read, reader)),
     history: past.map(([day, of]) => ({
       label: t('readiness.shortDay', {day}),
+      href: null,
       value: percentText(percentOf(of, standard), t),
       width: String(Math.floor(percentOf(of, standard) ?? 0)),
     })),

@@ -1,0 +1,49 @@
+// A bar for each row of a table, which is the chart's numbers too.
+import type {Translate} from '#core'
+import {formatNumber} from '#thai'
+import {percentScale} from './percent.ts'
+
+type Shade = 'strong' | 'mid' | 'pale' | 'hollow' | 'late' | 'rest'
+type Mark = {x: number; width: number; shade: Shade}
+
+/** `late`: how many of `count` are overdue. */
+type Counted = {label: string; count: number; href?: string; late?: number; shade?: Shade}
+
+/** So few things are drawn as a block each. */
+const mostBlocks = 19
+
+/** Keeps a single block from filling the row. */
+const fewestPlaces = 5
+
+export function bars(title: string, rows: readonly Counted[], t: Translate) {
+  const counts = rows.map(({count}) => count)
+  const areBlocks = counts.reduce((sum, count) => sum + count, 0) <= mostBlocks
+  const x = percentScale(0, Math.max(fewestPlaces, ...counts))
+  // beside late ones the others are hollow, so that they differ without colour
+  const usual = rows.some(({late}) => late) ? 'hollow' : 'mid'
+  const marksOf = ({count, late = 0, shade = usual}: Counted): Mark[] =>
+    areBlocks
+      ? Array.from({length: count}, (_, at) => ({x: x(at), width: x(0.86), shade: at < late ? 'late' : shade}))
+      : [
+          {x: 0, width: x(count), shade},
+          {x: 0, width: x(late), shade: 'late'},
+        ]
+  return {
+    kind: 'bars' as const,
+    title,
+    rows: rows.map((row) => ({
+      label: row.label,
+      href: row.href ?? null,
+      value: formatNumber(row.count),
+      note: row.late ? t('chart.late', {count: row.late}) : null,
+      marks: marksOf(row).filter(({width}) => width > 0),
+      valueAt: x(row.count),
+    })),
+  }
+}
+
+/** `width`: percent of the whole, or null if there is nothing to measure; `value` then says why. */
+type Measured = {label: string; href: string | null; value: string; width: number | null}
+
+/** Bars that each show a share of a whole. */
+export const gauges = (title: string, rows: Measured[]) => ({kind: 'gauges' as const, title, rows})

@@ -1,0 +1,95 @@
+// Charts along days. Each has its numbers as `rows`, for a table that only screen readers get.
+import {scaleBand, scaleLinear} from 'd3-scale'
+import {area, line} from 'd3-shape'
+import {type Day, dayNumber, formatDay, formatNumber, type Lang} from '#thai'
+import {percentScale} from './percent.ts'
+
+type Point = {day: Day; count: number}
+
+/** The pixels between the axis and the highest value; the templates leave room around them for labels. */
+const axisY = 84
+const topY = 20
+
+const heightScale = (points: readonly Point[]) =>
+  scaleLinear()
+    .domain([0, Math.max(1, ...points.map(({count}) => count))])
+    .rangeRound([axisY, topY])
+
+function dayScale(from: Day, to: Day): (day: Day) => number {
+  const scale = percentScale(dayNumber(from), dayNumber(to))
+  return (day) => scale(dayNumber(day))
+}
+
+const rowsOf = (points: readonly Point[], lang: Lang) =>
+  points.map(({day, count}) => ({label: formatDay(day, lang, 'short'), value: formatNumber(count)}))
+
+/** A count of what is late, on days in order. Null with fewer than two days, which show no trend. */
+export function trend(title: string, points: readonly Point[], lang: Lang) {
+  const [first, ...later] = points
+  const last = later.at(-1)
+  if (!first || !last) return null
+  const xOf = dayScale(first.day, last.day)
+  const yOf = heightScale(points)
+  const x = ({day}: Point) => xOf(day)
+  const y = ({count}: Point) => yOf(count)
+  const end = (point: Point) => ({
+    y: y(point),
+    value: formatNumber(point.count),
+    day: formatDay(point.day, lang, 'short'),
+  })
+  return {
+    kind: 'trend' as const,
+    title,
+    axisY,
+    line: line(x, y)(points),
+    area: area(x, axisY, y)(points),
+    first: end(first),
+    last: end(last),
+    rows: rowsOf(points, lang),
+  }
+}
+
+/** Every so many columns one has its day written below it. */
+const labelEvery = 4
+
+/** A column for each period, named by its first day. */
+export function columns(title: string, points: readonly Point[], lang: Lang) {
+  const days = points.map(({day}) => day)
+  const band = scaleBand(days, [0, 1000]).paddingInner(0.25).round(true)
+  const y = heightScale(points)
+  return {
+    kind: 'columns' as const,
+    title,
+    axisY,
+    width: band.bandwidth() / 10,
+    columns: points.map(({day, count}, at) => ({
+      x: (band(day) ?? 0) / 10,
+      middle: ((band(day) ?? 0) + band.bandwidth() / 2) / 10,
+      y: y(count),
+      height: axisY - y(count),
+      value: count > 0 ? formatNumber(count) : null,
+      label: at % labelEvery === 0 ? formatDay(day, lang, 'short').replace(/ \d+$/, '') : null,
+    })),
+    rows: rowsOf(points, lang),
+  }
+}
+
+type Moment = {day: Day; label: string}
+
+/** The time from a beginning to a last day, with what happened on the way, and how far today has come. */
+export function timeline(title: string, moments: Record<'from' | 'now' | 'due', Moment>, events: Moment[], lang: Lang) {
+  const {from, now, due} = moments
+  const isLate = due.day < now.day
+  const x = dayScale(from.day, isLate ? now.day : due.day)
+  const placed = ({day, label}: Moment) => ({x: x(day), label, value: formatDay(day, lang, 'short')})
+  return {
+    kind: 'timeline' as const,
+    title,
+    isLate,
+    from: placed(from),
+    now: placed(now),
+    due: placed(due),
+    events: events.map(placed),
+    rows: [from, ...events, now, due].map(placed).sort((one, other) => one.x - other.x),
+  }
+}
