@@ -94,6 +94,7 @@ export const audit: Module = {
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   tasks: lazy(async () => (await import('./tiles.ts')).tasks),
   briefing: lazy(async () => (await import('./briefing.store.ts')).briefingNews),
+  overview: lazy(async () => (await import('./cards.ts')).overview),
   panels: lazy(async () => (await import('./panels.ts')).panels),
   livePages: {
     'audit-results': counting(

@@ -48,6 +48,7 @@ export const compliance: Module = {
   ],
   calendar: {entries: lazy(async () => (await import('./calendar.ts')).lawEntries)},
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  overview: lazy(async () => (await import('./cards.ts')).overview),
   jobs: {
     [checkJob]: lazy(async () => (await import('./jobs.ts')).checkChanged),
     [secretCheckJob]: lazy(async () => (await import('./jobs.ts')).checkSecret),

@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {addDays, fiscalYearOf} from '#thai'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
+import {outcomesCard, resultCards} from './cards.ts'
 import {checkState} from './check.store.ts'
 import {daysAhead, overviewPage, shortList} from './overview.page.ts'
 import {readingOf} from './reading.ts'
@@ -27,5 +28,8 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     coming: await comingResults(db, visible, until, shortList * 3),
     year: fiscalYearOf(today),
   })
-  show(ctx, deps, 'compliance/overview/show', model)
+  const reader = readerOf(ctx, deps)
+  const outcomes = model.totals.flatMap(({columns}) => columns)
+  const cards = model.empty ? [] : [...(await resultCards(deps, reader)), outcomesCard(outcomes, reader.t)]
+  show(ctx, deps, 'compliance/overview/show', {...model, cards})
 }

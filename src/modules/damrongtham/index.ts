@@ -93,6 +93,7 @@ export const damrongtham: Module = {
   discreet: true,
   tiles: link.linkTiles,
   briefing: link.linkBriefing,
+  overview: lazy(async () => (await import('./desk/cards.ts')).overview),
   tasks: async (...args) =>
     (await Promise.all([counter.tasks(...args), link.linkTasks(...args), tellingTasks(...args)])).flat(),
   disposables: {

@@ -52,6 +52,7 @@ export const performance: Module = {
   calendar: {entries: lazy(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   briefing: lazy(async () => (await import('./dashboard/briefing.ts')).briefingNews),
+  overview: lazy(async () => (await import('./dashboard/cards.ts')).overview),
   jobs: {
     [makeFormsJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
     [followJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),

@@ -53,4 +53,5 @@ export const quality: Module = {
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject],
   panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  overview: lazy(async () => (await import('./cards.ts')).overview),
 }

@@ -66,6 +66,7 @@ export const approvals: Module = {
   records,
   tiles,
   briefing: requestsToSign,
+  overview: lazy(async () => (await import('./inbox.cards.ts')).overview),
   nav: [
     {
       label: 'decision.nav',

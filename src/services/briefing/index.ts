@@ -1,9 +1,11 @@
-// The governor's weekly briefing: one A4 of what to sign, what is late, the worst risks and the week's meetings.
+// The province on one screen, and its printed form, the weekly briefing: one A4 of what to sign, what is late, the worst
+// risks and the week's meetings.
 import {can, type Module} from '#core'
 import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
 
 export {asText, type BriefingNews, lateByAgency, mostLines} from './briefing.ts'
+export {beforeRecords, type Card, card, unrecordedCard} from './overview.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -13,14 +15,15 @@ declare module '#core' {
 
 export const briefing: Module = {
   name: 'monday',
-  pages: {under: ['monday'], read: async () => (await import('./briefing.routes.ts')).briefingRoutes},
+  pages: {under: ['overview', 'monday'], read: async () => (await import('./briefing.routes.ts')).briefingRoutes},
   abilities({allow, has}) {
-    if (has('governor', 'deputy-governor')) allow('read', 'Monday')
+    if (has('governor', 'deputy-governor', 'head-of-office')) allow('read', 'Monday')
   },
   nav: [
     {
-      label: 'monday.title',
-      href: '/monday',
+      label: 'overview.title',
+      href: '/overview',
+      under: ['/monday'],
       group: 'work',
       order: 2,
       shows: (ability) => can(ability, 'read', 'Monday', {}),

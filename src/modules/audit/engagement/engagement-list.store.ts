@@ -9,6 +9,7 @@ import {
   type Reader,
   rawQuery,
   textsQuery,
+  visible,
 } from '#core'
 import {cacheFor} from '#lib'
 import {withAgency} from '../agency.store.ts'
@@ -151,6 +152,15 @@ export async function listEngagements(
   const bindings = conditions.flatMap(([, ...values]) => values)
   return askTexts(db, query, [...ofYears, planning ?? '', year, ...bindings])
 }
+
+export const countByState = (db: Reader, ability: Ability, year: number) =>
+  db
+    .selectFrom('engagement')
+    .select(({fn}) => ['state', fn.countAll<number | string>().as('count')])
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('fiscalYear', '=', year)
+    .groupBy('state')
+    .execute()
 
 const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
 

@@ -2,12 +2,13 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
-import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {type Ctx, type Routes, readerOf, show, translatorFor} from '#web'
 import {entryPath} from '../entry/entry.ts'
 import {followAt} from '../entry/receipt.page.ts'
 import {itemOf} from '../list/list.page.ts'
 import {listPath, nowhere} from '../list/list.ts'
 import {deskPath, matterSubject, openStates} from '../matter/matter.ts'
+import {centreCards} from './cards.ts'
 import {waiting} from './desk.store.ts'
 import {centreTabs} from './tabs.ts'
 
@@ -30,6 +31,7 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
     add: canEdit ? entryPath : null,
     outbox: canEdit ? {entry: entryPath, follow: await followAt(ctx, deps)} : null,
     tabs: centreTabs(ability, deskPath, t),
+    cards: await centreCards(deps.db, counts, readerOf(ctx, deps)),
     tiles: openStates.map((state) => ({
       state,
       label: t(`matter.state.${state}`),

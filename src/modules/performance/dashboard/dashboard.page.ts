@@ -4,6 +4,7 @@ import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
+import {dashboardCards} from './cards.ts'
 import {indicatorRow, standingText} from './indicator-row.ts'
 import {agreementTabs, coveragePath, dashboardPath, type YearReader, yearLinks} from './reading.ts'
 import {endangering, type ScoredAgreement} from './standing.ts'
@@ -28,6 +29,7 @@ const isDue = (each: ScoredAgreement): boolean => isSigned(each) && each.ended !
 export function dashboardPage({scored, chosen, years}: DashboardRead, reader: YearReader) {
   const {year, t} = reader
   const title = t('dashboard.title')
+  const shown = chosen ? shownOf(chosen, scored, reader) : null
   return {
     title,
     crumbs: [{label: title, href: null}],
@@ -35,7 +37,10 @@ export function dashboardPage({scored, chosen, years}: DashboardRead, reader: Ye
     years: yearLinks(dashboardPath, year, years),
     lead: t(chosen ? 'dashboard.lead' : 'dashboard.none', {year}),
     others: othersOf(scored, chosen, reader),
-    shown: chosen ? shownOf(chosen, scored, reader) : null,
+    cards: chosen ? dashboardCards(chosen, scored, reader) : [],
+    // the first tile is the score, which has a card
+    otherTiles: shown?.tiles.slice(1) ?? [],
+    shown,
     empty: {why: t('dashboard.none', {year}), todo: t('dashboard.noneTodo'), action: null},
     items: chosen ? chosen.measured.map((each) => indicatorRow(each, chosen.agreement.scale, t)) : [],
     next: null,

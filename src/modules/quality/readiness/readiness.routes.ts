@@ -6,6 +6,7 @@ import {addMonths, addYears} from '#thai'
 import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {assessmentsPath} from '../assessment/assessment.ts'
+import {cycleCard, readinessCard} from '../cards.ts'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import {stepsDue} from '../cycle/cycle-step.store.ts'
 import {unitCycle} from '../cycle/unit-cycle.ts'
@@ -52,8 +53,12 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
   const cycle = await unitCycle(deps, unit.id)
   const rows = await assessmentsOf(deps.db, unit.id)
   const steps = await stepsDue(deps.db, [unit.id], cycle.dueOn ?? reader.today)
+  const page = readinessPage(read, reader)
   show(ctx, deps, 'quality/readiness/index', {
-    ...(await sayingGap(readinessPage(read, reader), deps.db, since, reader.t)),
+    ...(await sayingGap(page, deps.db, since, reader.t)),
+    cards: [readinessCard(page, reader.t), cycleCard(cycle, rows, reader)],
+    // the first tile is the readiness, which has a card
+    otherTiles: page.tiles.slice(1),
     todo: toDo(params.edition.standards, {...read, today: reader.today}, reader.t),
     cycle: cyclePanel({cycle, rows, steps}, reader),
   })

@@ -2,7 +2,7 @@
 // memory.
 import {type Reader, rawQuery} from '#core'
 import {cachedCounts} from '#lib'
-import {addDays, type Day} from '#thai'
+import {addDays, addMonths, type Day} from '#thai'
 import {openStates} from '../follow-up/follow-up.ts'
 import {soonDays, type What} from './board.ts'
 
@@ -16,10 +16,11 @@ const {kept, forget} = cachedCounts()
 /** This process has changed findings, so the next request counts again. */
 export const forgetFindingCounts = forget
 
+const states = openStates.map((state) => `'${state}'`).join(', ')
+
 const sum = (condition: string, name: string) => `sum(case when ${condition} then 1 else 0 end) as ${name}`
 
 const cellsOn = kept(async (db: Reader, today: Day): Promise<Cell[]> => {
-  const states = openStates.map((state) => `'${state}'`).join(', ')
   const rows = await rawQuery<Cell>(
     db,
     `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum('due_on < ?', 'overdue')},
@@ -64,4 +65,27 @@ export async function findingCounts(db: Reader, units: readonly string[], today:
   }
   const overdueOf = [...overdue].map(([agencyId, count]) => ({agencyId, count})).sort((a, b) => b.count - a.count)
   return {...counts, overdueOf}
+}
+
+/** An open finding is in the first of these ages, in months, that it has passed. */
+const ages = [12, 6, 3, 0]
+
+const agesOn = kept((db: Reader, today: Day) => {
+  const limits = ages.slice(0, -1)
+  return rawQuery<{unitId: string; months: number; total: number; overdue: number}>(
+    db,
+    `select unit_id as unitId, case ${limits.map((months) => `when issued_on < ? then ${months}`).join(' ')} else 0 end as months,
+    count(*) as total, ${sum('due_on < ?', 'overdue')} from finding where state in (${states}) group by unit_id, months`,
+    [...limits.map((months) => addMonths(today, -months)), today],
+  )
+})
+
+/** The open findings of these audit units by age, the oldest first. */
+export async function findingAges(db: Reader, units: readonly string[], today: Day) {
+  const cells = (await agesOn(db, today)).filter(({unitId}) => units.includes(unitId))
+  return ages.map((months) => {
+    const own = cells.filter((cell) => Number(cell.months) === months)
+    const totalOf = (name: 'total' | 'overdue') => own.reduce((all, cell) => all + Number(cell[name]), 0)
+    return {months, count: totalOf('total'), late: totalOf('overdue')}
+  })
 }

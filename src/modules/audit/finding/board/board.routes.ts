@@ -8,6 +8,7 @@ import {countOpenTorts} from '../../tort/tort.store.ts'
 import {findingsPath} from '../finding.ts'
 import {countReplies} from '../others/others.store.ts'
 import {severitiesOn} from '../severity.ts'
+import {findingsCard, lateAgenciesCards} from './board.cards.ts'
 import {findingCounts} from './board.counts.store.ts'
 import {owedFor} from './board.owed.ts'
 import {boardFilters, boardPage} from './board.page.ts'
@@ -63,7 +64,13 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     unit: units[0] ? {id: units[0]} : null,
     severities,
   }
-  return boardPage(read, reader)
+  const page = boardPage(read, reader)
+  // whoever has narrowed the list or turned its page wants the rows
+  const isWhole = page.total !== null && from === null
+  const cards = isWhole
+    ? [await findingsCard(db, units, reader), ...lateAgenciesCards(read.counts, read.agencies, reader.t)]
+    : []
+  return {...page, cards}
 }
 
 async function loadFilters(ctx: Ctx, deps: Deps) {

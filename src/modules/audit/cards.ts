@@ -1,0 +1,50 @@
+import type {Module, Reader} from '#core'
+import {beforeRecords, type Card, card} from '#services/briefing'
+import {fiscalYearOf, formatNumber} from '#thai'
+import type {PageReader} from '#web'
+import {bars} from '#web/charts'
+import {engagementsPath} from './engagement/engagement.ts'
+import {countByState, unopenedItems} from './engagement/engagement-list.store.ts'
+import {findingsCard} from './finding/board/board.cards.ts'
+import {unitsInspected} from './finding/board/board.store.ts'
+import {ownAuditUnits} from './own-unit.ts'
+import {auditRecords} from './records-begin.store.ts'
+
+export const overview: NonNullable<Module['overview']> = async ({db}, reader) => {
+  const [unit] = await ownAuditUnits(db, reader.ability, 'read', 'Engagement')
+  const inspected = await unitsInspected(db, reader.ability)
+  return Promise.all([
+    ...(unit ? [engagementsCard(db, unit.id, reader)] : []),
+    ...(inspected.length > 0 ? [findingsCard(db, inspected, reader)] : []),
+  ])
+}
+
+/** Counts what the year's list shows: its engagements, and the items of the plan that have not been opened. */
+async function engagementsCard(db: Reader, unitId: string, reader: PageReader): Promise<Card> {
+  const {ability, today, t} = reader
+  const year = fiscalYearOf(today)
+  const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
+  const [counts, unopened] = await Promise.all([countByState(db, ability, year), unopenedItems(db, unitId, year)])
+  const among = (...states: string[]) =>
+    counts.reduce((sum, {state, count}) => (states.includes(state) ? sum + Number(count) : sum), 0)
+  const reported = among('final-report', 'follow-up', 'closed')
+  const underWay = among('fieldwork', 'draft-report', 'response')
+  const cancelled = among('cancelled')
+  const stages = [
+    {stage: 'reported', count: reported, shade: 'strong'},
+    {stage: 'underWay', count: underWay, shade: 'mid'},
+    {stage: 'prepared', count: among('planned', 'notified', 'programme-approved'), shade: 'pale'},
+    {stage: 'unopened', count: unopened.length, shade: 'hollow'},
+    ...(cancelled > 0 ? [{stage: 'cancelled', count: cancelled, shade: 'rest'} as const] : []),
+  ] as const
+  const all = stages.reduce((sum, {count}) => sum + count, 0)
+  const unrecorded = all === 0 && (await beforeRecords(db, auditRecords, heading, reader))
+  if (unrecorded) return unrecorded
+  const rows = stages.map(({stage, ...bar}) => ({label: t(`overview.engagements.${stage}`), ...bar}))
+  return card({
+    ...heading,
+    figure: formatNumber(all),
+    unit: t('overview.engagements.unit', {begun: reported + underWay}),
+    chart: bars(heading.title, rows, t),
+  })
+}

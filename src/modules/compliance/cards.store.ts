@@ -1,0 +1,54 @@
+// What the cards of an overview draw: the breaches of past days, and the duties to come.
+import {type Expression, type SqlBool, sql} from 'kysely'
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import {byUrgency} from './result.ts'
+import {notMissed} from './result-list.store.ts'
+
+const count = sql<number | string>`count(*)`.as('count')
+const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${notMissed}`
+
+/** Breaches that stand or ended after a day, counted by the days on which they were found and ended. */
+export async function breachSpans(db: Reader, visible: Expression<SqlBool>, after: Day) {
+  const [standing, ended] = await Promise.all([
+    db
+      .selectFrom('ruleResult')
+      .select(['asOf', count])
+      .where('urgency', '=', byUrgency.indexOf('breached'))
+      .where(notMissed)
+      .where(visible)
+      .groupBy('asOf')
+      .execute(),
+    db
+      .selectFrom('ruleResultPast as ruleResult')
+      .select(['asOf', 'endedOn', count])
+      .where('endedOn', '>', after)
+      .where(breached)
+      .where(visible)
+      .groupBy(['asOf', 'endedOn'])
+      .execute(),
+  ])
+  return [...standing.map((row) => ({...row, endedOn: null})), ...ended]
+}
+
+/** The breaches of each day that was checked separately within a period. A day without any has no row. */
+export const breachesOfDays = (db: Reader, visible: Expression<SqlBool>, from: Day, before: Day) =>
+  db
+    .selectFrom('ruleResultOfDay as ruleResult')
+    .select(['day', count])
+    .where('day', '>=', from)
+    .where('day', '<', before)
+    .where(breached)
+    .where(visible)
+    .groupBy('day')
+    .execute()
+
+export const dueByDay = (db: Reader, visible: Expression<SqlBool>, before: Day) =>
+  db
+    .selectFrom('ruleResult')
+    .select(['dueOn', count])
+    .where('urgency', '=', byUrgency.indexOf('due'))
+    .where('dueOn', '<', before)
+    .where(visible)
+    .groupBy('dueOn')
+    .execute()

@@ -1,0 +1,109 @@
+import type {Expression, SqlBool} from 'kysely'
+import type {Deps, Module, Reader, Translate} from '#core'
+import {type Card, card, unrecordedCard} from '#services/briefing'
+import {addDays, type Day, formatNumber} from '#thai'
+import {type PageReader, withQuery} from '#web'
+import {bars, columns, trend} from '#web/charts'
+import {paths} from './addresses.ts'
+import {breachesOfDays, breachSpans, dueByDay} from './cards.store.ts'
+import {checkState} from './check.store.ts'
+import {checkedDays} from './day-result.store.ts'
+import {cachedWhileUnchanged, countOf, knownCounts} from './result-counts.store.ts'
+import {filterOf} from './result-list.ts'
+import {mayKnowResults} from './rule-subject.ts'
+import {visibleResults} from './visible-results.store.ts'
+
+const weeksBack = 13
+const weeksAhead = 12
+
+const total = (rows: readonly {count: number | string}[]) => rows.reduce((sum, {count}) => sum + Number(count), 0)
+
+export const overview: NonNullable<Module['overview']> = async (deps, reader) =>
+  mayKnowResults(deps.modules, reader.ability) ? resultCards(deps, reader) : []
+
+export async function resultCards(deps: Deps, {ability, today, lang, t}: PageReader): Promise<Card[]> {
+  const {db} = deps
+  const breaches = {
+    id: 'breaches',
+    title: t('overview.breaches.title'),
+    href: withQuery(paths.results, filterOf('breached')),
+  }
+  const {asOf, firstOn} = await checkState(db)
+  if (asOf === null) return [unrecordedCard(breaches, t('compliance.overview.never'), t)]
+  const [counts, [past, coming]] = await Promise.all([
+    knownCounts(db, deps, ability),
+    cachedWhileUnchanged(db, ability, `cards ${today}`, () => {
+      const visible = visibleResults(db, deps, ability)
+      return Promise.all([pastBreaches(db, visible, firstOn ?? asOf, asOf), dueByWeek(db, visible, today)])
+    }),
+  ])
+  const breached = countOf(counts, {outcome: 'breached', missed: 'no'})
+  const chart = trend(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)
+  return [
+    card({
+      ...breaches,
+      figure: formatNumber(breached),
+      unit: t('overview.breaches.unit'),
+      isBreach: breached > 0,
+      chart,
+      note: {label: t(chart ? 'overview.breaches.chart' : 'overview.breaches.noTrend'), href: null},
+    }),
+    card({
+      id: 'due',
+      title: t('overview.due.title'),
+      href: withQuery(paths.results, filterOf('due')),
+      figure: formatNumber(countOf(counts, {outcome: 'due'})),
+      unit: t('overview.due.unit'),
+      chart: columns(t('overview.due.chart'), coming, lang),
+      note: {label: t('overview.due.note', {count: total(coming), weeks: weeksAhead}), href: null},
+    }),
+  ]
+}
+
+/** A day of each week since results are kept, and before that the days that were checked separately. None is guessed. */
+async function pastBreaches(db: Reader, visible: Expression<SqlBool>, firstOn: Day, asOf: Day) {
+  const from = addDays(asOf, -7 * weeksBack)
+  const [spans, ofDays, checked] = await Promise.all([
+    breachSpans(db, visible, from),
+    breachesOfDays(db, visible, from, firstOn),
+    checkedDays(db),
+  ])
+  const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
+  const kept = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
+  const standingOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))
+  return [
+    ...checked
+      .filter(({day}) => from <= day && day < firstOn)
+      .map(({day}) => ({day, count: total(ofDays.filter((row) => row.day === day))})),
+    ...kept.map((day) => ({day, count: total(standingOn(day))})),
+  ]
+}
+
+async function dueByWeek(db: Reader, visible: Expression<SqlBool>, today: Day) {
+  const rows = await dueByDay(db, visible, addDays(today, 7 * weeksAhead))
+  return Array.from({length: weeksAhead}, (_, at) => {
+    const day = addDays(today, 7 * at)
+    return {day, count: total(rows.filter(({dueOn}) => dueOn !== null && day <= dueOn && dueOn < addDays(day, 7)))}
+  })
+}
+
+type OutcomeCount = {name: string; label: string; count: number; href: string | null}
+
+export const outcomesCard = (outcomes: readonly OutcomeCount[], t: Translate): Card =>
+  card({
+    id: 'outcomes',
+    title: t('overview.outcomes.title'),
+    href: paths.results,
+    figure: formatNumber(total(outcomes)),
+    unit: t('overview.outcomes.unit'),
+    chart: bars(
+      t('overview.outcomes.title'),
+      outcomes.map(({name, label, count, href}) => ({
+        label,
+        count,
+        ...(href && {href}),
+        shade: name === 'breached' ? 'late' : 'mid',
+      })),
+      t,
+    ),
+  })

@@ -1,0 +1,73 @@
+import type {Module, Translate} from '#core'
+import {ownAuditUnits} from '#modules/audit'
+import {type Card, card, unrecordedCard} from '#services/briefing'
+import {daysBetween, formatNumber} from '#thai'
+import type {PageReader} from '#web'
+import {gauges, timeline} from '#web/charts'
+import {assessmentsOf} from './assessment/assessment.store.ts'
+import {assessmentsPath} from './assessment/assessment.ts'
+import {kindText} from './assessment/assessment-text.page.ts'
+import type {QualityAssessmentTable} from './assessment/tables.ts'
+import type {Cycle} from './cycle/cycle.ts'
+import {unitCycle} from './cycle/unit-cycle.ts'
+import {qualityPath} from './quality-tabs.ts'
+import type {readinessPage} from './readiness/readiness.page.ts'
+import {readinessTiles} from './readiness/readiness.tiles.ts'
+
+export const overview: NonNullable<Module['overview']> = async (deps, reader, caller) => {
+  const [unit] = await ownAuditUnits(deps.db, reader.ability, 'read', 'ImprovementAction')
+  if (!unit) return []
+  const [cycle, rows, [ready]] = await Promise.all([
+    unitCycle(deps, unit.id),
+    assessmentsOf(deps.db, unit.id),
+    readinessTiles(deps, caller),
+  ])
+  const shown = cycleCard(cycle, rows, reader)
+  const note = ready ? {label: reader.t('overview.cycle.ready', {percent: ready.count ?? 0}), href: qualityPath} : null
+  return [{...shown, note: shown.note ?? note}]
+}
+
+export function cycleCard({from, dueOn}: Cycle, rows: readonly QualityAssessmentTable[], reader: PageReader): Card {
+  const {today, lang, t} = reader
+  const heading = {id: 'cycle', title: t('overview.cycle.title'), href: assessmentsPath}
+  if (from === null || dueOn === null) return unrecordedCard(heading, t('cycle.unknown'), t)
+  const moments = {
+    from: {day: from, label: t('overview.cycle.from')},
+    now: {day: today, label: t('cycle.now')},
+    due: {day: dueOn, label: t('overview.cycle.due')},
+  }
+  const done = rows.flatMap((row) =>
+    row.completedOn !== null && row.completedOn > from ? [{day: row.completedOn, label: kindText(row, lang, t)}] : [],
+  )
+  return card({
+    ...heading,
+    figure: formatNumber(Math.abs(daysBetween(today, dueOn))),
+    unit: t(dueOn < today ? 'overview.cycle.over' : 'overview.cycle.left'),
+    isBreach: dueOn < today,
+    chart: timeline(heading.title, moments, done, lang),
+  })
+}
+
+const mostGroups = 4
+
+/** The readiness, and the groups of standards that are least ready. */
+export function readinessCard({tiles: [all], groups}: ReturnType<typeof readinessPage>, t: Translate): Card {
+  const title = t('readiness.tile.all')
+  const weakest = groups.toSorted((one, other) => (one.percent ?? 100) - (other.percent ?? 100)).slice(0, mostGroups)
+  const rows = weakest.map(({code, name, text, percent}) => ({
+    label: `${code} ${name}`,
+    href: `#group-${code}`,
+    value: text,
+    width: percent === null ? null : Math.floor(percent),
+  }))
+  const label = t('overview.weakestGroups')
+  return card({
+    id: 'readiness',
+    title,
+    href: '#standards',
+    figure: all?.value ?? null,
+    unit: all?.note ?? null,
+    chart: gauges(label, rows),
+    note: {label, href: null},
+  })
+}

@@ -1,0 +1,109 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import type {Card} from '#services/briefing'
+import {changeOfficial, officialIn, onDay, unitIn} from '../../modules/compliance/support.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
+import {centreOffice} from '../../support/centre.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {person, signedIn} from '../../support/people.ts'
+
+async function cardsOf(client: Client, path = '/overview'): Promise<Record<string, Card>> {
+  const cards: Card[] = (await client.getJson(path)).json().cards
+  return Object.fromEntries(cards.map((card) => [card.id, card]))
+}
+
+/** How many records a list has, whether it says so or only shows them. */
+async function lengthOf(client: Client, href: string): Promise<string> {
+  const {total, items, rows, unopened = []} = (await client.getJson(href)).json()
+  return (total ?? (items ?? rows).length + unopened.length).toLocaleString('en')
+}
+
+const valuesOf = (card: Card | undefined) => card?.chart?.rows.map(({value}) => value)
+
+test('each of the three has the cards that he may open, and nobody else has the page', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const idsOf = async (name: string) => Object.keys(await cardsOf(await signedIn(deps, nobody, name)))
+  const shared = ['breaches', 'due', 'matters']
+  t.deepEqual(await idsOf('governor'), ['sign', 'cycle', 'engagements', 'findings', 'agreement', ...shared])
+  t.deepEqual(await idsOf('deputy-governor'), ['sign', 'agreement', ...shared])
+  t.deepEqual(await idsOf('head-of-office'), ['sign', ...shared])
+  for (const name of ['chief-auditor', 'front-office', 'admin'])
+    t.is((await (await signedIn(deps, nobody, name)).get('/overview')).status, 404, name)
+  t.deepEqual(await htmlProblems((await (await signedIn(deps, nobody, 'governor')).get('/overview')).text), [])
+})
+
+test('every figure is that of the list it leads to', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const pages = [
+    ['governor', '/overview'],
+    ['deputy-governor', '/overview'],
+    ['head-of-office', '/overview'],
+    ['hr-head', '/compliance'],
+    ['auditor', '/audit/findings'],
+    ['centre-officer', '/damrongtham'],
+  ] as const
+  for (const [name, path] of pages) {
+    const client = await signedIn(deps, nobody, name)
+    const {sign, cycle, agreement, ...counting} = await cardsOf(client, path)
+    t.true(Object.keys(counting).length > 1)
+    for (const {href, figure, late, chart} of Object.values(counting)) {
+      t.is(figure, await lengthOf(client, href), `${name} ${href}`)
+      if (late) t.is(late.label.replace(/\D/g, ''), await lengthOf(client, late.href), `${name} ${late.href}`)
+      for (const row of chart?.kind === 'bars' ? chart.rows : [])
+        if (row.href) t.is(row.value, await lengthOf(client, row.href), `${name} ${row.href}`)
+    }
+    if (sign) t.is(sign.title.replace(/\D/g, ''), await lengthOf(client, sign.href), name)
+    if (agreement) t.is(agreement.figure, (await client.getJson(agreement.href)).json().shown.tiles[0].value)
+    if (cycle) t.regex((await client.get(cycle.href)).text, new RegExp(`${cycle.figure} วัน`))
+  }
+})
+
+test('a matter that is closed to the governor is in none of his counts', async (t) => {
+  const {deps, nobody, province, matter, officer} = await centreOffice(t)
+  const governor = nobody.as((await person(deps, {roles: ['governor'], unitId: province})).cookie)
+  await matter({title: 'ฝายแตก'})
+  await matter({title: 'ปลัดอำเภอเรียกสินบน', centreOnly: 1})
+  const {matters} = await cardsOf(governor)
+  t.deepEqual([matters?.figure, valuesOf(matters)?.[0]], ['1', '1'])
+  t.is((await cardsOf(officer, '/damrongtham')).matters?.figure, '2')
+})
+
+test('before anything is recorded a card says so, and shows no zero', async (t) => {
+  const deps = await testDeps(t)
+  const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const governor = (await serve(t, deps)).as((await person(deps, {roles: ['governor'], unitId})).cookie)
+  const cards = await cardsOf(governor)
+  for (const id of ['agreement', 'breaches', 'matters'])
+    t.like(cards[id], {figure: '–', unit: 'ไม่ได้บันทึก', chart: null}, id)
+})
+
+test('the trend of breaches has only days with stored results, and only what the reader may know', async (t) => {
+  const begun = await testDeps(t, {today: '2026-12-30'})
+  const province = await unitIn(begun, 'จังหวัดมุกดาหาร')
+  const treasury = await unitIn(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const health = await unitIn(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
+  const absent = await officialIn(begun, treasury, {absentSince: '2026-08-01', absenceExcused: 0})
+  await officialIn(begun, treasury, {retiresOn: '2050-10-01'})
+  async function breachesOn(day: string, role: 'governor' | 'agency-hr-clerk' = 'governor') {
+    const deps = onDay(begun, day)
+    const {cookie} = await person(deps, {roles: [role], unitId: role === 'governor' ? province : health})
+    await officialIn(deps, health)
+    await checkAll(deps, {full: true})
+    return (await cardsOf((await serve(t, deps)).as(cookie), '/compliance')).breaches
+  }
+  t.like(await breachesOn('2026-12-30'), {figure: '2', chart: null})
+  await changeOfficial(begun, absent, {disciplinaryCaseOpenedOn: '2026-08-20'})
+  await checkAll(onDay(begun, '2027-01-08'), {full: true})
+  await checkAll(onDay(begun, '2027-01-15'), {asOf: '2026-12-01'})
+  t.deepEqual((await breachesOn('2027-01-15'))?.chart?.rows, [
+    {label: '1 ธ.ค. 2569', value: '1'},
+    {label: '30 ธ.ค. 2569', value: '2'},
+    {label: '1 ม.ค. 2570', value: '2'},
+    {label: '8 ม.ค. 2570', value: '1'},
+    {label: '15 ม.ค. 2570', value: '1'},
+  ])
+  t.deepEqual(valuesOf(await breachesOn('2027-01-15', 'agency-hr-clerk')), ['0', '0', '0', '0', '0'])
+})
