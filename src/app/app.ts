@@ -24,8 +24,11 @@ import {
   uploadMegabytes,
 } from '#web'
 
-/** The whole application: what happens to a request, from top to bottom. */
-export function createApp(deps: Deps): Koa<State> {
+/**
+ * The whole application: what happens to a request, from top to bottom.
+ * @param shedsLoad false in tests, whose answers must not depend on the speed of the machine
+ */
+export function createApp(deps: Deps, {shedsLoad = false} = {}): Koa<State> {
   const app = new Koa<State>()
   app.use(health(deps))
   app.use(countRequests())
@@ -38,7 +41,7 @@ export function createApp(deps: Deps): Koa<State> {
   if (deps.config.demo) app.use(localhostOnly())
   // before anybody is looked up, so that the traffic log also has those who are refused at once
   app.use(noteRequests(deps))
-  app.use(shedLoad())
+  if (shedsLoad) app.use(shedLoad())
   app.use(bearer(deps))
   app.use(sameOrigin(deps.config))
   app.use(portals(deps, fileLimitMiddleware(deps)))

@@ -54,7 +54,7 @@ export async function serve(config: Config, furnish?: (deps: Deps) => Promise<vo
 const requestTimeout = 20 * 60_000
 
 function serverOf(config: Config, deps: Deps): Server {
-  const answer = createApp(deps).callback()
+  const answer = createApp(deps, {shedsLoad: true}).callback()
   if (!config.tls) return createServer({requestTimeout}, answer)
   const {createServer: createTlsServer} = process.getBuiltinModule('node:https')
   return createTlsServer(
