@@ -2,7 +2,7 @@
 // after a pause, one request at a time, again after a fault, and from the next page when somebody has gone on.
 const pause = 1200
 const patience = 5000
-const prefix = `unsaved ${document.querySelector('.topbar-name')?.textContent ?? ''} `
+const prefix = `unsaved ${document.querySelector('[data-person]')?.dataset.person ?? ''} `
 const sending = new Set()
 const timers = new Map()
 

@@ -1,7 +1,7 @@
 // What was typed survives an ended session or a closed laptop: in this tab only, until it is saved or one signs out. Long texts
 // are kept while one types; a form that was sent and not saved is kept whole. A draft is found by where its form is sent, not
 // by the page, which may show another record next.
-const person = document.querySelector('.topbar-name')?.textContent ?? ''
+const person = document.querySelector('[data-person]')?.dataset.person ?? ''
 const prefix = `draft ${person} `
 /** Holds the key of the draft whose form is on its way. */
 const sent = 'draft-sent'
