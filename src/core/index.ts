@@ -43,6 +43,7 @@ export {askTexts, cachedTextsQuery, type Shown, textsQuery} from './db/texts.ts'
 export {together} from './db/together.ts'
 export {tryAgain} from './db/try-again.ts'
 export {entity, namesFrom} from './entity.ts'
+export {termsInEnglish} from './i18n/terms.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
 export type {Deps, Module, ResolveScope, TiesOf} from './module.ts'
 /** @public Modules add to these with `declare module '#core'`. */

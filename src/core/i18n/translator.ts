@@ -16,7 +16,7 @@ export type Translate = (key: string, values?: Values) => string
 const strict = process.env.NODE_ENV === 'test'
 
 /** Each folder of the source has its own messages: `messages/th/finding.json` holds the keys `finding.*`. */
-const messageFolders = once(() => {
+export const messageFolders = once(() => {
   const src = join(import.meta.dirname, '..', '..')
   const within = (layer: string) => readdirSync(join(src, layer)).map((name) => join(layer, name))
   return ['core', 'web', 'app', ...within('services'), ...within('modules')]

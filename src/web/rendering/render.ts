@@ -4,6 +4,7 @@ import {langs, translator} from '#core'
 import {once} from '#lib'
 import type {Lang} from '#thai'
 import {compose} from './compose.ts'
+import {englishView} from './english-view.ts'
 import {readViews, viewsFolder} from './read-views.ts'
 import {present, viewLabels} from './view-labels.ts'
 
@@ -49,7 +50,8 @@ function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<stri
 /** Reads every template once. Each is compiled for a language when it is first shown in it. */
 export function createRenderer(viewsDir: string = viewsFolder): Render {
   const sources = readViews(viewsDir)
-  const byLang = new Map(langs.map((lang) => [lang, templatesIn(lang, sources)]))
+  const english = new Map([...sources].map(([path, source]) => [path, englishView(path, source)]))
+  const byLang = new Map(langs.map((lang) => [lang, templatesIn(lang, lang === 'en' ? english : sources)]))
   return (view, model, lang) => {
     const template = byLang.get(lang)?.get(view)
     if (!template) throw new Error(`No such view: ${view}`)

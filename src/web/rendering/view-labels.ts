@@ -1,7 +1,7 @@
 // The helpers of our templates: messages, dates and money in one language. All refuse undefined, so that a misspelt
 // name is reported.
 import type {HelperOptions} from 'handlebars'
-import {translator} from '#core'
+import {termsInEnglish, translator} from '#core'
 import {formatBaht, formatDay, formatInstant, formatNumber, type Lang} from '#thai'
 import {assetUrl} from './assets.ts'
 
@@ -56,6 +56,8 @@ export function viewLabels(lang: Lang) {
     instant: one<string>('instant', (iso) => formatInstant(iso, lang)),
     baht: one<number>('baht', (satang) => formatBaht(satang)),
     number: one<number>('number', formatNumber),
+    /** Written into English templates by `englishView`, not by hand. */
+    inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
     partial: (folder: string, name: string | undefined) => `${folder}${present(name, 'partial')}`,
     asset: (name: string) => assetUrl(name),

@@ -4,6 +4,7 @@ import Handlebars from 'handlebars'
 import {langs} from '#core'
 import {createRenderer} from '#web'
 import {compose} from '#web/rendering/compose.ts'
+import {englishView} from '#web/rendering/english-view.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {viewLabels} from '#web/rendering/view-labels.ts'
 import {everything, model, viewsWith} from './sample.ts'
@@ -57,14 +58,18 @@ test('every static file a view names exists', (t) => {
 
 test('every view can be compiled', (t) => {
   const sources = new Map(views)
-  for (const [path, source] of views)
+  for (const [path, source] of views) {
     t.notThrows(() => Handlebars.precompile(compose(source, sources, String), {strict: true}), path)
+    t.notThrows(() => Handlebars.parse(englishView(path, source)), path)
+  }
 })
 
 test('a template put together beforehand shows what Handlebars would put together itself', (t) => {
   const folder = viewsWith({'sample/everything': everything})
-  const sources = readViews(folder)
+  const thai = readViews(folder)
+  const english = new Map([...thai].map(([path, source]) => [path, englishView(path, source)]))
   for (const lang of langs) {
+    const sources = lang === 'en' ? english : thai
     const plain = Handlebars.create()
     plain.registerHelper(viewLabels(lang))
     for (const [path, source] of sources) plain.registerPartial(path, source)

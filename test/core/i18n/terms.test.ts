@@ -1,0 +1,65 @@
+import {readFileSync} from 'node:fs'
+import test from 'ava'
+import {termsInEnglish} from '#core'
+import {readTerms} from '#core/i18n/terms.ts'
+import {penalties} from '#modules/committee/resolution/penalty.ts'
+import {decorationNames} from '#modules/personnel/entry/decorations.ts'
+import {personnelTypes} from '#modules/personnel/official/official.ts'
+import {officialStatuses} from '#modules/personnel/official/official-status.ts'
+import {positionLevels, positionTypes} from '#modules/personnel/position/position-level.ts'
+import {knownSettings} from '#services/settings/setting.ts'
+
+const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
+const found = (path: string, pattern: RegExp) => [...read(path).matchAll(pattern)].map(([, text]) => text ?? '')
+const unitTable = 'src/modules/personnel/unit/units-mukdahan.csv'
+
+const closedLists: Record<string, readonly string[]> = {
+  personnelTypes,
+  officialStatuses,
+  positionTypes,
+  positionLevels,
+  decorationNames,
+  penalties,
+  channels: knownSettings['centre.channels'].default,
+  topics: knownSettings['centre.topics'].default,
+  importances: knownSettings['centre.importances'].default,
+  services: knownSettings['centre.services'].default,
+  severities: knownSettings['audit.severities'].default,
+  ratings: knownSettings['audit.ratings'].default,
+  units: found(unitTable, /\n([^,]+),/g),
+  ministries: found(unitTable, /,([^,a-z]+),[a-z-]+$/gm),
+  grades: found('rules/parameters/appraisal-schemes.json', /"grade": "([^"]+)"/g),
+  holidays: found('rules/parameters/holidays.json', /"th": "(วัน[^"]+)"/g),
+}
+
+test('every member of a closed list of stored Thai values has its English', (t) => {
+  const english = new Map(readTerms())
+  for (const [name, members] of Object.entries(closedLists)) {
+    t.true(members.length > 2, name)
+    t.deepEqual(
+      members.filter((thai) => !/[A-Za-z]/.test(english.get(thai) ?? '')),
+      [],
+      name,
+    )
+  }
+})
+
+test('no term is translated in two places', (t) => {
+  const terms = readTerms().map(([thai]) => thai)
+  t.deepEqual(
+    terms.filter((thai, at) => terms.indexOf(thai) !== at),
+    [],
+  )
+})
+
+test('terms are translated alone, after each other and within an English sentence', (t) => {
+  t.is(termsInEnglish('ชำนาญการพิเศษ'), 'Senior professional')
+  t.is(termsInEnglish('นิติกรชำนาญการ'), 'Legal Officer, Professional')
+  t.is(termsInEnglish('วิชาการ ปฏิบัติการ/ชำนาญการ'), 'Knowledge worker, Practitioner/Professional')
+  t.is(termsInEnglish('นายต้น ใจดี · Channel: สายด่วน 1567'), 'นายต้น ใจดี · Channel: Hotline 1567')
+})
+
+test('a name, a sentence and quoted words stay whole, though terms occur in them', (t) => {
+  for (const text of ['นายต้น ดีมาก', 'ถนนหน้าสำนักงานจังหวัด', 'หนี้สิน นอกระบบ', 'Found for “นิติกร”', 'No "นิติกร"'])
+    t.is(termsInEnglish(text), text)
+})

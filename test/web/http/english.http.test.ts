@@ -1,0 +1,45 @@
+import test from 'ava'
+import {createRenderer} from '#web'
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+import {viewsWith} from './sample.ts'
+
+const level = 'ชำนาญการ'
+const render = createRenderer(
+  viewsWith({
+    'sample/shown': '<td data-label="{{level}}">{{level}} {{count}}</td>{{t "list.remove" label=level}}',
+    'sample/kept': `<input value="{{#if level}}{{level}}{{/if}}"><textarea>{{level}}</textarea>
+      <p class="quiet as-typed">{{level}}</p>{{> partials/form/help id="level" help=level}}
+      {{> partials/paper/facts}}`,
+    'sample/import': '<td>{{level}}</td>',
+  }),
+)
+const model = {level, count: 0, rows: [{label: level, value: level}]}
+
+test('an English page translates the terms that it shows, and a Thai page does not', (t) => {
+  t.regex(render('sample/shown', model, 'en'), /^<td data-label="Professional">Professional 0<\/td>.*Professional/)
+  t.notRegex(render('sample/shown', model, 'th'), /Professional/)
+})
+
+test('what is posted or typed, the help of a field, papers and sent files stay Thai', (t) => {
+  for (const view of ['sample/kept', 'sample/import']) t.is(render(view, model, 'en'), render(view, model, 'th'))
+})
+
+test('markup beside a term is still escaped', (t) => {
+  t.true(render('sample/shown', {...model, level: `<b>${level}`}, 'en').includes('>&lt;b&gt;Professional'))
+})
+
+onceOf(test)('in English a choice posts its Thai value, and JSON stays Thai', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
+  const form = await hr.get('/personnel/officials/new?lang=en')
+  t.regex(form.text, /value="พนักงานราชการ"[^>]*>(<span[^>]*>)?Government employee</)
+  const list = await hr.get('/personnel/officials?lang=en')
+  t.true(list.text.includes('Mukdahan Land Office'))
+  t.false(list.text.includes('สำนักงานที่ดิน'))
+  const json = JSON.stringify(await hr.getJson('/personnel/officials?lang=en'))
+  t.true(json.includes('สำนักงานที่ดินจังหวัดมุกดาหาร'))
+  t.false(json.includes('Land Office'))
+})
