@@ -1,0 +1,18 @@
+import test from 'ava'
+import {axe, tooWide} from './checks.ts'
+import {phone} from './soundness.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+
+test.serial('on a phone the cells of a row run on under its name, and keep their column heads', async (t) => {
+  const page = await house().as('hr-head')
+  await page.setViewportSize(phone.viewport)
+  await page.goto('/personnel/orders')
+  const row = page.getByRole('row').nth(1)
+  const name = await row.getByRole('link').boundingBox()
+  const whole = await row.boundingBox()
+  t.true((whole?.height ?? Infinity) - (name?.height ?? 0) < 100)
+  t.is(await row.getByRole('cell').count(), (await page.getByRole('columnheader').count()) - 1)
+  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+})
