@@ -1,5 +1,5 @@
 // Telephone numbers, however they were written.
-import {plainNumber} from './digits.ts'
+import {arabicDigits, plainNumber} from './digits.ts'
 
 /** A Thai number without its first zero: eight digits for a fixed line, nine for a mobile. */
 const withoutZero = /^(?:[2-57]\d{7}|[689]\d{8})$/
@@ -17,3 +17,21 @@ export function dialled(text: string): string {
 
 /** Whether the same digits are dialled, with or without +66. Texts without digits must be equal. */
 export const samePhone = (a: string, b: string): boolean => a === b || dialled(a) === dialled(b)
+
+const thaiNumber = /(?:0|\+66)(?:[689]\d{8}|[2-57]\d{7})/g
+
+/** Fewer digits beside a number are its extension. */
+const shortestNumber = 8
+
+/** The digits of each number in a field that may hold several, once each. A number that is not Thai is never split. */
+export function phonesIn(text: string): string[] {
+  const runs =
+    arabicDigits(text)
+      .replace(/[\s().\u2013-]/g, '')
+      .match(/[\d+]+/g) ?? []
+  const numbers = runs
+    .filter((run) => run.length >= shortestNumber)
+    .flatMap((run) => (run.replace(thaiNumber, '') === '' ? (run.match(thaiNumber) ?? []) : [run]))
+  const digits = (numbers.length > 0 ? numbers : [text]).map((each) => dialled(each).replace(/\D/g, ''))
+  return [...new Set(digits)].filter(Boolean)
+}

@@ -104,6 +104,7 @@ export const damrongtham: Module = {
     'damrongtham.protect-petitioners': lazy(
       async () => (await import('./petitioner/protect.job.ts')).protectPetitioners,
     ),
+    'damrongtham.renew-keys': lazy(async () => (await import('./petitioner/renew-keys.ts')).renewPetitionerKeys),
     'damrongtham.bar-stored': lazy(async () => (await import('./concern/follow.ts')).barStored),
   },
   approvalKinds: link.linkApprovals,

@@ -1,10 +1,12 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {newId} from '#lib'
+import {blindIndex, newId} from '#lib'
 import {addNote} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters, petitionerOf} from '#modules/damrongtham/matter/matter.store.ts'
+import {runJobs} from '#services/jobs'
 import {receiptHash} from '#services/portal'
 import {hiderOf} from '#thai'
+import {up as indexOtherPhones} from '../../../migrations/0108-other-phone.ts'
 import {centreOffice, villager} from '../../support/centre.ts'
 import {linkOffice} from '../../support/links.ts'
 
@@ -60,6 +62,27 @@ test('his contact is corrected without being shown, and only the head ends a sec
     (await officer.postJson('/damrongtham/matters', {person})).json().items.length
   t.deepEqual([await found('+66 89 999 0000'), await found(villager.phone)], [1, 0])
   t.notRegex(await trailOf(deps), /089-999/)
+})
+
+test('a petitioner is found by either of two numbers, also one stored before the upgrade, until they are erased', async (t) => {
+  const {deps, officer, head, matter} = await centreOffice(t)
+  const {address: path} = await matter()
+  const change = {petitionerKind: 'person', reason}
+  await head.post(`${path}/contact`, {...change, phone: '089-999-0000, ๐๔๒ ๐๐๐ ๑๒๓', version: '1'})
+  const count = async (person: string) => (await officer.postJson('/damrongtham/matters', {person})).json().items.length
+  const found = () => Promise.all(['0899990000', '042-000-123', '042000124'].map(count))
+  t.deepEqual(await found(), [1, 1, 0])
+
+  const phoneIndex = blindIndex(deps.keys, 'petitioner phone', '0899990000042000123')
+  await deps.db.updateTable('petitioner').set({phoneIndex, otherPhoneIndex: null}).execute()
+  t.deepEqual(await found(), [0, 0, 0])
+  await indexOtherPhones(deps.db as never)
+  await runJobs(deps)
+  t.deepEqual(await found(), [1, 1, 0])
+
+  const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
+  t.is((await head.post(`${path}/contact`, {...change, erase: 'phone', version: String(version)})).status, 303)
+  t.deepEqual(await found(), [0, 0, 0])
 })
 
 test('a lost code is replaced, but not for somebody of whom nothing is known', async (t) => {

@@ -12,7 +12,7 @@ import {entrySubject, linkSubject} from '../link/link.ts'
 import {readNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNumber, matterSubject, noteSubject} from '../matter/matter.ts'
-import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
+import {identityOf, noIdentity, petitionerSubject} from '../matter/petitioner.ts'
 import {thai} from '../telling/telling.ts'
 
 type Numbered = {id: string; number: number; fiscalYear: number}
@@ -96,7 +96,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   for (const petitioner of rows.petitioners)
     await db
       .updateTable('petitioner')
-      .set({identitySealed: null, nameIndex: null, phoneIndex: null, receiptHash: randomBytes(32).toString('hex')})
+      .set({...noIdentity, receiptHash: randomBytes(32).toString('hex')})
       .where('id', '=', petitioner.id)
       .execute()
   const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: tx.today}

@@ -13,7 +13,7 @@ import {entriesOf, linksOf} from '../link/link.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {answerClock, matterNumber} from '../matter/matter.ts'
-import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
+import {identityOf, noIdentity, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {taken, takenAt} from '../mobile/outing.store.ts'
 import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
@@ -68,7 +68,7 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...inpu
     for (const visit of await visitsOf(tx.db, row.id)) await visits.remove(tx, visit, 'emptied')
     const outing = await takenAt(tx.db, row.id)
     if (outing) await taken.remove(tx, outing, 'emptied')
-    await petitioners.update(tx, petitioner, {identitySealed: null, nameIndex: null, phoneIndex: null})
+    await petitioners.update(tx, petitioner, noIdentity)
     const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn: tx.today, toldOn: row.toldOn}
     await handovers.insert(tx, {matterId: row.id, ...tie})
     await matters.update(tx, row, emptied)

@@ -89,14 +89,21 @@ export const numbered = (db: Reader, ability: Ability, numbers: readonly MatterN
     .where((where) => where.or(numbers.map((each) => where.and(each))))
     .execute()
 
-export type Indexes = Pick<PetitionerTable, 'nameIndex' | 'phoneIndex'>
+export type Indexes = Pick<PetitionerTable, 'nameIndex' | 'phoneIndex' | 'otherPhoneIndex'>
 
 /** Never a secret one: to find it by a name would tell whose it is. */
-export function ofPerson(db: Reader, ability: Ability, {nameIndex, phoneIndex}: Indexes, most: number) {
+export function ofPerson(db: Reader, ability: Ability, indexes: Indexes, most: number) {
+  const phones = [indexes.phoneIndex ?? '', indexes.otherPhoneIndex ?? '']
   const his = db
     .selectFrom('petitioner')
     .select('matterId')
-    .where((where) => where.or([where('nameIndex', '=', nameIndex ?? ''), where('phoneIndex', '=', phoneIndex ?? '')]))
+    .where((where) =>
+      where.or([
+        where('nameIndex', '=', indexes.nameIndex ?? ''),
+        where('phoneIndex', 'in', phones),
+        where('otherPhoneIndex', 'in', phones),
+      ]),
+    )
   return mattersFor(db, ability, 'edit')
     .select('unitId')
     .where('id', 'in', his)

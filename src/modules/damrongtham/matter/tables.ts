@@ -62,6 +62,8 @@ export type PetitionerTable = {
   identitySealed: string | null
   nameIndex: string | null
   phoneIndex: string | null
+  /** Of the second number, where he gave two. */
+  otherPhoneIndex: string | null
   receiptHash: string
 }
 

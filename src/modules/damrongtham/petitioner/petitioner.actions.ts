@@ -7,7 +7,14 @@ import type {ContactInput} from '../entry/entry.fields.ts'
 import {identityParts, petitionerFrom, petitionerProblems} from '../entry/entry.ts'
 import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type Identity, identityOf, isUnknown, petitionerSubject, sealedIdentity} from '../matter/petitioner.ts'
+import {
+  type Identity,
+  identityOf,
+  isUnknown,
+  noIdentity,
+  petitionerSubject,
+  sealedIdentity,
+} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {hideFromAgencies, sealStoredFiles} from './secrecy.actions.ts'
 
@@ -67,9 +74,8 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: C
   const problems = contactProblems(tx.ability, matter, was, input)
   if (problems.length > 0) throw invalid(problems)
   const {identity, columns} = petitionerFrom({...input, ...merged(was, input)})
-  const none = {identitySealed: null, nameIndex: null, phoneIndex: null}
   // what a lost key has sealed stays until something is typed in its place
-  if (identity || was) await petitioners.update(tx, row, identity ? sealedIdentity(keys, id, identity) : none)
+  if (identity || was) await petitioners.update(tx, row, identity ? sealedIdentity(keys, id, identity) : noIdentity)
   await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
   if (!isUnknown(columns)) return
   await sealStoredFiles(tx, keys, matter)

@@ -21,7 +21,7 @@ export const openUnder = (db: Reader, title: string, since: Day) =>
     .selectFrom('matter')
     .innerJoin('petitioner', 'petitioner.matterId', 'matter.id')
     .select(['matter.id', 'what', 'district', 'subdistrict', 'spot', 'petitionerKind', 'replyWay', 'mayShare'])
-    .select(['nameIndex', 'phoneIndex'])
+    .select(['nameIndex', 'phoneIndex', 'otherPhoneIndex'])
     .where('receivedOn', '>=', since)
     .where('state', 'in', openStates)
     .where('title', '=', title)
