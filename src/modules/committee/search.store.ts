@@ -31,8 +31,8 @@ const resolutions: Source = {
   kind: 'resolutions',
   may: (ability) => canSome(ability, 'read', resolutionSubject),
   async find(db, ability, question) {
-    const {words, from, limit} = question
-    const found = await resolutionsWith(db, ability, words, {...startOf(question), ...(from && {from}), limit})
+    const {spaced, from, limit} = question
+    const found = await resolutionsWith(db, ability, spaced, {...startOf(question), ...(from && {from}), limit})
     return found.map((row) => ({
       href: resolutionPath(row.id),
       title: row.title,

@@ -72,8 +72,8 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
     may,
     index: indexOf(about, buckets),
     async find(db, ability, question) {
-      const {words, limit, lang} = question
-      const params = {...startOf(question), from: question.from ?? '', limit, ...numbered('word', words)}
+      const {words, number, limit, lang} = question
+      const params = {...startOf(question), from: question.from ?? '', number, limit, ...numbered('word', words)}
       const query = cache(ability, '', () => queryFor(ability))
       const on = (lot: Iterable<number>) => query(db, {...params, ...numbered('shelf', lot)})
       // Loose entries are read first, so that one moved to its bucket meanwhile is seen twice rather than never.
@@ -119,6 +119,8 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
       sql` or `,
     )
   const hasAll = sql<SqlBool>`(${sql.join(all('word').map(has), sql`) and (`)})`
+  const numberAt = sql`instr(search_entry.search_text, ${values.number})`
+  const isWholeNumber = sql<SqlBool>`${numberAt} < 2 or substr(search_entry.search_text, ${numberAt} - 1, 1) not between '0' and '9'`
   const record = rows(db)
     .clearSelect()
     .select(`${table}.id`)
@@ -134,6 +136,7 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
     .where('onDay', '>=', from)
     .where(withoutIndex(sql`on_day < ${day} or on_day = ${day} and id < ${id}`))
     .$if(key === undefined, (query) => query.where(hasAll))
+    .where(withoutIndex(isWholeNumber))
     .where(withoutIndex(sql`exists ${record}`))
     .orderBy('onDay', 'desc')
     .orderBy('id', 'desc')

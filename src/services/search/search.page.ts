@@ -1,24 +1,33 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type FieldDefinition, formModel, pagerOf, withQuery} from '#web'
+import type {PageHit} from './pages.ts'
+import type {Reading} from './query.ts'
 import {excerptOf, longestQuestion, type SearchQuery, searchPath} from './search.ts'
 import type {Hit, Kind} from './source.ts'
 
-export type Found = {asked: SearchQuery; words: string[]; groups: {kind: Kind; hits: Hit[]; more: boolean}[]}
+export type Found = {
+  asked: SearchQuery
+  readings: Reading[]
+  pages: PageHit[]
+  groups: {kind: Kind; hits: Hit[]; more: boolean}[]
+}
 
 type Typed = Record<string, string>
 
 const resultsPath = ({q, from, to}: Typed, more: Typed = {}) => withQuery(searchPath, {q, from, to, ...more})
 
 const mostSuggested = 8
+const mostPagesSuggested = 3
 
-/** Every kind gets its first hit before any gets a second. */
-export function suggestions({groups}: Found, typed: Typed, t: Translate) {
+/** Pages come first. Every kind of record gets its first hit before any gets a second. */
+export function suggestions({pages, groups}: Found, typed: Typed, t: Translate) {
   const all = groups.flatMap(({kind, hits}) =>
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )
   const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
-  return {items: all.filter((item) => best.has(item)), all: resultsPath(typed)}
+  const named = pages.slice(0, mostPagesSuggested).map((page) => ({...page, day: null, kind: t('search.page')}))
+  return {items: [...named, ...all.filter((item) => best.has(item))], all: resultsPath(typed)}
 }
 
 type Shown = {typed: Typed; problems: Problem[]; offered: Kind[]; found: Found | null}
@@ -38,10 +47,11 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     label: t(`search.kind.${kind}`),
     items: hits.map((hit) => {
       const {href, title, under, day} = hit
-      return {href, title, under, day, excerpt: excerptOf(hit, found?.words ?? [])}
+      return {href, title, under, day, excerpt: excerptOf(hit, found?.readings ?? [])}
     }),
     more: more && !only ? resultsPath(typed, {kind}) : null,
   }))
+  const pages = found?.pages ?? []
   const [group] = found?.groups ?? []
   const next = only && group?.more ? resultsPath(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
   const first = only && after ? resultsPath(typed, {kind: only}) : null
@@ -52,9 +62,12 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     lead: found ? t(from || to ? 'search.leadDated' : 'search.lead', {q: found.asked.q ?? ''}) : t('search.hint'),
     form: formModel({fields, submission: null}, typed, problems, t),
     narrowed: Boolean(typed.kind || typed.from || typed.to),
+    pages,
     groups,
     pager: pagerOf(first, next),
     empty:
-      found && groups.length === 0 ? {why: t('search.none'), todo: t('search.noneTodo'), action: everywhere} : null,
+      found && pages.length + groups.length === 0
+        ? {why: t('search.none'), todo: t('search.noneTodo'), action: everywhere}
+        : null,
   }
 }

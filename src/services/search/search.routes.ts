@@ -2,8 +2,10 @@ import type {Deps} from '#core'
 import {invalid, statusOf} from '#lib'
 import {type Ctx, queryOf, type Routes, show, translatorFor, wantsJson} from '#web'
 import {zodProblems} from '#web/fields'
+import {pagesNamed} from './pages.ts'
+import {parseQuery} from './query.ts'
 import {type Found, searchPage, suggestions} from './search.page.ts'
-import {isEnough, type SearchQuery, searchForm, searchPath, wordsOf} from './search.ts'
+import {isEnough, type SearchQuery, searchForm, searchPath} from './search.ts'
 import {type Kind, kinds, undated} from './source.ts'
 import {hitsOf, sourcesOf} from './sources.ts'
 
@@ -44,15 +46,25 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
 /** Null when too little was typed. */
 async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, most: number): Promise<Found | null> {
   const {q, kind: only, from, to} = params
-  const words = wordsOf(q ?? '')
-  if (!isEnough(words)) return null
-  const question = {words, from, to, after: only && params.after, limit: most + 1, lang: ctx.state.lang}
+  const {caller, lang} = ctx.state
+  const {readings, named} = parseQuery(q ?? '')
+  if (!isEnough(readings[0].words)) return null
+  const limits = {from, to, after: only && params.after, limit: most + 1, lang}
   const wanted = offered.filter((kind) => (only ?? kind) === kind && !((from ?? to) && undated.includes(kind)))
   const groups = await Promise.all(
     wanted.map(async (kind) => {
-      const hits = await hitsOf(deps, ctx.state.caller.ability, kind, question)
+      const number = kind === named?.kind ? named.number : ''
+      const questions = readings.map((reading) => ({...reading, ...limits, number}))
+      const hits = await hitsOf(deps, caller.ability, kind, questions)
       return {kind, hits: hits.slice(0, most), more: hits.length > most}
     }),
   )
-  return {asked: params, words, groups: groups.filter(({hits}) => hits.length > 0)}
+  return {
+    asked: params,
+    readings,
+    pages: only || from || to ? [] : pagesNamed(deps, caller, readings, translatorFor(ctx)),
+    groups: groups
+      .filter(({hits}) => hits.length > 0)
+      .sort((a, b) => Number(b.kind === named?.kind) - Number(a.kind === named?.kind)),
+  }
 }

@@ -1,25 +1,13 @@
-// Parses a search query, and makes excerpts of the hits.
+// The search form, paging, and excerpts of the hits.
 import {z} from 'zod'
 import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#thai'
 import {optionalChoice, optionalText, optionalThaiDate, problemAt, withCrossChecks} from '#web/fields'
+import {parseQuery, type Reading} from './query.ts'
 import {type Hit, kinds, type Question} from './source.ts'
 
 export const searchPath = '/search'
 export const longestQuestion = 200
 const maxTextLength = 12
-
-/** The words of a text as search keys, each once, the longest first. `12 / 2570` is one word. */
-export const wordsOf = (text: string): string[] =>
-  [
-    ...new Set(
-      cleanText(text.replace(/\p{Cc}/gu, ' '))
-        .replace(/ ?\/ ?/g, '/')
-        .split(' ')
-        .map((word) => searchText(word)),
-    ),
-  ]
-    .filter(Boolean)
-    .sort((a, b) => b.length - a.length)
 
 /** A single letter is in nearly everything. */
 export const isEnough = (words: readonly string[]): boolean => (words[0]?.length ?? 0) > 1
@@ -41,7 +29,7 @@ export const searchForm = withCrossChecks(
       .catch(null),
   }),
   ({q, from, to}) => [
-    ...(q && wordsOf(q).length > maxTextLength
+    ...(q && parseQuery(q).readings[0].words.length > maxTextLength
       ? [problemAt('q', 'search.problem.manyWords', {most: maxTextLength})]
       : []),
     ...(from && to && to < from ? [problemAt('to', 'search.problem.beforeFrom')] : []),
@@ -60,9 +48,11 @@ const around = 40
 const escaped = (letter: string) => letter.replace(/[$()*+.?[\\\]^{|}]/, '\\$&')
 
 /** The passage with the first word that the hit's own lines do not show. */
-export function excerptOf({title, under, texts = []}: Hit, words: readonly string[]): string | null {
+export function excerptOf({title, under, texts = []}: Hit, readings: readonly Reading[]): string | null {
   const shown = searchText(title, under ?? '')
-  const word = words.find((each) => !shown.includes(each))
+  const all = shown + searchText(...texts.map((text) => text ?? ''))
+  const matching = readings.find(({words}) => words.every((each) => all.includes(each))) ?? readings[0]
+  const word = matching?.words.find((each) => !shown.includes(each))
   if (!word) return null
   const sought = new RegExp([...word].map(escaped).join(' ?'), 'iu')
   for (const text of texts.map((each) => cleanText(each ?? ''))) {

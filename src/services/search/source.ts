@@ -23,6 +23,10 @@ export const undated: readonly Kind[] = ['people', 'posts', 'rules']
 /** `words`: search keys, all of which must be found. `after`: the `place` of the last hit on the page before. */
 export type Question = {
   words: string[]
+  /** The same words with the spaces of a phrase, for texts that have no search key. */
+  spaced: string[]
+  /** The number of the record that was asked for, or empty: 'เรื่องที่ 4/2570' is not 14/2570. */
+  number: string
   from: Day | null
   to: Day | null
   after: string | null

@@ -2,19 +2,21 @@
 import {type Ability, type Deps, type Module, transact, yieldToEventLoop} from '#core'
 import {cacheFor} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import type {Hit, Kind, Question, Source} from './source.ts'
+import {type Hit, type Kind, type Question, type Source, undated} from './source.ts'
 
 const cache = cacheFor<readonly Module[], Promise<Source[]>>(1)
 
 export const sourcesOf = ({modules}: Pick<Deps, 'modules'>): Promise<Source[]> =>
   cache(modules, '', async () => (await Promise.all(modules.map(({search}) => search?.sources(modules) ?? []))).flat())
 
-/** The first hits of one kind. */
-export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, question: Question): Promise<Hit[]> {
+/** The first hits of one kind, for any of the questions. */
+export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, questions: Question[]): Promise<Hit[]> {
   const sources = (await sourcesOf(deps)).filter((source) => source.kind === kind && source.may(ability))
-  const hits = (await Promise.all(sources.map((source) => source.find(deps.db, ability, question)))).flat()
-  if (sources.length > 1) hits.sort((a, b) => (a.place < b.place ? 1 : -1))
-  return hits.slice(0, question.limit)
+  const lists = await Promise.all(questions.flatMap((each) => sources.map(({find}) => find(deps.db, ability, each))))
+  // Records without a day have an order of their own, so their lists cannot be merged.
+  if (undated.includes(kind)) return lists.find((hits) => hits.length > 0) ?? []
+  const byPlace = new Map(lists.flat().map((hit) => [hit.place, hit]))
+  return [...byPlace.values()].sort((a, b) => (a.place < b.place ? 1 : -1)).slice(0, questions[0]?.limit)
 }
 
 /**

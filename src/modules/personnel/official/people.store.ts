@@ -10,9 +10,21 @@ import {bucketsForAll, columns, isFoundNow, lotsOf} from './search/index.ts'
 /** The people of so few units are looked at directly. */
 const fewUnits = 3
 
+/** Forms of address, which no record stores. */
+const polite = /^(?:คุณหมอ|คุณครู|คุณ|ท่าน|พี่|น้อง|ลุง|ป้า|น้า|หมอ|(?:ดร|ผอ|นพ|พญ|mrs|mr|ms|dr)\.?|khun)/
+/** These are also words of position titles, so they are forms of address only when joined to a name. */
+const byPosition = /^(?:ครู|อาจารย์|หัวหน้า|ปลัด|รอง)/
+
+const withoutAddress = (word: string): string => {
+  const rest = word.replace(polite.test(word) ? polite : byPosition, '')
+  return rest.length > 1 ? rest : word
+}
+
 /** Titles are stored apart from the names. */
 function withoutTitles(words: string[]): string[] {
-  const names = words.filter((word) => !readTitle(word).ok).map((word) => splitTitle(word)?.rest ?? word)
+  const names = words
+    .filter((word) => !readTitle(word).ok && word.replace(polite, '') !== '')
+    .map((word) => splitTitle(word)?.rest ?? word)
   return names.length > 0 ? names.sort((a, b) => b.length - a.length) : words
 }
 
@@ -22,6 +34,13 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
   const knowsFormer = visible(ability, 'read', 'Official', 'official', 'formerNames')
   const has = (word: string) =>
     sql<SqlBool>`instr(official.search_text, ${word}) > 0 and (${isFoundNow(word)} or ${knowsFormer})`
+  // 'คุณกนก' is somebody whose first name begins with กนก, but 'คุณภาพ' is not every text with ภาพ
+  const hasOrIsCalled = (word: string) => {
+    const name = withoutAddress(word)
+    if (name === word) return has(word)
+    const begins = sql`instr(lower(official.first_name), ${name}) = 1 or instr(${name}, lower(official.first_name)) = 1`
+    return sql`(${has(word)} or ${has(name)} and (${begins}))`
+  }
   const query = db
     .selectFrom('official')
     .select([
@@ -31,7 +50,7 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
       sql<string>`${sql.raw(columns.name)}`.as('name'),
     ])
     .select(sql<string>`(select name from unit where unit.id = official.unit_id)`.as('unit'))
-    .where(withoutIndex(sql`${sql.join(words.map(has), sql` and `)}`))
+    .where(withoutIndex(sql`${sql.join(words.map(hasOrIsCalled), sql` and `)}`))
     .$if(from !== null, (all) => all.where(withoutIndex(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
     .orderBy('official.sortKey')
     .orderBy('official.id')
@@ -40,7 +59,7 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
   const {units} = scopeOf(ability, 'read')
   if (units && units.length <= fewUnits) return query.where(readable).execute()
   const found = []
-  for (const lot of lotsOf(await bucketsForAll(db, leadingOf(words)), {from, back: false})) {
+  for (const lot of lotsOf(await bucketsForAll(db, leadingOf(words.map(withoutAddress))), {from, back: false})) {
     const on = sql<SqlBool>`official.shelf in (${sql.raw(lot.join())})`
     found.push(...(await query.where(on).where(withoutIndex(readable)).execute()))
     if (found.length >= limit) break

@@ -1,0 +1,29 @@
+// Finds pages by name, among those that the reader's navigation offers.
+import {type Caller, type Deps, langs, type Translate, translator} from '#core'
+import {searchText} from '#thai'
+import {entriesFor} from '#web'
+import type {Reading} from './query.ts'
+
+export type PageHit = {href: string; title: string; under: string}
+
+function pagesOf(deps: Deps, caller: Caller) {
+  const hasMail = deps.config.mail !== null || deps.config.demo
+  const own = [
+    {label: 'layout.account', href: '/account'},
+    ...(hasMail ? [{label: 'layout.ownMail', href: '/account/mail'}] : []),
+    {label: 'job.list', href: '/jobs'},
+  ]
+  return [
+    ...entriesFor(deps, caller).map(({label, href, group}) => ({label, href, under: `layout.group.${group}`})),
+    ...own.map((page) => ({...page, under: 'search.ownPages'})),
+  ]
+}
+
+/** Pages with all words in their Thai or English name. A shorter name is nearer to what was typed, and comes first. */
+export function pagesNamed(deps: Deps, caller: Caller, readings: readonly Reading[], t: Translate): PageHit[] {
+  const matches = (name: string) => readings.some(({words}) => words.every((word) => name.includes(word)))
+  return pagesOf(deps, caller)
+    .filter(({label}) => langs.some((lang) => matches(searchText(translator(lang)(label)))))
+    .map(({label, href, under}) => ({href, title: t(label), under: t(under)}))
+    .sort((a, b) => a.title.length - b.title.length)
+}

@@ -1,0 +1,81 @@
+// Reads a search query as people type and say it: phrases in quotes, numbers with their labels, short forms.
+import {arabicDigits, cleanText, searchText} from '#thai'
+import type {Kind} from './source.ts'
+
+/** `words`: search keys, the longest first. `spaced`: the same words with the spaces that a phrase has. */
+export type Reading = {words: string[]; spaced: string[]}
+
+/**
+ * A record matches if it has all words of one of the `readings`; the first is the query as typed.
+ * `named`: the kind and number in a query such as 'คำสั่งที่ 12/2570'.
+ */
+export type ParsedQuery = {readings: [Reading, ...Reading[]]; named: {kind: Kind; number: string} | null}
+
+/** A single quote counts only at the edge of a word, because it is also the apostrophe. */
+const quoted = /["“”„«]([^"“”„«»]*)["“”»]|(?<!\S)['‘]([^'‘’]*)['’](?!\S)/g
+const strayQuote = /["“”„«»]/g
+
+/** What people call a record before its number. Records store the number alone. */
+const nouns = new Map<string, Kind>([
+  ['เรื่อง', 'matters'],
+  ['matter', 'matters'],
+  ['คำสั่ง', 'orders'],
+  ['order', 'orders'],
+  ['การประชุม', 'meetings'],
+  ['ประชุม', 'meetings'],
+  ['meeting', 'meetings'],
+  ['หนังสือรับรอง', 'letters'],
+  ['หนังสือ', 'letters'],
+  ['certificate', 'letters'],
+  ['letter', 'letters'],
+  ['ตำแหน่ง', 'posts'],
+  ['post', 'posts'],
+])
+const noun = `(${[...nouns.keys()].join('|')})(?:จังหวัด[ก-๎]*?)?`
+const marker = '(?:เลขที่|ครั้งที่|ที่|no\\.)'
+const slashed = '(?:[ก-ฮ]{2,3} ?)?\\d\\S*/'
+const numberLabel = new RegExp(
+  `(?<!\\S)(?:(?:${noun} ?)?${marker} ?(?=${slashed}|\\d\\d)|${noun} ?(?=${slashed}))(?=(\\d+/\\d+)?)`,
+  'g',
+)
+
+/** The number of a circular, as in 'มห 0017/ว 10', stays with what precedes it. */
+const word = /\S*\/ว \d\S*|\S+/g
+
+/** How else a word may stand in a record: '75/70' with the whole year, 'อกพ' with dots, 'ส.ต.ง.' with only the last. */
+function otherWriting(text: string): string {
+  return text
+    .replace(/^([1-9]\d*)\/(\d\d)$/, '$1/25$2')
+    .replace(/^(?:([ก-ฮ]{2,5})(?:\.|$|(?=จังหวัด))|((?:[ก-ฮ]\.){2,5}))/, (all, bare?: string, dotted = '') => {
+      if (!bare) return `${dotted.replaceAll('.', '')}.`
+      return [...bare].join('.') + (all === text ? '' : '.')
+    })
+}
+
+/** Each word with another writing doubles the readings, and each reading is a search of its own. */
+const mostReadings = 8
+
+function readingOf(texts: string[]): Reading {
+  const byKey = new Map(texts.map((text) => [searchText(text), text.trim()]))
+  const sorted = [...byKey].filter(([key]) => key !== '').sort(([a], [b]) => b.length - a.length)
+  return {words: sorted.map(([key]) => key), spaced: sorted.map(([, text]) => text)}
+}
+
+export function parseQuery(query: string): ParsedQuery {
+  const text = arabicDigits(cleanText(query.replace(/\p{Cc}/gu, ' '))).toLowerCase()
+  const phrases = [...text.matchAll(quoted)].map(([, double, single]) => double ?? single ?? '')
+  const rest = cleanText(text.replace(quoted, ' ').replace(strayQuote, ' ')).replace(/ ?\/ ?/g, '/')
+  const typed = [...new Set(rest.replace(numberLabel, '').match(word))]
+  let others: string[][] = []
+  for (const each of typed) {
+    const other = otherWriting(each)
+    if (other === each || others.length + 1 >= mostReadings) continue
+    others = [...others, ...[typed, ...others].map((texts) => texts.map((it) => (it === each ? other : it)))]
+  }
+  const [, marked, unmarked, number = ''] = [...rest.matchAll(numberLabel)][0] ?? []
+  const kind = nouns.get(marked ?? unmarked ?? '')
+  return {
+    readings: [readingOf([...phrases, ...typed]), ...others.map((texts) => readingOf([...phrases, ...texts]))],
+    named: kind ? {kind, number: otherWriting(number)} : null,
+  }
+}

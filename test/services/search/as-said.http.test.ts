@@ -1,0 +1,59 @@
+import test from 'ava'
+import {serve} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+import {found, searchFor} from '../../support/search.ts'
+
+/** Who asks, what he says, and the stored words that find the same records of the kind. */
+const cases = [
+  ['centre-head', 'matters', 'เรื่องที่ 44/2570', '44/2570'],
+  ['centre-head', 'matters', '75/69', '75/2569'],
+  ['hr-head', 'orders', 'คำสั่งที่ 1312/2570', '1312/2570'],
+  ['hr-head', 'letters', 'หนังสือรับรอง ที่ ๑/๗๐', '1/2570'],
+  ['secretary', 'meetings', 'ที่ มห ๐๐๑๗/ว ๘๘', '0017/ว88'],
+  ['secretary', 'meetings', 'อกพ', 'อ.ก.พ.'],
+  ['secretary', 'meetings', 'กธจ ครั้งที่ 2/69', 'ก.ธ.จ. 2/2569'],
+  ['hr-head', 'people', 'คุณกนกวรรณ', 'กนกวรรณ'],
+  ['hr-head', 'people', 'พี่ กนกวรรณ', 'กนกวรรณ'],
+  ['hr-head', 'people', 'หัวหน้ากนก ภูมาบุตร', 'กนกวรรณ'],
+  ['hr-head', 'people', '"นางกนกวรรณ ภูมาบุตร"', 'กนกวรรณ'],
+  ['secretary', 'resolutions', '“โครงการ 5 โครงการ”', 'สอดส่องโครงการ'],
+] as const
+
+test('records are found as they are shown or said, and only by who may read them', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const admin = await signedIn(deps, nobody, 'admin')
+  for (const [account, kind, said, stored] of cases) {
+    const client = await signedIn(deps, nobody, account)
+    const expected = await found(client, stored, {kind})
+    t.not(expected.length, 0, stored)
+    t.deepEqual(await found(client, said, {kind}), expected, said)
+    t.deepEqual(await found(admin, said, {kind}), [], said)
+  }
+  const head = await signedIn(deps, nobody, 'hr-head')
+  for (const q of ['คุณวรรณ ภูมาบุตร', '"ภูมาบุตร นาง"']) t.deepEqual(await found(head, q), [], q)
+  const centre = await signedIn(deps, nobody, 'centre-head')
+  const [first] = (await centre.getJson(searchFor('เรื่องที่ 4/2570'))).json().groups
+  t.like(first, {kind: 'matters', items: {length: 1, 0: {under: '4/2570'}}})
+})
+
+test('pages are found by their name in either language, and only those that the reader may open', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const admin = await signedIn(deps, nobody, 'admin')
+  const official = await signedIn(deps, nobody, 'official')
+  const pages = async (client: typeof admin, q: string, more = {}) =>
+    (await client.getJson(searchFor(q, more))).json().pages.map(({href}: {href: string}) => href)
+  for (const q of ['การตั้งค่า', 'SETTINGS']) {
+    t.true((await pages(admin, q)).includes('/settings'), q)
+    t.false((await pages(official, q)).includes('/settings'), q)
+  }
+  t.deepEqual(await pages(admin, 'settings', {kind: 'rules'}), [])
+  t.deepEqual(await pages(official, 'background'), ['/jobs'])
+  t.deepEqual(await pages(official, 'account'), ['/account'])
+  t.deepEqual(await pages(official, 'mail'), [], 'mail is not set up')
+  const {text} = await admin.get(searchFor('การตั้งค่า'), {'hx-request': 'true'})
+  t.is(/href="([^"]+)"/.exec(text)?.[1], '/settings')
+  t.is((await admin.getJson(searchFor('traffic log'))).json().empty, null)
+})
