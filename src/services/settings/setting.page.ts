@@ -1,10 +1,10 @@
 import {actorText, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
 import type {FormState, ShownForm} from '#web'
-import {definitionOf, type SettingKey, settingKeys} from './setting.ts'
+import {definitionOf, type SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
-const textOf = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
+export const textOf = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
 
 /** A value as people read it, with its unit. */
 function settingValue(key: SettingKey, value: unknown, t: Translate): string {
@@ -48,20 +48,6 @@ export function standing(key: SettingKey, rows: SettingTable[], today: Day, t: T
       .filter(({fromDay}) => fromDay > today)
       .map((next) => ({value: settingValue(key, JSON.parse(next.value), t), from: next.fromDay})),
   }
-}
-
-/** `/settings`: all settings as of today. */
-export function settingsPage(rows: SettingTable[], today: Day, t: Translate) {
-  const title = t('setting.title')
-  const items = settingKeys.map((key) =>
-    standing(
-      key,
-      rows.filter((row) => row.settingKey === key),
-      today,
-      t,
-    ),
-  )
-  return {title, crumbs: [{label: title, href: null}], items, next: null, total: items.length}
 }
 
 /** `/settings/<key>`: the present value, the form to change it, and all earlier values. */

@@ -1,12 +1,16 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
+import {cleanText} from '#thai'
+import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
 import {settingFields, valueField} from './setting.fields.ts'
-import {settingLabel, settingPage, settingsPage, standing} from './setting.page.ts'
+import {settingLabel, settingPage, standing} from './setting.page.ts'
 import {settingRows} from './setting.store.ts'
 import {definitionOf, isSettingKey} from './setting.ts'
+import {settingsPage} from './setting-list.page.ts'
+
+const longestSearch = 200
 
 /** `/settings` and `/settings/<key>`, for the administrator. */
 export function settingRoutes(router: Routes, deps: Deps): void {
@@ -40,5 +44,6 @@ function mayRead(ctx: Ctx): void {
 
 async function loadSettings(ctx: Ctx, deps: Deps) {
   mayRead(ctx)
-  return settingsPage(await settingRows(deps.db), deps.clock.today(), translatorFor(ctx))
+  const q = cleanText(queryOf(ctx).q ?? '').slice(0, longestSearch)
+  return settingsPage(await settingRows(deps.db), q, deps.clock.today(), translatorFor(ctx))
 }

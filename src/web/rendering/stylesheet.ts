@@ -26,6 +26,7 @@ export const own = [
   'forms',
   'calendar',
   'search',
+  'settings',
   'plain',
   'identity',
   'compliance',

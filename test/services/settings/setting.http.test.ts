@@ -25,6 +25,31 @@ test('the administrator changes a setting with a reason, and the page says since
     t.is((await client.get(path)).status, 200, path)
 })
 
+test('settings stand in groups, and are found by name in either language, by key and by value', async (t) => {
+  const deps = await testDeps(t, {modules: [settings]})
+  const nobody = await serve(t, deps)
+  const client = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
+  const keysOf = (items: {key: string}[]) => items.map(({key}) => key)
+  const all = (await client.getJson('/settings')).json()
+  t.deepEqual(all.groups.flatMap(({items}: {items: []}) => keysOf(items)).sort(), keysOf(all.items).sort())
+  const cases = [
+    ['Attachment maximum', ['files.megabytes']],
+    ['FILES.mega', ['files.megabytes']],
+    ['๐๐๑๗.๑', ['centre.letterPrefix']],
+    ['tort rulingYears', ['audit.tort.rulingYears']],
+    ['<b>zz', []],
+  ] as const
+  for (const [q, keys] of cases) {
+    const path = `/settings?${new URLSearchParams({q})}`
+    t.deepEqual(keysOf((await client.getJson(path)).json().items), [...keys], q)
+    const {text} = await client.get(path)
+    t.is(/<details class="card setting-group" id="\w+" open>/.test(text), keys.length > 0, q)
+    t.false(text.includes('<b>'))
+  }
+  const official = nobody.as((await person(deps, {roles: []})).cookie)
+  t.is((await official.get('/settings?q=files')).status, 403)
+})
+
 test('a wrong value comes back with what was typed, and every problem at once', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {cookie} = await person(deps, {roles: ['administrator']})
