@@ -21,7 +21,7 @@ type Place = Page & {
   lead: string
   /** Of this list, with its query, but without the place in it. */
   address: string
-  tabs: {label: string; tabs: Tab[]}[]
+  tabs: {label: string; tabs: Tab[]; isYears?: boolean}[]
   /** Message keys: over the names, then over the cells. */
   heads: string[]
   none: string
@@ -49,6 +49,7 @@ export function tickPage<P extends Place>(
   const list = form.list.map((field) => (field.name === 'all' ? {...field, label} : field))
   return {
     ...place,
+    tabs: place.tabs.map((row) => ({isYears: false, ...row})),
     head,
     columns,
     act: act && act.total > 0 ? {verb: act.verb, total: act.total, action: from(before)} : null,

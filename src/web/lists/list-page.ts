@@ -17,6 +17,8 @@ export type ListPlace = {
   addLabel?: string
   tabs?: object[] | null
   tabsLabel?: string
+  /** The tabs are fiscal years, and are shown as the control for the year. */
+  tabsAreYears?: boolean
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}
 }
 
@@ -27,6 +29,7 @@ const nothing = {
   addLabel: null,
   tabs: null,
   tabsLabel: null,
+  tabsAreYears: false,
   next: null,
   pager: null,
 }

@@ -4,6 +4,7 @@ import type {HelperOptions} from 'handlebars'
 import {translator} from '#core'
 import {formatBaht, formatDay, formatInstant, formatNumber, type Lang} from '#thai'
 import {assetUrl} from './assets.ts'
+import {yearChoice} from './year-choice.ts'
 
 /** @throws Error naming the tag that was given undefined */
 export function present<T>(value: T | undefined, name: string): T {
@@ -58,6 +59,9 @@ export function viewLabels(lang: Lang) {
     number: one<number>('number', formatNumber),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
     partial: (folder: string, name: string | undefined) => `${folder}${present(name, 'partial')}`,
+    /** Without a year, Handlebars' own options are the second argument. */
+    yearChoice: (links: Parameters<typeof yearChoice>[0] | undefined, year: unknown) =>
+      yearChoice(present(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
     asset: (name: string) => assetUrl(name),
   }
 }

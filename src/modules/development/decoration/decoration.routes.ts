@@ -101,7 +101,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     lead: terms ? t('decoration.lead', {day: terms.countedOn}) : t('decoration.leadPast'),
     address: address({}),
     tabs: [
-      {label: t('decoration.field.year'), tabs: ofYears},
+      {label: t('decoration.field.year'), tabs: ofYears, isYears: true},
       {label: t('decoration.field.state'), tabs: ofViews},
     ],
     heads,

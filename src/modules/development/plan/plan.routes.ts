@@ -150,6 +150,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     lead: t('individualPlan.listLead', {year: fiscalYear}),
     tabs: yearTabs(fiscalYear, '/plans'),
     tabsLabel: t('development.field.fiscalYear'),
+    tabsAreYears: true,
     own: own ? it.planPath(own.id) : null,
     begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
     pager: pagerOf(first, next),

@@ -37,6 +37,7 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
     add: `${giftsPath}/new`,
     addLabel: t('gift.add'),
     ...giftTabs(giftsPath, reader),
+    year,
     years: years
       .filter((each) => each !== year)
       .map((each) => ({

@@ -146,10 +146,12 @@ export function statisticsPage(read: StatisticsPageData, {years, editions}: Choi
     crumbs: [{label: t('tally.many'), href: null}],
     lead: titleOf(read, t),
     choices: [
-      {label: t('tally.choose.year'), tabs: tabs('year', years, String)},
+      {label: t('tally.choose.year'), tabs: tabs('year', years, String), isYears: true},
       {label: t('tally.choose.report'), tabs: tabs('report', reports, (report) => t(`tally.report.${report}`))},
       {label: t('tally.choose.edition'), tabs: tabs('edition', editions, (edition) => t(`tally.edition.${edition}`))},
-    ].filter(({tabs}) => tabs.length > 1),
+    ]
+      .filter(({tabs}) => tabs.length > 1)
+      .map((choice) => ({isYears: false, ...choice})),
     print: read.figures && pathOf(read, '/print'),
     menu: [
       ...(read.figures ? [link('workbook', '/export.xlsx', 'download')] : []),

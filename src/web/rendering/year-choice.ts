@@ -1,0 +1,24 @@
+// What `partials/years` shows, from the links to years that a page's model has.
+
+/** A link names its year in `year` or within `label`. One without a year, such as 'all years', keeps its label. */
+type YearLink = {href: string; label?: string; year?: number; current?: boolean}
+
+const yearOf = ({year, label = ''}: YearLink): number => year ?? Number(/\d{4}/.exec(label)?.[0] ?? Infinity)
+
+/** `shown`: the page's year, for links that do not include it. The arrows lead to the nearest years on offer. */
+export function yearChoice(links: readonly YearLink[], shown?: number) {
+  const all = links
+    .map((link) => {
+      const year = yearOf(link)
+      const label = Number.isFinite(year) ? String(year) : (link.label ?? '')
+      return {year, label, href: link.href, current: link.current ?? false}
+    })
+    .sort((a, b) => b.year - a.year)
+  const current = all.find((link) => link.current) ?? {year: shown ?? Infinity, label: String(shown ?? '')}
+  const isYear = Number.isFinite(current.year)
+  const years = isYear ? all.filter(({year}) => Number.isFinite(year)) : []
+  const previous = years.find(({year}) => year < current.year) ?? null
+  const next = years.findLast(({year}) => year > current.year) ?? null
+  const hasMore = all.some((link) => link !== current && link !== previous && link !== next)
+  return {shown: current.label, isYear, previous, next, menu: hasMore ? all : []}
+}
