@@ -22,10 +22,22 @@ test('the arrows lead to the nearest years on offer, and the menu is there only 
 })
 
 const pages = {
-  'chief-auditor': ['/audit/engagements', '/audit/schedule', '/audit/universe', '/audit/risk'],
+  'chief-auditor': [
+    '/audit/engagements',
+    '/audit/schedule',
+    '/audit/universe',
+    '/audit/risk',
+    '/audit/risk/grid',
+    '/audit/schedule/comparison',
+    '/audit',
+  ],
   'hr-head': [
     '/agreements',
+    '/agreements/dashboard',
+    '/agreements/coverage',
     '/appraisal',
+    '/compliance/years/2570',
+    '/duties/measures',
     '/duties',
     '/duties/calendar',
     '/duties/decorations',
@@ -34,7 +46,7 @@ const pages = {
     '/integrity/gifts',
     '/integrity/statistics',
   ],
-  'centre-head': ['/damrongtham/mobile'],
+  'centre-head': ['/damrongtham/mobile', '/damrongtham/reports/agencies'],
   admin: ['/settings/holidays'],
 }
 
