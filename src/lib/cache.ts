@@ -24,10 +24,10 @@ export function cacheFor<O extends object, T>(most: number): (of: O, key: string
  */
 export function cacheWhile<T>(
   most: number,
-): (db: object, key: string, stamp: number, read: () => Promise<T>) => Promise<T> {
-  const cache = new WeakMap<object, Map<string, {stamp: number; value: T}>>()
+): (db: object, key: string, stamp: number | string, read: () => Promise<T>) => Promise<T> {
+  const cache = new WeakMap<object, Map<string, {stamp: number | string; value: T}>>()
   return async (db, key, stamp, read) => {
-    const known = cache.get(db) ?? new Map<string, {stamp: number; value: T}>()
+    const known = cache.get(db) ?? new Map<string, {stamp: number | string; value: T}>()
     cache.set(db, known)
     const found = known.get(key)
     if (found?.stamp === stamp) return found.value

@@ -1,69 +1,68 @@
-import {type Actor, hasRole, type Reader} from '#core'
+import {type Actor, cachedQuery, hasRole, type Reader} from '#core'
+
+type OwnSeat = {id: string; committeeId: string; capacity: string}
+
+const seatsOfGrants = cachedQuery((db: Reader, {grantIds}: {grantIds: readonly string[]}) =>
+  db.selectFrom('committeeMember').select(['id', 'committeeId', 'capacity']).where('grantId', 'in', grantIds),
+)
+
+export const seatsOfActor = (db: Reader, {grants}: Actor): Promise<OwnSeat[]> =>
+  seatsOfGrants(db, {grantIds: ['', ...grants.map(({id}) => id)]})
+
+const recusalsOf = cachedQuery((db: Reader, {people}: {people: readonly string[]}) =>
+  db
+    .selectFrom('recusal')
+    .select('itemId')
+    .where('personId', 'in', people)
+    .where('kept', '=', 0)
+    .where('liftedAt', 'is', null),
+)
+
+const recusalsOfKeeper = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+  db.selectFrom('keeperRecusal').select('itemId').where('accountId', '=', accountId).where('liftedAt', 'is', null),
+)
+
+const itemsNaming = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
+  db.selectFrom('itemParty').select('itemId').where('officialId', '=', officialId),
+)
 
 /**
  * Items from which this person is recused and to which he was not readmitted, in whichever seat he had at the time.
  * Earlier versions of an item that was carried over are included. A secretary is also barred from every item that names
  * him, even if he became secretary later.
  */
-export async function itemsBarred(db: Reader, actor: Actor): Promise<string[]> {
-  const seats = await seatsOfActor(db, actor)
-  const people = [actor.accountId, actor.officialId, ...seats.map(({id}) => id)].filter((id) => id !== null)
-  const recused = await db
-    .selectFrom('recusal')
-    .select('itemId')
-    .where('personId', 'in', people)
-    .where('kept', '=', 0)
-    .where('liftedAt', 'is', null)
-    .execute()
-  const found = new Set(recused.map(({itemId}) => itemId))
-  if (hasRole(actor, 'committee-secretary')) for (const id of await itemsOfKeeper(db, actor)) found.add(id)
-  return withEarlier(db, found)
+export async function itemsBarred(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
+  const {accountId, officialId} = actor
+  const people = [accountId, officialId, ...seats.map(({id}) => id)].filter((id) => id !== null)
+  const isSecretary = hasRole(actor, 'committee-secretary')
+  const found = await Promise.all([
+    recusalsOf(db, {people}),
+    isSecretary && accountId !== null ? recusalsOfKeeper(db, {accountId}) : [],
+    isSecretary && officialId !== null ? itemsNaming(db, {officialId}) : [],
+  ])
+  return withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
 }
 
-const seatsOfActor = async (db: Reader, {grants}: Actor) =>
-  db
-    .selectFrom('committeeMember')
-    .select(['id', 'committeeId', 'capacity'])
-    .where('grantId', 'in', ['', ...grants.map(({id}) => id)])
-    .execute()
-
-async function itemsOfKeeper(db: Reader, {accountId, officialId}: Actor): Promise<string[]> {
-  const found = await db
-    .selectFrom('keeperRecusal')
-    .select('itemId')
-    .where('accountId', '=', accountId ?? '')
-    .where('liftedAt', 'is', null)
-    .execute()
-  const named =
-    officialId === null
-      ? []
-      : await db.selectFrom('itemParty').select('itemId').where('officialId', '=', officialId).execute()
-  return [...found, ...named].map(({itemId}) => itemId)
-}
+const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('agendaItem').select('carriedFrom').where('id', 'in', ids),
+)
 
 /** Adds the items that these were carried over from, because their papers deal with the same matter. */
 async function withEarlier(db: Reader, items: Set<string>): Promise<string[]> {
   for (let later = [...items]; later.length > 0; ) {
-    const rows = await db.selectFrom('agendaItem').select('carriedFrom').where('id', 'in', later).execute()
+    const rows = await originsOf(db, {ids: later})
     later = rows.flatMap(({carriedFrom}) => (carriedFrom === null || items.has(carriedFrom) ? [] : [carriedFrom]))
     for (const id of later) items.add(id)
   }
   return [...items]
 }
 
-/** Items that a chair keeps because they concern the secretary, until the minutes of their meeting are confirmed. */
-export async function itemsEntrusted(db: Reader, actor: Actor): Promise<{id: string; meetingId: string}[]> {
-  const chaired = (await seatsOfActor(db, actor)).filter(({capacity}) => capacity === 'chair')
-  if (chaired.length === 0) return []
-  return db
+const itemsAboutSecretary = cachedQuery((db: Reader, {chaired}: {chaired: readonly string[]}) =>
+  db
     .selectFrom('agendaItem')
     .leftJoin('minutes', 'minutes.meetingId', 'agendaItem.meetingId')
     .select(['agendaItem.id', 'agendaItem.meetingId'])
-    .where(
-      'agendaItem.committeeId',
-      'in',
-      chaired.map(({committeeId}) => committeeId),
-    )
+    .where('agendaItem.committeeId', 'in', chaired)
     .where('minutes.confirmedOn', 'is', null)
     .where(({or, exists, selectFrom}) =>
       or([
@@ -83,6 +82,14 @@ export async function itemsEntrusted(db: Reader, actor: Actor): Promise<{id: str
             .where('recusal.liftedAt', 'is', null),
         ),
       ]),
-    )
-    .execute()
+    ),
+)
+
+/** Items that a chair keeps because they concern the secretary, until the minutes of their meeting are confirmed. */
+export async function itemsEntrusted(
+  db: Reader,
+  seats: readonly OwnSeat[],
+): Promise<{id: string; meetingId: string}[]> {
+  const chaired = seats.filter(({capacity}) => capacity === 'chair').map(({committeeId}) => committeeId)
+  return chaired.length === 0 ? [] : itemsAboutSecretary(db, {chaired})
 }

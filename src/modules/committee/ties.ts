@@ -2,7 +2,7 @@
 // secretary.
 
 import {hasRole, type Ties, type TiesOf} from '#core'
-import {itemsBarred, itemsEntrusted} from './ties.store.ts'
+import {itemsBarred, itemsEntrusted, seatsOfActor} from './ties.store.ts'
 
 declare module '#core' {
   interface TieLists {
@@ -19,9 +19,10 @@ export const entrustedMeetings = 'committee.entrusted-meetings'
 /** Barred items stay hidden whatever other roles the person has. */
 export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
+  const seats = await seatsOfActor(db, actor)
   const [barred, entrusted] = await Promise.all([
-    itemsBarred(db, actor),
-    hasRole(actor, 'committee-member') ? itemsEntrusted(db, actor) : [],
+    itemsBarred(db, actor, seats),
+    hasRole(actor, 'committee-member') ? itemsEntrusted(db, seats) : [],
   ])
   return {
     [barredItems]: barred,

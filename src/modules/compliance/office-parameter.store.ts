@@ -1,18 +1,21 @@
-import type {Reader, Writer} from '#core'
+import {cachedQuery, type Reader, type Writer} from '#core'
 import type {OfficeParameter} from '#core/rules/engine'
 import {numbersInForce} from './office-parameter.ts'
 import type {OfficeParameterTable} from './tables.ts'
 
-/** All numbers the office ever set, for one rule or for all, in the order in which they were set. */
-export const parameterRows = (db: Reader, rule: string | null = null): Promise<OfficeParameterTable[]> =>
+const inOrder = cachedQuery((db: Reader, {rule}: {rule: string | undefined}) =>
   db
     .selectFrom('officeParameter')
     .selectAll()
-    .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
+    .$if(rule !== undefined, (query) => query.where('ruleId', '=', rule ?? ''))
     .orderBy('ruleId')
     .orderBy('name')
-    .orderBy('version')
-    .execute()
+    .orderBy('version'),
+)
+
+/** All numbers the office ever set, for one rule or for all, in the order in which they were set. */
+export const parameterRows = (db: Reader, rule: string | null = null): Promise<OfficeParameterTable[]> =>
+  inOrder(db, {rule: rule ?? undefined})
 
 /** The office's own numbers that are in force. */
 export const officeParameters = async (db: Reader, rule: string | null = null): Promise<OfficeParameter[]> =>

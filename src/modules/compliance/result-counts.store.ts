@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
-import type {Ability, Module, Reader} from '#core'
+import {type Ability, cachedQuery, type Module, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
+import {cacheWhile} from '#lib'
 import {byUrgency} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
@@ -15,12 +16,12 @@ export type ResultCount = {
   count: number
 }
 
+const checkState = cachedQuery((db: Reader) =>
+  db.selectFrom('checkState').select(['turn', sql<string | null>`(select max(id) from check_pending)`.as('mark')]),
+)
+
 /** Every check counts its turns and every changed record leaves a mark. While both are the same, the counts are too. */
-const stampOf = (db: Reader) =>
-  db
-    .selectFrom('checkState')
-    .select(['turn', sql<string | null>`(select max(id) from check_pending)`.as('mark')])
-    .execute()
+const stampOf = async (db: Reader) => JSON.stringify(await checkState(db, {}))
 
 const cache = new WeakMap<Ability, {stamp: string; by: Map<string, unknown>}>()
 
@@ -29,15 +30,29 @@ export async function cachedWhileUnchanged<T>(
   db: Reader,
   ability: Ability,
   name: string,
-  read: () => Promise<T>,
+  read: (stamp: string) => Promise<T>,
 ): Promise<T> {
-  const stamp = JSON.stringify(await stampOf(db))
+  const stamp = await stampOf(db)
   const before = cache.get(ability)
   const known = before?.stamp === stamp ? before : {stamp, by: new Map<string, unknown>()}
   if (known !== before) cache.set(ability, known)
-  if (!known.by.has(name)) known.by.set(name, await read())
+  if (!known.by.has(name)) known.by.set(name, await read(stamp))
   return known.by.get(name) as T
 }
+
+const cachedRules = cacheWhile<string[]>(byUrgency.length)
+
+/** The rules that have such results, whoever asks. They are few, and a reader's condition is costly for each rule. */
+const rulesWith = (db: Reader, urgencies: number[], stamp: string) =>
+  cachedRules(db, urgencies.join(), stamp, async () => {
+    const rows = await db
+      .selectFrom('ruleResult')
+      .select('ruleId')
+      .distinct()
+      .where('urgency', 'in', urgencies)
+      .execute()
+    return rows.map(({ruleId}) => ruleId)
+  })
 
 /**
  * Counts of all results a reader may know of, or of those with some outcomes. Counting all goes through every result, and
@@ -49,7 +64,10 @@ export const knownCounts = (
   ability: Ability,
   among: readonly Outcome[] = byUrgency,
 ): Promise<readonly ResultCount[]> =>
-  cachedWhileUnchanged(db, ability, `counts ${among}`, async () => {
+  cachedWhileUnchanged(db, ability, `counts ${among}`, async (stamp) => {
+    const urgencies = among.map((outcome) => byUrgency.indexOf(outcome))
+    const isPart = among.length < byUrgency.length
+    const ruleIds = isPart ? await rulesWith(db, urgencies, stamp) : undefined
     const rows = await db
       .selectFrom('ruleResult')
       .select([
@@ -60,15 +78,9 @@ export const knownCounts = (
         'missed',
         (select) => select.fn.countAll<number | string>().as('count'),
       ])
-      .$if(among.length < byUrgency.length, (query) =>
-        // an index has the urgent results together, and most are not urgent
-        query.where(
-          'urgency',
-          'in',
-          among.map((outcome) => byUrgency.indexOf(outcome)),
-        ),
-      )
-      .where(visibleResults(db, deps, ability))
+      // an index has the urgent results together, and most are not urgent
+      .$if(isPart, (query) => query.where('urgency', 'in', urgencies))
+      .where(visibleResults(db, deps, ability, undefined, ruleIds))
       .groupBy(['subject', 'ruleId', 'unitId', 'outcome', 'missed'])
       .execute()
     return rows.map((row) => ({...row, count: Number(row.count)}))

@@ -11,19 +11,22 @@ const nothing = sql<SqlBool>`(1 = 0)`
 /**
  * The rows of `rule_result` this reader may know of: those of records he may read, by rules that demand something of a
  * field he may see there. To know that a rule about absence is breached is to know of the absence. `among`: limits the
- * condition to these subjects when no others are asked for.
+ * condition to these subjects when no others are asked for; `ruleIds`, to these rules.
  */
 export function visibleResults(
   db: Reader,
   {modules}: {modules: readonly Module[]},
   ability: Ability,
   among?: readonly string[],
+  ruleIds?: readonly string[],
 ): Expression<SqlBool> {
   const catalogue = catalogueOf({modules})
   const kinds: Record<string, RecordKind> = Object.assign({}, ...modules.map(({records}) => records ?? {}))
   const parts = ruleSubjectsOf(modules).flatMap((ruleSubject) => {
     const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds[ruleSubject.record]
-    return kind ? ofSubject(db, ability, ruleSubject, kind, rulesOf(catalogue, ruleSubject), among !== undefined) : []
+    if (!kind) return []
+    const rules = rulesOf(catalogue, ruleSubject).filter(({id}) => !ruleIds || ruleIds.includes(id))
+    return ofSubject(db, ability, ruleSubject, kind, rules, among !== undefined)
   })
   return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
 }

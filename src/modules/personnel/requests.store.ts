@@ -1,5 +1,5 @@
 // What officials ask of HR: certificates, and corrections of their files. Both tables say who asked, and who answered.
-import {type Ability, type Action, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {addDays} from '#thai'
 import {fileSubject} from './official/official.ts'
 import {newsDays} from './owner/correction-request.ts'
@@ -11,30 +11,26 @@ const requestKinds = {
 
 type RequestTable = keyof typeof requestKinds
 
-/** The ids of those on which the reader may act so. */
-const idsFor = (
-  db: Reader,
-  ability: Ability,
-  table: RequestTable,
-  action: Action<'Certificate' | 'CorrectionRequest'>,
-) =>
-  db
-    .selectFrom(table)
-    .innerJoin('official', 'official.id', `${table}.officialId`)
-    .select(`${table}.id`)
-    .where(visible(ability, action, requestKinds[table].subject, 'official'))
+const requests = (db: Reader, table: RequestTable, officials: SqlCondition) =>
+  db.selectFrom(table).innerJoin('official', 'official.id', `${table}.officialId`).where(officials)
 
 export const visibleRequestIds = (db: Reader, ability: Ability, table: RequestTable) =>
-  idsFor(db, ability, table, 'read')
+  requests(db, table, visible(ability, 'read', requestKinds[table].subject, 'official')).select(`${table}.id`)
+
+const waitingIn = (table: RequestTable) =>
+  cachedQuery((db: Reader, {officials}: {officials: SqlCondition}) =>
+    requests(db, table, officials)
+      .select(({fn}) => fn.countAll<number>().as('count'))
+      .where('state', '=', 'waiting'),
+  )
+
+const waiting = {certificate: waitingIn('certificate'), correctionRequest: waitingIn('correctionRequest')}
 
 /** The number waiting for somebody who may answer them. */
 export async function countWaiting(db: Reader, ability: Ability, table: RequestTable): Promise<number> {
-  const {count} = await idsFor(db, ability, table, requestKinds[table].answers)
-    .clearSelect()
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .where('state', '=', 'waiting')
-    .executeTakeFirstOrThrow()
-  return Number(count)
+  const {answers, subject} = requestKinds[table]
+  const [row] = await waiting[table](db, {officials: visible(ability, answers, subject, 'official')})
+  return Number(row?.count ?? 0)
 }
 
 /** The event by which an official has seen all answers given until then. */
@@ -44,33 +40,31 @@ export const answersRead = (officialId: string) => ({
   subjectId: officialId,
 })
 
+const unreadIn = (table: RequestTable) =>
+  cachedQuery((db: Reader, {officialId, since}: {officialId: string; since: string}) =>
+    db
+      .selectFrom(table)
+      .select(({fn}) => fn.countAll<number>().as('count'))
+      .where('officialId', '=', officialId)
+      .where('answeredAt', '>=', since)
+      .where(({not, exists, selectFrom}) =>
+        not(
+          exists(
+            selectFrom('event')
+              .select('event.id')
+              .where((where) => where.and(answersRead(officialId)))
+              .whereRef('event.at', '>=', 'answeredAt'),
+          ),
+        ),
+      ),
+  )
+
+const unread = [unreadIn('correctionRequest'), unreadIn('certificate')]
+
 /** The number of recent answers that an official has not seen. */
 export async function countUnread(db: Reader, officialId: string, now: string): Promise<number> {
   // instants use the real time, even when the legal day is fixed
   const since = addDays(now.slice(0, 10), -newsDays)
-  const [corrections, certificates] = await Promise.all([
-    countAnswered(db, 'correctionRequest', officialId, since),
-    countAnswered(db, 'certificate', officialId, since),
-  ])
-  return corrections + certificates
-}
-
-async function countAnswered(db: Reader, table: RequestTable, officialId: string, since: string): Promise<number> {
-  const {count} = await db
-    .selectFrom(table)
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .where('officialId', '=', officialId)
-    .where('answeredAt', '>=', since)
-    .where(({not, exists, selectFrom}) =>
-      not(
-        exists(
-          selectFrom('event')
-            .select('event.id')
-            .where((where) => where.and(answersRead(officialId)))
-            .whereRef('event.at', '>=', 'answeredAt'),
-        ),
-      ),
-    )
-    .executeTakeFirstOrThrow()
-  return Number(count)
+  const counts = await Promise.all(unread.map((count) => count(db, {officialId, since})))
+  return counts.reduce((sum, [row]) => sum + Number(row?.count ?? 0), 0)
 }

@@ -2,16 +2,11 @@
 // it. If a unit was merged into another, whoever reaches the other one also reaches the old one, to finish what was
 // begun there.
 
-import {provinceOfGrant, type ResolveScope} from '#core'
+import {cachedQuery, provinceOfGrant, type Reader, type ResolveScope} from '#core'
 
-/**
- * The units and the province of each grant. Takes two queries, however many grants there are. `union` stops at a
- * circle, should one ever be stored.
- */
-const unit: ResolveScope = async (db, grants) => {
-  const roots = [...new Set(grants.flatMap((grant) => grant.scopeId ?? []))]
-  if (roots.length === 0) return new Map()
-  const reaching = db
+/** `union` stops at a circle, should one ever be stored. */
+const unitsReached = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}) =>
+  db
     .withRecursive('reach(root, unitId)', (query) =>
       query
         .selectFrom('unit')
@@ -32,12 +27,18 @@ const unit: ResolveScope = async (db, grants) => {
         ),
     )
     .selectFrom('reach')
-    .select(['root', 'unitId'])
-    .execute()
-  const [rows, provinces] = await Promise.all([
-    reaching,
-    db.selectFrom('unit').select(['id', 'provinceId']).where('id', 'in', roots).execute(),
-  ])
+    .select(['root', 'unitId']),
+)
+
+const provincesOf = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}) =>
+  db.selectFrom('unit').select(['id', 'provinceId']).where('id', 'in', roots),
+)
+
+/** The units and the province of each grant. Takes two queries, however many grants there are. */
+const unit: ResolveScope = async (db, grants) => {
+  const roots = [...new Set(grants.flatMap((grant) => grant.scopeId ?? []))]
+  if (roots.length === 0) return new Map()
+  const [rows, provinces] = await Promise.all([unitsReached(db, {roots}), provincesOf(db, {roots})])
   const reached = Map.groupBy(rows, ({root}) => root)
   const provinceOf = new Map(provinces.map(({id, provinceId}) => [id, provinceId]))
   return new Map(

@@ -8,15 +8,14 @@ import {firstSteps} from './first-steps.ts'
 import {keyingTiles} from './liaison/tasks.ts'
 import {scopeOf} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
-import {countOrders} from './order/list/list.store.ts'
-import {readOrderFilter} from './order/list/list.ts'
+import {countOrdersToNumber} from './order/list/list.store.ts'
 import {ordersPath} from './order/order.ts'
 import {requestsPath} from './owner/correction-request.ts'
 import {probationCounts} from './probation/probation.store.ts'
 import {evaluationsOf, probationLaw, probationsPath, standingOf} from './probation/probation.ts'
 import {countUnread, countWaiting} from './requests.store.ts'
 import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
-import {countRetirements} from './retirement/retirements.store.ts'
+import {countAllRetirements} from './retirement/retirements.store.ts'
 
 type Tiles = NonNullable<Module['tiles']>
 
@@ -26,13 +25,13 @@ const counted = (key: string, count: number, href: string, tone: Tile['tone'] = 
 const retiring: Tiles = async ({db, clock}, {ability}) => {
   if (scopeOf(ability, 'read').units?.length === 0) return []
   const year = fiscalYearOf(clock.today())
-  const count = await countRetirements(db, ability, {span: spanOf(year), units: null, only: {}, may: 'read'})
+  const count = await countAllRetirements(db, ability, spanOf(year))
   return counted('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`, 'info')
 }
 
 const ordersToNumber: Tiles = async ({db}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
-  const count = await countOrders(db, ability, readOrderFilter({state: 'approved'}))
+  const count = await countOrdersToNumber(db, ability)
   return counted('personnel.tile.toNumber', count, `${ordersPath}?state=approved`)
 }
 

@@ -1,5 +1,5 @@
 // All queries on `account_link`. It holds only hashes of tokens.
-import {type Ability, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {hashToken} from '#lib'
 import type {AccountLinkTable} from './tables.ts'
 
@@ -34,17 +34,20 @@ export const visibleLink = (db: Reader, ability: Ability, id: string) =>
     .where(visible(ability, 'read', 'AccountLink', 'accountLink'))
     .executeTakeFirst()
 
-/** Links that wait for this ability's confirmation, oldest first. */
-export const linksToConfirm = (db: Reader, ability: Ability, now: string) =>
+const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; now: string}) =>
   db
     .selectFrom('accountLink')
     .innerJoin('account', 'account.id', 'accountLink.accountId')
     .selectAll('accountLink')
     .where('account.closedAt', 'is', null)
     .where('accountLink.expiresAt', '>', now)
-    .where(visible(ability, 'confirm', 'AccountLink', 'accountLink'))
-    .orderBy('accountLink.id')
-    .execute()
+    .where(rows)
+    .orderBy('accountLink.id'),
+)
+
+/** Links that wait for this ability's confirmation, oldest first. */
+export const linksToConfirm = (db: Reader, ability: Ability, now: string) =>
+  unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
 
 export const insertLink = (db: Writer, link: AccountLinkTable) => db.insertInto('accountLink').values(link).execute()
 

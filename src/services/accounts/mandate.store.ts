@@ -1,5 +1,5 @@
 // Who may act in another's place on a day. The mandates service writes these rows.
-import type {Mandate, Office, Reader} from '#core'
+import {cachedQuery, type Mandate, type Office, type Reader} from '#core'
 import type {MandateTable} from './mandate.tables.ts'
 
 /** In force on a day: confirmed if it has to be, not ended, and within its days. */
@@ -26,10 +26,12 @@ const mandateOf = (row: MandateTable): Mandate => ({
   agencyIds: agencyList(row),
 })
 
-export async function mandatesInForce(db: Reader, accountId: string, day: string): Promise<Mandate[]> {
-  const rows = await inForce(db, day).selectAll().where('accountId', '=', accountId).orderBy('id').execute()
-  return rows.map(mandateOf)
-}
+const mandatesOn = cachedQuery((db: Reader, {accountId, day}: {accountId: string; day: string}) =>
+  inForce(db, day).selectAll().where('accountId', '=', accountId).orderBy('id'),
+)
+
+export const mandatesInForce = async (db: Reader, accountId: string, day: string): Promise<Mandate[]> =>
+  (await mandatesOn(db, {accountId, day})).map(mandateOf)
 
 /** Accounts that may stand in for an office on a day, for any kind of approval request. */
 export async function standIns(db: Reader, office: Office, day: string): Promise<string[]> {

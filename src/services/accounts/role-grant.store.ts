@@ -1,6 +1,17 @@
 // All queries on `role_grant`.
 import type {Expression, ExpressionBuilder, SqlBool} from 'kysely'
-import {type Ability, type Database, type Grant, lockRow, type Reader, type Role, visible, type Writer} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  type Database,
+  type Grant,
+  lockRow,
+  type Reader,
+  type Role,
+  type SqlCondition,
+  visible,
+  type Writer,
+} from '#core'
 import type {RoleGrantTable} from './tables.ts'
 
 /** In force on a day: confirmed if it has to be, not revoked, begun and not ended. */
@@ -14,14 +25,17 @@ const inForce =
       where.or([where('roleGrant.toDay', 'is', null), where('roleGrant.toDay', '>=', day)]),
     ])
 
-/** The grants of an account that are in force on the day. */
-export async function grantsInForce(db: Reader, accountId: string, day: string): Promise<Grant[]> {
-  const rows = await db
+const grantsOn = cachedQuery((db: Reader, {accountId, day}: {accountId: string; day: string}) =>
+  db
     .selectFrom('roleGrant')
     .select(['id', 'role', 'scopeKind', 'scopeId', 'fromDay', 'toDay'])
     .where('accountId', '=', accountId)
-    .where(inForce(day))
-    .execute()
+    .where(inForce(day)),
+)
+
+/** The grants of an account that are in force on the day. */
+export async function grantsInForce(db: Reader, accountId: string, day: string): Promise<Grant[]> {
+  const rows = await grantsOn(db, {accountId, day})
   return rows.map(({fromDay, toDay, ...grant}) => ({...grant, from: fromDay, to: toDay}))
 }
 
@@ -94,24 +108,23 @@ export const standingGrants = (db: Writer, accountId: string) =>
     db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).where('revokedAt', 'is', null),
   ).execute()
 
-/** Grants that wait for confirmation by this ability on a day, oldest first. */
-export const grantsToConfirm = (db: Reader, ability: Ability, day: string) =>
+const unconfirmed = cachedQuery((db: Reader, {rows, day}: {rows: SqlCondition; day: string}) =>
   db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .selectAll('roleGrant')
     .where('account.closedAt', 'is', null)
     .where((where) => where.or([where('roleGrant.toDay', 'is', null), where('roleGrant.toDay', '>=', day)]))
-    .where(visible(ability, 'confirm', 'RoleGrant', 'roleGrant'))
-    .orderBy('roleGrant.id')
-    .execute()
+    .where(rows)
+    .orderBy('roleGrant.id'),
+)
 
-/**
- * Roles over a unit that somebody lost since an instant and nobody holds now, the latest first: what he did there is left
- * undone until somebody else has the role.
- */
-export async function rolesOfNobody(db: Reader, since: string, day: string): Promise<RoleGrantTable[]> {
-  const rows = await db
+/** Grants that wait for confirmation by this ability on a day, oldest first. */
+export const grantsToConfirm = (db: Reader, ability: Ability, day: string) =>
+  unconfirmed(db, {rows: visible(ability, 'confirm', 'RoleGrant', 'roleGrant'), day})
+
+const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: string}) =>
+  db
     .selectFrom('roleGrant')
     .selectAll()
     .where('scopeKind', '=', 'unit')
@@ -130,8 +143,15 @@ export async function rolesOfNobody(db: Reader, since: string, day: string): Pro
         ),
       ),
     )
-    .orderBy('revokedAt', 'desc')
-    .execute()
+    .orderBy('revokedAt', 'desc'),
+)
+
+/**
+ * Roles over a unit that somebody lost since an instant and nobody holds now, the latest first: what he did there is left
+ * undone until somebody else has the role.
+ */
+export async function rolesOfNobody(db: Reader, since: string, day: string): Promise<RoleGrantTable[]> {
+  const rows = await unfilled(db, {since, day})
   return [...new Map(rows.toReversed().map((row) => [`${row.role} ${row.scopeId}`, row])).values()].toReversed()
 }
 

@@ -1,4 +1,4 @@
-import type {Ability, Deps, Reader} from '#core'
+import {type Ability, cachedQuery, type Deps, type Reader} from '#core'
 import {hashToken} from '#lib'
 import type {Day} from '#thai'
 import {tokens} from './token.ts'
@@ -42,5 +42,8 @@ export async function listedTokens(db: Reader, ability: Ability, accountId: stri
   return [...current, ...past]
 }
 
-export const unknownTokensOf = (db: Reader, accountId: string) =>
-  db.selectFrom('apiToken').select('id').where('accountId', '=', accountId).where('knownAt', 'is', null).execute()
+const unknownTokens = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+  db.selectFrom('apiToken').select('id').where('accountId', '=', accountId).where('knownAt', 'is', null),
+)
+
+export const unknownTokensOf = (db: Reader, accountId: string) => unknownTokens(db, {accountId})

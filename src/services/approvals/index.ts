@@ -5,7 +5,7 @@ import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
-import {countPending, countReturned, countWaiting} from './inbox.store.ts'
+import {countPending, countReturned, countWaiting, noRequests} from './inbox.store.ts'
 import {records} from './records.ts'
 
 export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
@@ -40,12 +40,11 @@ export const requestsToSign = lazy(async () => (await import('./inbox.briefing.t
 
 const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {
   const {accountId} = actor
-  const none = {count: 0, latest: null, latestSecret: null}
   const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
   const [waiting, paper, returned, open] = await Promise.all([
-    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : none,
-    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : none,
-    accountId === null ? none : countReturned(db, {accountId, ability}, secrets),
+    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : noRequests,
+    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : noRequests,
+    accountId === null ? noRequests : countReturned(db, {accountId, ability}, secrets),
     accountId === null ? 0 : countPending(db, {accountId, ability}),
   ])
   const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>

@@ -62,7 +62,7 @@ const patienceMs = 3_600_000
 /** Tasks for the sender's mail that failed, or has waited for an hour. */
 export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock}, {actor}) => {
   const ago = (ms: number) => new Date(Date.parse(clock.now()) - ms).toISOString()
-  const links = (await untaken(db, actor.accountId ?? '', ago(shownForMs))).filter(
+  const links = (await untaken(db, {senderId: actor.accountId ?? '', since: ago(shownForMs)})).filter(
     (link) => stateOf(link) === 'failed' || (stateOf(link) === 'waiting' && link.recordedAt < ago(patienceMs)),
   )
   return [...Map.groupBy(links, ({href}) => href)].map(([href, some]) => ({

@@ -1,4 +1,4 @@
-import {type Deps, lockRow, type Reader, type Role, type Writer} from '#core'
+import {cachedQuery, type Deps, lockRow, type Reader, type Role, type Writer} from '#core'
 import {holders} from '#services/accounts'
 import type {DispatchTable, Of, Recipient} from './dispatch.ts'
 
@@ -40,7 +40,7 @@ export async function settle(db: Writer, {id, state: was}: Delivery, state: Disp
  * A sender's mail that the server has not accepted, unless the document was sent again to the same account or to a
  * typed address.
  */
-export const untaken = (db: Reader, senderId: string, since: string) =>
+export const untaken = cachedQuery((db: Reader, {senderId, since}: {senderId: string; since: string}) =>
   withMail(db)
     .where('dispatch.state', 'in', ['waiting', 'failed'])
     .where('senderId', '=', senderId)
@@ -58,8 +58,8 @@ export const untaken = (db: Reader, senderId: string, since: string) =>
             ),
         ),
       ),
-    )
-    .execute()
+    ),
+)
 
 /** The open accounts that hold one of these roles for a unit today. */
 export async function holdersOver({db, clock, modules}: Deps, roles: Role[], unitId: string): Promise<Recipient[]> {

@@ -1,7 +1,7 @@
 // Sends any module's documents by mail, with one form and one delivery history.
 
 import type {Module} from '#core'
-import {lazy} from '#lib'
+import {lazy, once} from '#lib'
 import {hasMail} from '#services/mail'
 import {followJob} from './dispatch.ts'
 
@@ -9,7 +9,7 @@ export {holdersOver} from './dispatch.store.ts'
 export type {Content, Dispatching, Outgoing} from './dispatch.ts'
 export {forgetDispatches, stopDispatches} from './forget.store.ts'
 
-const page = () => import('./dispatch.page.ts')
+const page = once(() => import('./dispatch.page.ts'))
 
 export const dispatch: Module = {
   name: 'dispatch',

@@ -1,5 +1,5 @@
 // The addresses that people have confirmed, and those they have asked for.
-import {type Database, inBatches, lockRow, type Reader, type Writer} from '#core'
+import {cachedQuery, type Database, inBatches, lockRow, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 
 const confirmed = (db: Reader) =>
@@ -9,12 +9,14 @@ const confirmed = (db: Reader) =>
     .select(['accountId', 'address'])
     .where('closedAt', 'is', null)
 
+const confirmedOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  confirmed(db).where('accountId', 'in', ids),
+)
+
 /** Confirmed addresses by account id, for the given open accounts or, by default, for all of them. */
 export async function addressesOf(db: Reader, accountIds?: readonly string[]): Promise<Map<string, string>> {
   const rows = accountIds ? [] : await confirmed(db).execute()
-  await inBatches([...(accountIds ?? [])], async (some) =>
-    rows.push(...(await confirmed(db).where('accountId', 'in', some).execute())),
-  )
+  await inBatches([...(accountIds ?? [])], async (some) => rows.push(...(await confirmedOf(db, {ids: some}))))
   return new Map(rows.map(({accountId, address}) => [accountId, address]))
 }
 

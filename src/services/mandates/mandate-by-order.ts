@@ -1,5 +1,5 @@
 // Mandates given by an order in this system: the order creates them, and only another order ends them.
-import {differs, inBatches, type Reader, type Tx, type Writer} from '#core'
+import {cachedQuery, differs, inBatches, type Reader, type Tx, type Writer} from '#core'
 import type {MandateTable} from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates, renewAbility} from './mandate.store.ts'
@@ -100,13 +100,16 @@ const givenBy = (db: Writer, orderId: string, on: Day): Promise<MandateTable[]> 
     .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', on)]))
     .execute()
 
-/** Mandates over the offices of some units that are in force on some day of a period. */
-export const mandatesBetween = (db: Reader, unitIds: readonly string[], from: Day, to: Day): Promise<MandateTable[]> =>
+const overUnits = cachedQuery((db: Reader, {unitIds, from, to}: {unitIds: readonly string[]; from: Day; to: Day}) =>
   db
     .selectFrom('mandate')
     .selectAll()
     .where('unitId', 'in', unitIds)
     .where('fromDay', '<=', to)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', from)]))
-    .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', from)]))
-    .execute()
+    .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', from)])),
+)
+
+/** Mandates over the offices of some units that are in force on some day of a period. */
+export const mandatesBetween = (db: Reader, unitIds: readonly string[], from: Day, to: Day): Promise<MandateTable[]> =>
+  overUnits(db, {unitIds, from, to})

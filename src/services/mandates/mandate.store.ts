@@ -1,4 +1,4 @@
-import {type Ability, entity, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import type {MandateTable} from '#services/accounts'
 import {inThaiOrder} from '#thai'
 import {mandatePath} from './mandate.ts'
@@ -35,13 +35,13 @@ export const mandatesOf = (
     .orderBy('mandate.id', 'desc')
     .execute()
 
+const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  withName(db).where(rows).orderBy('mandate.fromDay', 'desc').orderBy('mandate.id', 'desc'),
+)
+
 /** The latest first. */
 export const visibleMandates = (db: Reader, ability: Ability): Promise<MandateRow[]> =>
-  withName(db)
-    .where(visible(ability, 'read', 'Mandate', 'mandate'))
-    .orderBy('mandate.fromDay', 'desc')
-    .orderBy('mandate.id', 'desc')
-    .execute()
+  latestFirst(db, {rows: visible(ability, 'read', 'Mandate', 'mandate')})
 
 export const visibleMandate = (db: Reader, ability: Ability, id: string): Promise<MandateRow | undefined> =>
   withName(db)

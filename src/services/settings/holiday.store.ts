@@ -1,6 +1,6 @@
 // The office's changes to the holidays, and the calendar with which deadlines are counted.
 import {sql} from 'kysely'
-import type {Reader, Writer} from '#core'
+import {cachedQuery, type Reader, type Writer} from '#core'
 import {type Calendar, calendarOf, type Day, shippedHolidays, shippedYears, yearOf} from '#thai'
 import {type HolidayEntry, holidayEntries, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
@@ -44,18 +44,18 @@ export const addYear = (
 ) => db.insertInto('holidayYear').values(row).execute()
 
 /** Rows are only ever added, so two tables with equally many rows and the same last one are equal. */
-const stampOf = (db: Reader) =>
+const stampOf = cachedQuery((db: Reader) =>
   db
     .selectFrom('holidayChange')
     .select((select) => [select.fn.countAll<number | string>().as('changes'), select.fn.max('id').as('latest')])
-    .select(sql<string | null>`(select max(id) from holiday_year)`.as('year'))
-    .execute()
+    .select(sql<string | null>`(select max(id) from holiday_year)`.as('year')),
+)
 
 const cache = new WeakMap<object, {stamp: string; calendar: Calendar}>()
 
 /** The office's calendar. One small query each time; the calendar is rebuilt only after a change. */
 export async function holidayCalendar(db: Reader): Promise<Calendar> {
-  const stamp = JSON.stringify(await stampOf(db))
+  const stamp = JSON.stringify(await stampOf(db, {}))
   // a database and all its transactions share one adapter
   const key = db.getExecutor().adapter
   const known = cache.get(key)

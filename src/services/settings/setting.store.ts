@@ -1,6 +1,6 @@
 // Settings are rows that are only ever added. Of those in force on a day, the latest counts.
 import {sql} from 'kysely'
-import type {Reader, Writer} from '#core'
+import {cachedQuery, type Reader, type Writer} from '#core'
 import type {Day} from '#thai'
 import {knownSettings, type SettingKey, type SettingValue} from './setting.ts'
 import type {SettingTable} from './tables.ts'
@@ -21,9 +21,11 @@ export const storedSetting = (db: Reader, key: SettingKey, day: Day) =>
 export const settingFrom = <K extends SettingKey>(key: K, text: string | null | undefined): SettingValue<K> =>
   (text == null ? knownSettings[key].default : JSON.parse(text)) as SettingValue<K>
 
+const stored = cachedQuery((db: Reader, {key, day}: {key: SettingKey; day: Day}) => storedSetting(db, key, day))
+
 /** A setting's value on a day: the office's own, or else the shipped one. */
 export async function readSetting<K extends SettingKey>(db: Reader, key: K, day: Day): Promise<SettingValue<K>> {
-  return settingFrom(key, (await storedSetting(db, key, day).executeTakeFirst())?.value)
+  return settingFrom(key, (await stored(db, {key, day}))[0]?.value)
 }
 
 /** Several settings on a day, in one query. */

@@ -1,4 +1,4 @@
-import {type Ability, entity, matches, type Reader} from '#core'
+import {type Ability, cachedQuery, can, entity, matches, type Reader, type SqlCondition, visible} from '#core'
 import type {CommitteeTable} from '../tables.ts'
 import {committeePath} from './committee.ts'
 
@@ -25,6 +25,16 @@ export async function visibleCommittees(
   if (kind !== null) query = query.where('kind', '=', kind)
   if (text !== '') query = query.where(({ref}) => matches(ref('committee.name'), text))
   return query.orderBy('name').orderBy('id').execute()
+}
+
+const openAmong = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db.selectFrom('committee').selectAll().where(rows).where('closedOn', 'is', null),
+)
+
+/** The open committees that the reader may see and change. */
+export async function editableCommittees(db: Reader, ability: Ability): Promise<CommitteeTable[]> {
+  const rows = await openAmong(db, {rows: visible(ability, 'read', 'Committee', 'committee')})
+  return rows.filter((row) => can(ability, 'edit', 'Committee', row))
 }
 
 /** All committees that are not closed, whoever asks: for the check of rules and the nightly job. */

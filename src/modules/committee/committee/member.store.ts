@@ -1,6 +1,6 @@
 // Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
 
-import {inBatches, type Reader} from '#core'
+import {cachedQuery, inBatches, type Reader} from '#core'
 import {type PostOnDay, postsOnDay} from '#modules/personnel'
 import {holders} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
@@ -30,20 +30,20 @@ type Person = {name: string; officialId: string | null; accountId: string | null
 
 type SeatRow = CommitteeMemberTable & {provinceId: string}
 
+const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db
+    .selectFrom('committeeMember')
+    .innerJoin('committee', 'committee.id', 'committeeMember.committeeId')
+    .innerJoin('unit', 'unit.id', 'committee.unitId')
+    .selectAll('committeeMember')
+    .select('unit.provinceId')
+    .where('committeeMember.committeeId', 'in', ids),
+)
+
 /** All seats of these committees, past ones included. */
 export async function seatsOf(db: Reader, committeeIds: readonly string[]): Promise<SeatRow[]> {
   const found: SeatRow[] = []
-  await inBatches([...new Set(committeeIds)], async (batch) => {
-    const rows = await db
-      .selectFrom('committeeMember')
-      .innerJoin('committee', 'committee.id', 'committeeMember.committeeId')
-      .innerJoin('unit', 'unit.id', 'committee.unitId')
-      .selectAll('committeeMember')
-      .select('unit.provinceId')
-      .where('committeeMember.committeeId', 'in', batch)
-      .execute()
-    found.push(...rows)
-  })
+  await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
   return found.sort(bySeat)
 }
 
@@ -116,14 +116,17 @@ function holderOf(seat: SeatRow, {posts, governors, acting, people}: Known): Hol
   }
 }
 
+const governorGrants = cachedQuery((db: Reader, {provinceIds, day}: {provinceIds: readonly string[]; day: Day}) =>
+  holders(db, ['governor'], day)
+    .select('roleGrant.scopeId')
+    .where('roleGrant.scopeId', 'in', provinceIds)
+    .orderBy('roleGrant.id'),
+)
+
 /** The governor's account, by province. */
 async function governorsOn(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (provinceIds.length === 0) return new Map()
-  const rows = await holders(db, ['governor'], day)
-    .select('roleGrant.scopeId')
-    .where('roleGrant.scopeId', 'in', provinceIds)
-    .orderBy('roleGrant.id')
-    .execute()
+  const rows = await governorGrants(db, {provinceIds, day})
   return new Map(rows.map(({scopeId, accountId}) => [scopeId ?? '', accountId]))
 }
 
@@ -137,29 +140,33 @@ async function actingOn(db: Reader, unitIds: readonly string[], day: Day): Promi
   return new Map(rows.map(({unitId, accountId}) => [unitId, accountId]))
 }
 
+const openAccounts = cachedQuery(
+  (db: Reader, {accountIds, officialIds}: {accountIds: readonly string[]; officialIds: readonly string[]}) =>
+    db
+      .selectFrom('account')
+      .select(['id', 'name', 'officialId'])
+      .where('closedAt', 'is', null)
+      .where((where) =>
+        where.or([where('id', 'in', ['', ...accountIds]), where('officialId', 'in', ['', ...officialIds])]),
+      ),
+)
+
+const officialNames = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'positionTitle']).where('id', 'in', ids),
+)
+
 async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[]) {
   const accounts = new Map<string, Person>()
   const byOfficial = new Map<string, string>()
   const officials = new Map<string, Person & {post: string | null}>()
   if (officialIds.length + accountIds.length === 0) return {accounts, officials}
-  const accountRows = await db
-    .selectFrom('account')
-    .select(['id', 'name', 'officialId'])
-    .where('closedAt', 'is', null)
-    .where((where) =>
-      where.or([where('id', 'in', ['', ...accountIds]), where('officialId', 'in', ['', ...officialIds])]),
-    )
-    .execute()
+  const accountRows = await openAccounts(db, {accountIds, officialIds})
   for (const {id, name, officialId} of accountRows) {
     accounts.set(id, {name, officialId, accountId: id})
     if (officialId !== null) byOfficial.set(officialId, id)
   }
   await inBatches([...new Set(officialIds)], async (batch) => {
-    const rows = await db
-      .selectFrom('official')
-      .select(['id', 'title', 'firstName', 'surname', 'positionTitle'])
-      .where('id', 'in', batch)
-      .execute()
+    const rows = await officialNames(db, {ids: batch})
     for (const row of rows)
       officials.set(row.id, {
         name: fullName(row),

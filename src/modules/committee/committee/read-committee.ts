@@ -42,6 +42,16 @@ export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[]
   })
 }
 
+/** Only their warnings, for which it does not matter who holds a seat. */
+export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<Forewarning[]> {
+  const ids = rows.map(({id}) => id)
+  const [seats, terms] = await Promise.all([seatsOf(deps.db, ids), termLaw(deps)])
+  return rows.flatMap(({id, kind}) => {
+    const own = seats.filter(({committeeId}) => committeeId === id)
+    return forewarnings(own, kindOn(kind, day).termRules ? terms : null, day)
+  })
+}
+
 /** The number of people missing: those below the kind's minimum or the vacated seats, whichever is more. */
 export const vacant = ({counts, warnings}: Pick<CommitteeRead, 'counts' | 'warnings'>): number =>
   Math.max(

@@ -1,5 +1,15 @@
 import {sql} from 'kysely'
-import {type Ability, entity, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  entity,
+  lockRow,
+  type Reader,
+  type SqlCondition,
+  visible,
+  type Writer,
+  withEvents,
+} from '#core'
 import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
 import {meetingPath, meetingSubject} from './meeting.ts'
 
@@ -90,16 +100,18 @@ export function visibleMeetings(
     .execute()
 }
 
-/** Meetings that are coming or under way, the nearest first. */
-export const nextMeetings = (db: Reader, ability: Ability, today: string, most: number): Promise<MeetingRow[]> =>
+const coming = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: string}) =>
   withCommittee(db)
-    .where(visible(ability, 'read', 'Meeting', 'meeting'))
+    .where(rows)
     .where('meeting.state', 'in', ['draft', 'called', 'open'])
     .where('meeting.heldOn', '>=', today)
     .orderBy('meeting.heldOn')
-    .orderBy('meeting.id')
-    .limit(sql.lit(most))
-    .execute()
+    .orderBy('meeting.id'),
+)
+
+/** Meetings that are coming or under way, the nearest first. */
+export const nextMeetings = (db: Reader, ability: Ability, today: string, most: number): Promise<MeetingRow[]> =>
+  coming(db, {rows: visible(ability, 'read', 'Meeting', 'meeting'), today}).then((all) => all.slice(0, most))
 
 export const meetingsBetween = (
   db: Reader,
@@ -206,8 +218,11 @@ export const comingMeetings = (db: Reader, {committeeId, heldOn, id}: MeetingTab
     .orderBy('id')
     .execute()
 
-export const repliesOf = (db: Reader, meetingId: string): Promise<MeetingReplyTable[]> =>
-  db.selectFrom('meetingReply').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
+const repliesTo = cachedQuery((db: Reader, {meetingId}: {meetingId: string}) =>
+  db.selectFrom('meetingReply').selectAll().where('meetingId', '=', meetingId).orderBy('id'),
+)
+
+export const repliesOf = (db: Reader, meetingId: string): Promise<MeetingReplyTable[]> => repliesTo(db, {meetingId})
 
 export const dropReplies = (db: Writer, meetingId: string) =>
   db.deleteFrom('meetingReply').where('meetingId', '=', meetingId).execute()

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, entity, type Reader, visible, withEvents} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {visibleItemIds} from '../agenda/agenda-item.store.ts'
 import type {AgendaItemTable, BallotTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
 import {minutesSubject, nothingToCorrect} from './minutes.ts'
@@ -63,15 +63,14 @@ export const visibleComments = (db: Reader, minutesId: string, itemIds: readonly
     .orderBy('minutesComment.id')
     .execute()
 
-/** The latest minutes on which this member may still remark but has not; five at most. */
-export const minutesUnremarked = (db: Reader, ability: Ability, accountId: string) =>
+const unremarked = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
   db
     .selectFrom('minutes')
     .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['minutes.meetingId', 'minutes.committeeId', 'meeting.heldOn', 'meeting.number', 'meeting.year'])
     .select('committee.name as committee')
-    .where(visible(ability, 'comment', 'Minutes', 'minutes'))
+    .where(rows)
     .where(({not, exists, selectFrom}) =>
       not(
         exists(
@@ -85,18 +84,21 @@ export const minutesUnremarked = (db: Reader, ability: Ability, accountId: strin
     )
     .orderBy('meeting.heldOn', 'desc')
     .orderBy('meeting.id', 'desc')
-    .limit(sql.lit(5))
-    .execute()
+    .limit(sql.lit(5)),
+)
 
-/** The latest minutes with a members' remark that this secretary has not answered yet; five at most. */
-export const minutesUnanswered = (db: Reader, ability: Ability) =>
+/** The latest minutes on which this member may still remark but has not; five at most. */
+export const minutesUnremarked = (db: Reader, ability: Ability, accountId: string) =>
+  unremarked(db, {rows: visible(ability, 'comment', 'Minutes', 'minutes'), accountId})
+
+const unanswered = cachedQuery((db: Reader, {rows, items}: {rows: SqlCondition; items: SqlCondition}) =>
   db
     .selectFrom('minutes')
     .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['minutes.meetingId', 'meeting.number', 'meeting.year', 'committee.name as committee'])
     .where('minutes.state', '=', 'sent')
-    .where(visible(ability, 'edit', 'Minutes', 'minutes'))
+    .where(rows)
     .where(({exists, selectFrom}) =>
       exists(
         selectFrom('minutesComment')
@@ -105,14 +107,24 @@ export const minutesUnanswered = (db: Reader, ability: Ability) =>
           .where('minutesComment.answer', 'is', null)
           .where('minutesComment.text', '<>', nothingToCorrect)
           .where((where) =>
-            where.or([where('itemId', 'is', null), where('itemId', 'in', visibleItemIds(db, ability))]),
+            where.or([
+              where('itemId', 'is', null),
+              where('itemId', 'in', db.selectFrom('agendaItem').select('agendaItem.id').where(items)),
+            ]),
           ),
       ),
     )
     .orderBy('meeting.heldOn', 'desc')
     .orderBy('meeting.id', 'desc')
-    .limit(sql.lit(5))
-    .execute()
+    .limit(sql.lit(5)),
+)
+
+/** The latest minutes with a members' remark that this secretary has not answered yet; five at most. */
+export const minutesUnanswered = (db: Reader, ability: Ability) =>
+  unanswered(db, {
+    rows: visible(ability, 'edit', 'Minutes', 'minutes'),
+    items: visible(ability, 'read', 'AgendaItem', 'agendaItem'),
+  })
 
 export type Remark = Pick<MinutesCommentTable, 'id' | 'itemId' | 'text' | 'version'> & {memberName: string}
 

@@ -1,6 +1,6 @@
 // Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
 
-import {type Ability, type Caller, can, type Deps, type Module, type Translate, translator} from '#core'
+import {type Ability, type Caller, can, canSome, type Deps, type Module, type Translate, translator} from '#core'
 import {draftToCite} from '#modules/personnel'
 import {confirmButton, type Panel, type PanelsFor, withQuery} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
@@ -93,6 +93,7 @@ async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string
 }
 
 export const offerTiles: NonNullable<Module['tiles']> = async ({db, clock}, caller) => {
+  if (!canSome(caller.ability, 'place', 'AgendaOffer')) return []
   const offers = await offersFor({db, today: clock.today()}, caller)
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []

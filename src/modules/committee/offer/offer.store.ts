@@ -1,4 +1,4 @@
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {provinceOfUnit} from '#modules/personnel'
 import type {OfferTable} from './tables.ts'
 
@@ -32,13 +32,13 @@ const named = (db: Reader) =>
 
 export type OfferRow = OfferTable & {committeeName: string}
 
+const unplaced = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  named(db).where('agendaOffer.state', '=', 'waiting').where(rows).orderBy('agendaOffer.id'),
+)
+
 /** Offers waiting for an agenda of the committees that this reader keeps, the oldest first. */
 export const waitingOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
-  named(db)
-    .where('agendaOffer.state', '=', 'waiting')
-    .where(visible(ability, 'place', 'AgendaOffer', 'agendaOffer'))
-    .orderBy('agendaOffer.id')
-    .execute()
+  unplaced(db, {rows: visible(ability, 'place', 'AgendaOffer', 'agendaOffer')})
 
 /** All offers of these records, the latest first. */
 export const offersOf = (db: Reader, subject: string, subjectIds: readonly string[]): Promise<OfferRow[]> =>

@@ -1,4 +1,14 @@
-import {type Ability, canSome, entity, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  canSome,
+  entity,
+  type Reader,
+  type RecordKind,
+  type SqlCondition,
+  visible,
+  withEvents,
+} from '#core'
 import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -19,11 +29,10 @@ export const visits = withEvents('oversightVisit', {
   unlogged: ['committeeId'],
 })
 
-const inPlan = (db: Reader, ability: Ability) =>
-  db
-    .selectFrom('oversightProject')
-    .where(visible(ability, 'read', projectSubject, 'oversightProject'))
-    .where('removedOn', 'is', null)
+const readable = (ability: Ability) => visible(ability, 'read', projectSubject, 'oversightProject')
+
+const inPlan = (db: Reader, rows: SqlCondition) =>
+  db.selectFrom('oversightProject').where(rows).where('removedOn', 'is', null)
 
 const visibleVisits = (db: Reader, ability: Ability) =>
   db.selectFrom('oversightVisit').where(visible(ability, 'read', visitSubject, 'oversightVisit'))
@@ -34,13 +43,13 @@ export function projectsOf(
   ability: Ability,
   {committeeId, fiscalYear}: {committeeId: string; fiscalYear: number | null},
 ): Promise<OversightProjectTable[]> {
-  const own = inPlan(db, ability).selectAll().where('committeeId', '=', committeeId).orderBy('id')
+  const own = inPlan(db, readable(ability)).selectAll().where('committeeId', '=', committeeId).orderBy('id')
   return (fiscalYear === null ? own : own.where('fiscalYear', '=', fiscalYear)).execute()
 }
 
 /** Fiscal years that have a plan, the latest first. */
 export async function plannedYears(db: Reader, ability: Ability, committeeId: string): Promise<number[]> {
-  const rows = await inPlan(db, ability)
+  const rows = await inPlan(db, readable(ability))
     .select('fiscalYear')
     .distinct()
     .where('committeeId', '=', committeeId)
@@ -50,7 +59,7 @@ export async function plannedYears(db: Reader, ability: Ability, committeeId: st
 }
 
 export const visibleProject = (db: Reader, ability: Ability, id: string): Promise<OversightProjectTable | undefined> =>
-  inPlan(db, ability).selectAll().where('id', '=', id).executeTakeFirst()
+  inPlan(db, readable(ability)).selectAll().where('id', '=', id).executeTakeFirst()
 
 /** Visits to these projects, the latest first. */
 export async function visitsOf(
@@ -92,26 +101,28 @@ export const oversightRecords: Record<string, RecordKind> = {
 const counted = (rows: {committeeId: string; count: number | string | bigint}[]) =>
   rows.map(({committeeId, count}) => ({committeeId, count: Number(count)}))
 
+const countProjects = cachedQuery((db: Reader, {rows, fiscalYear}: {rows: SqlCondition; fiscalYear: number}) =>
+  inPlan(db, rows)
+    .select(({fn}) => ['committeeId', fn.countAll<number>().as('count')])
+    .where('fiscalYear', '=', fiscalYear)
+    .groupBy('committeeId'),
+)
+
 /** The number of projects in a fiscal year, by committee. */
 export const projectsByCommittee = async (db: Reader, ability: Ability, fiscalYear: number) =>
-  counted(
-    await inPlan(db, ability)
-      .select(({fn}) => ['committeeId', fn.countAll<number>().as('count')])
-      .where('fiscalYear', '=', fiscalYear)
-      .groupBy('committeeId')
-      .execute(),
-  )
+  counted(await countProjects(db, {rows: readable(ability), fiscalYear}))
+
+const countUntold = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('oversightVisit')
+    .leftJoin('oversightLetter', 'oversightLetter.visitId', 'oversightVisit.id')
+    .select(({fn}) => ['oversightVisit.committeeId', fn.countAll<number>().as('count')])
+    .where(rows)
+    .where('oversightVisit.found', '<>', 'nothing')
+    .where('oversightLetter.id', 'is', null)
+    .groupBy('oversightVisit.committeeId'),
+)
 
 /** The number of visits whose findings were not reported yet, by committee, for the secretary who has to do it. */
 export const untoldByCommittee = async (db: Reader, ability: Ability) =>
-  counted(
-    await db
-      .selectFrom('oversightVisit')
-      .leftJoin('oversightLetter', 'oversightLetter.visitId', 'oversightVisit.id')
-      .select(({fn}) => ['oversightVisit.committeeId', fn.countAll<number>().as('count')])
-      .where(visible(ability, 'edit', 'OversightVisit', 'oversightVisit'))
-      .where('oversightVisit.found', '<>', 'nothing')
-      .where('oversightLetter.id', 'is', null)
-      .groupBy('oversightVisit.committeeId')
-      .execute(),
-  )
+  counted(await countUntold(db, {rows: visible(ability, 'edit', 'OversightVisit', 'oversightVisit')}))

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, joinedInOrder, matches, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, joinedInOrder, matches, type Reader, type SqlCondition, visible} from '#core'
 import {daysWith} from './search.store.ts'
 
 /** The number of resolutions on a page. One more is read to find out whether there is another page. */
@@ -115,14 +115,17 @@ export type TaskRow = Awaited<ReturnType<typeof openTasks>>[number]
 export const visibleTask = (db: Reader, ability: Ability, id: string) =>
   tasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()
 
-export async function countOverdue(db: Reader, ability: Ability, today: string): Promise<number> {
-  const row = await db
+const overdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: string}) =>
+  db
     .selectFrom('resolutionTask')
     .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
     .select(({fn}) => fn.countAll().as('count'))
-    .where(visible(ability, 'edit', 'Resolution', 'resolution'))
+    .where(rows)
     .where('resolutionTask.doneOn', 'is', null)
-    .where('resolutionTask.dueOn', '<', today)
-    .executeTakeFirst()
+    .where('resolutionTask.dueOn', '<', today),
+)
+
+export async function countOverdue(db: Reader, ability: Ability, today: string): Promise<number> {
+  const [row] = await overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
   return Number(row?.count ?? 0)
 }

@@ -1,5 +1,5 @@
 import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, type Database, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {fullName} from '#thai'
 import type {
   AppraisalDevelopmentTable,
@@ -168,18 +168,21 @@ export async function someUntold(db: Reader, roundId: string): Promise<boolean> 
   return row !== undefined
 }
 
-/** How many results can be told in each round that the reader keeps, with the last day for acknowledging them. */
-export const resultsToTell = (db: Reader, ability: Ability) =>
+const untoldByRound = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
     .select(({fn}) => ['appraisalRound.id as roundId', 'appraisalRound.acknowledgedBy', fn.countAll().as('count')])
     .where('appraisalRound.state', 'in', ['open', 'told'])
-    .where(visible(ability, 'edit', 'AppraisalRound', 'appraisalRound'))
+    .where(rows)
     .where(isToBeTold)
     .groupBy(['appraisalRound.id', 'appraisalRound.acknowledgedBy'])
-    .orderBy('appraisalRound.acknowledgedBy')
-    .execute()
+    .orderBy('appraisalRound.acknowledgedBy'),
+)
+
+/** How many results can be told in each round that the reader keeps, with the last day for acknowledging them. */
+export const resultsToTell = (db: Reader, ability: Ability) =>
+  untoldByRound(db, {rows: visible(ability, 'edit', 'AppraisalRound', 'appraisalRound')})
 
 /** The results of a round that have been told. */
 export const toldForms = (db: Reader, roundId: string) =>

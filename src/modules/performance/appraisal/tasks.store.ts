@@ -1,6 +1,6 @@
 // Forms and shares that wait for a reader, and the reader's own forms.
 import {sql} from 'kysely'
-import {type Ability, type Action, can, type Reader, visible} from '#core'
+import {type Ability, type Action, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {type AppraisalRow, appraisalsWithNames} from './appraisal.store.ts'
 import type {AppraisalShareTable} from './tables.ts'
@@ -16,14 +16,14 @@ export const ownAppraisals = (db: Reader, officialId: string): Promise<Appraisal
     .limit(sql.lit(pageSize))
     .execute()
 
-const shares = (db: Reader, ability: Ability, action: Action<'AppraisalShare'>) =>
-  db
-    .selectFrom('appraisalShare')
-    .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisalShare.roundId')
-    .where(visible(ability, action, 'AppraisalShare', 'appraisalShare'))
+const sharesFor = (ability: Ability, action: Action<'AppraisalShare'>) =>
+  visible(ability, action, 'AppraisalShare', 'appraisalShare')
+
+const shares = (db: Reader, rows: SqlCondition) =>
+  db.selectFrom('appraisalShare').innerJoin('appraisalRound', 'appraisalRound.id', 'appraisalShare.roundId').where(rows)
 
 const namedShares = (db: Reader, ability: Ability) =>
-  shares(db, ability, 'assess')
+  shares(db, sharesFor(ability, 'assess'))
     .innerJoin('official', 'official.id', 'appraisalShare.officialId')
     .innerJoin('unit', 'unit.id', 'appraisalShare.unitId')
     .selectAll('appraisalShare')
@@ -84,65 +84,70 @@ export const formsToReview = (db: Reader, ability: Ability, after: string | null
 /** How many wait, and the earliest day on which one of them is due. */
 export type Waiting = {count: number; dueOn: Day | null}
 
-const waiting = (row: {count: number | string | bigint; dueOn: string | null} | undefined): Waiting => ({
+const waiting = ([row]: {count: number | string | bigint; dueOn: string | null}[]): Waiting => ({
   count: Number(row?.count ?? 0),
   dueOn: row?.dueOn ?? null,
 })
 
+const agreeing = (db: Reader, {rows}: {rows: SqlCondition}) =>
+  shares(db, rows)
+    .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.agreedBy').as('dueOn')])
+    .where('appraisalShare.state', '=', 'agreeing')
+
+const unsettled = cachedQuery(agreeing)
+
+const unwritten = cachedQuery((db: Reader, values: {rows: SqlCondition}) =>
+  agreeing(db, values).where(({not, exists, selectFrom}) =>
+    not(
+      exists(
+        selectFrom('appraisalItem')
+          .select('appraisalItem.id')
+          .whereRef('appraisalItem.shareId', '=', 'appraisalShare.id')
+          .where('appraisalItem.kind', '=', 'result'),
+      ),
+    ),
+  ),
+)
+
 /** Shares whose indicators the assessor has yet to settle ('assess'), or the official has yet to write ('write'). */
-export const toAgree = async (db: Reader, ability: Ability, as: 'assess' | 'write'): Promise<Waiting> =>
-  waiting(
-    await shares(db, ability, as === 'assess' ? as : 'self-assess')
-      .$if(as === 'write', (query) =>
-        query.where(({not, exists, selectFrom}) =>
-          not(
-            exists(
-              selectFrom('appraisalItem')
-                .select('appraisalItem.id')
-                .whereRef('appraisalItem.shareId', '=', 'appraisalShare.id')
-                .where('appraisalItem.kind', '=', 'result'),
-            ),
-          ),
-        ),
-      )
-      .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.agreedBy').as('dueOn')])
-      .where('appraisalShare.state', '=', 'agreeing')
-      .executeTakeFirst(),
-  )
+export const toAgree = (db: Reader, ability: Ability, as: 'assess' | 'write'): Promise<Waiting> =>
+  as === 'assess'
+    ? unsettled(db, {rows: sharesFor(ability, 'assess')}).then(waiting)
+    : unwritten(db, {rows: sharesFor(ability, 'self-assess')}).then(waiting)
+
+const ended = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  shares(db, rows)
+    .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.scoredBy').as('dueOn')])
+    .where('appraisalShare.state', '=', 'under-way')
+    .where('appraisalShare.endsOn', '<=', today)
+
+const unscored = cachedQuery(ended)
+
+const notSelfAssessed = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day}) =>
+  ended(db, values).where('appraisalShare.selfAssessedAt', 'is', null),
+)
 
 /** Shares that can be scored because their time is over. */
-export const toScore = async (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
-  waiting(
-    await shares(db, ability, 'assess')
-      .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.scoredBy').as('dueOn')])
-      .where('appraisalShare.state', '=', 'under-way')
-      .where('appraisalShare.endsOn', '<=', today)
-      .executeTakeFirst(),
-  )
+export const toScore = (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
+  unscored(db, {rows: sharesFor(ability, 'assess'), today}).then(waiting)
 
-export const toAssessOneself = async (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
-  waiting(
-    await shares(db, ability, 'self-assess')
-      .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.scoredBy').as('dueOn')])
-      .where('appraisalShare.state', '=', 'under-way')
-      .where('appraisalShare.selfAssessedAt', 'is', null)
-      .where('appraisalShare.endsOn', '<=', today)
-      .executeTakeFirst(),
-  )
+export const toAssessOneself = (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
+  notSelfAssessed(db, {rows: sharesFor(ability, 'self-assess'), today}).then(waiting)
 
-/** Forms that wait for the reader's review or acknowledgement. */
-export const formsWaiting = async (db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<Waiting> =>
-  waiting(
-    await db
+const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
+  cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+    db
       .selectFrom('appraisal')
       .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
-      .select(({fn}) => [
-        fn.countAll().as('count'),
-        fn.min(action === 'review' ? 'appraisalRound.reviewedBy' : 'appraisalRound.acknowledgedBy').as('dueOn'),
-      ])
-      .where(visible(ability, action, 'Appraisal', 'appraisal'))
-      .executeTakeFirst(),
+      .select(({fn}) => [fn.countAll().as('count'), fn.min(`appraisalRound.${day}`).as('dueOn')])
+      .where(rows),
   )
+
+const formsDue = {review: formsDueBy('reviewedBy'), acknowledge: formsDueBy('acknowledgedBy')}
+
+/** Forms that wait for the reader's review or acknowledgement. */
+export const formsWaiting = (db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<Waiting> =>
+  formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}).then(waiting)
 
 /** How many forms of a round are in each state. */
 export async function formCounts(db: Reader, ability: Ability, roundId: string): Promise<Map<string, number>> {

@@ -1,4 +1,13 @@
-import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  lockRow,
+  type Reader,
+  type SqlCondition,
+  visible,
+  type Writer,
+  withEvents,
+} from '#core'
 import type {Day} from '#thai'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {formatScore} from '../decimal.ts'
@@ -61,18 +70,18 @@ export async function latestScores(db: Reader, agreementIds: string[]): Promise<
   return new Map(rows.flatMap(({agreementId, score}) => (score === null ? [] : [[agreementId, score] as const])))
 }
 
-const overdue = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
+const overdue = (db: Reader, rows: SqlCondition, today: Day) =>
   db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
     .where('agreementReport.sentOn', 'is', null)
     .where('agreementReport.endsOn', '<', today)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
-    .where(visible(ability, may, 'Agreement', 'agreement'))
+    .where(rows)
 
 /** The units with overdue reports, those with most first. */
 export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
-  overdue(db, ability, today, 'read')
+  overdue(db, visible(ability, 'read', 'Agreement', 'agreement'), today)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .select(({fn}) => ['unit.name', fn.countAll().as('count')])
     .groupBy(['unit.id', 'unit.name'])
@@ -80,17 +89,21 @@ export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
     .orderBy('unit.id')
     .execute()
 
+const countOverdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  overdue(db, rows, today).select(({fn}) => [
+    fn.countAll().as('count'),
+    fn.min('agreementReport.agreementId').as('agreementId'),
+  ]),
+)
+
 /** How many overdue reports the reader may send (or read), and the id of one agreement they belong to. */
 export async function reportsMissing(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
-  const rows = await overdue(db, ability, today, may)
-    .select(({fn}) => [fn.countAll().as('count'), fn.min('agreementReport.agreementId').as('agreementId')])
-    .executeTakeFirst()
-  return {count: Number(rows?.count ?? 0), agreementId: rows?.agreementId ?? null}
+  const [row] = await countOverdue(db, {rows: visible(ability, may, 'Agreement', 'agreement'), today})
+  return {count: Number(row?.count ?? 0), agreementId: row?.agreementId ?? null}
 }
 
-/** How many indicators of an official lack a result for a period that is over and not reported. */
-export async function resultsMissing(db: Reader, officialId: string, today: Day): Promise<number> {
-  const row = await db
+const countWithoutResult = cachedQuery((db: Reader, {officialId, today}: {officialId: string; today: Day}) =>
+  db
     .selectFrom('indicator')
     .innerJoin('agreementReport', 'agreementReport.agreementId', 'indicator.agreementId')
     .leftJoin('indicatorResult', (join) =>
@@ -103,7 +116,11 @@ export async function resultsMissing(db: Reader, officialId: string, today: Day)
     .where('indicator.weight', '>', 0)
     .where('agreementReport.sentOn', 'is', null)
     .where('agreementReport.endsOn', '<', today)
-    .where('indicatorResult.id', 'is', null)
-    .executeTakeFirst()
+    .where('indicatorResult.id', 'is', null),
+)
+
+/** How many indicators of an official lack a result for a period that is over and not reported. */
+export async function resultsMissing(db: Reader, officialId: string, today: Day): Promise<number> {
+  const [row] = await countWithoutResult(db, {officialId, today})
   return Number(row?.count ?? 0)
 }

@@ -1,4 +1,13 @@
-import {type Ability, inBatches, type Reader, type Tx, visible, type Writer} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  inBatches,
+  type Reader,
+  type SqlCondition,
+  type Tx,
+  visible,
+  type Writer,
+} from '#core'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {Difference} from './tables.ts'
 
@@ -24,32 +33,37 @@ export const differencesFor = (db: Reader, ability: Ability, which: Which) =>
     .orderBy('comparisonId')
     .orderBy('place')
 
-/** `own` tells those about this official from the others. */
-export async function countDifferences(
-  db: Reader,
-  ability: Ability,
-  which: Partial<Which>,
-  officialId?: string | null,
-) {
-  const rows = await seen(db, ability)
+type Counted = {
+  rows: SqlCondition
+  comparisonId: string | undefined
+  state: Which['state'] | undefined
+  officialId: string
+}
+
+const countByState = cachedQuery((db: Reader, {rows, officialId, ...which}: Counted) =>
+  db
+    .selectFrom('difference')
     .select(({fn, eb}) => [
       'state',
       'about',
       fn.countAll().as('count'),
-      fn
-        .count(
-          eb
-            .case()
-            .when('officialId', '=', officialId ?? '')
-            .then(1)
-            .end(),
-        )
-        .as('own'),
+      fn.count(eb.case().when('officialId', '=', officialId).then(1).end()).as('own'),
     ])
+    .where(rows)
     .where((where) => where.and(which))
-    .groupBy(['state', 'about'])
-    .execute()
-  return rows.map((row) => ({...row, count: Number(row.count), own: Number(row.own)}))
+    .groupBy(['state', 'about']),
+)
+
+/** `own` tells those about this official from the others. */
+export async function countDifferences(
+  db: Reader,
+  ability: Ability,
+  {comparisonId, state}: Partial<Omit<Which, 'about'>>,
+  officialId?: string | null,
+) {
+  const rows = visible(ability, 'read', 'Comparison', 'difference')
+  const counts = await countByState(db, {rows, comparisonId, state, officialId: officialId ?? ''})
+  return counts.map((row) => ({...row, count: Number(row.count), own: Number(row.own)}))
 }
 
 export async function openByComparison(db: Reader, ability: Ability): Promise<Map<string, number>> {

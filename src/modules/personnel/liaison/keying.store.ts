@@ -1,44 +1,48 @@
 // What orders leave to be keyed follows from the orders themselves; only the ticks are stored.
-import {type Ability, inBatches, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, inBatches, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {givesPower, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
-const editableOrders = (db: Reader, ability: Ability) =>
-  db.selectFrom('personnelOrder').where(visible(ability, 'draft', 'Order', 'personnelOrder'))
+const editable = (ability: Ability) => visible(ability, 'draft', 'Order', 'personnelOrder')
 
 /** The orders that leave something to key, those that took effect first coming first. */
-const waiting = (db: Reader, ability: Ability) =>
-  editableOrders(db, ability).where(({or, and, eb, exists, selectFrom}) =>
-    or([
-      and([
-        eb('state', '=', 'applied'),
-        exists(
-          selectFrom('personnelOrderLine as line')
-            .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
-            .select('line.id')
-            .whereRef('line.orderId', '=', 'personnelOrder.id')
-            .where('line.action', 'not in', orderActions.filter(givesPower))
-            .where('keyedLine.id', 'is', null),
-        ),
+const waiting = (db: Reader, rows: SqlCondition) =>
+  db
+    .selectFrom('personnelOrder')
+    .where(rows)
+    .where(({or, and, eb, exists, selectFrom}) =>
+      or([
+        and([
+          eb('state', '=', 'applied'),
+          exists(
+            selectFrom('personnelOrderLine as line')
+              .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
+              .select('line.id')
+              .whereRef('line.orderId', '=', 'personnelOrder.id')
+              .where('line.action', 'not in', orderActions.filter(givesPower))
+              .where('keyedLine.id', 'is', null),
+          ),
+        ]),
+        eb('personnelOrder.id', 'in', selectFrom('keyedLine').select('orderId').where('stale', '=', 1)),
       ]),
-      eb('personnelOrder.id', 'in', selectFrom('keyedLine').select('orderId').where('stale', '=', 1)),
-    ]),
-  )
+    )
 
 export const ordersToKey = (db: Reader, ability: Ability) =>
-  waiting(db, ability).selectAll().orderBy('effectiveOn').orderBy('id').execute()
+  waiting(db, editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
 
-export const countOrdersToKey = async (db: Reader, ability: Ability): Promise<number> =>
-  Number(
-    (
-      await waiting(db, ability)
-        .select(({fn}) => fn.countAll().as('count'))
-        .executeTakeFirst()
-    )?.count ?? 0,
-  )
+const countWaiting = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  waiting(db, rows).select(({fn}) => fn.countAll().as('count')),
+)
+
+export async function countOrdersToKey(db: Reader, ability: Ability): Promise<number> {
+  const [row] = await countWaiting(db, {rows: editable(ability)})
+  return Number(row?.count ?? 0)
+}
 
 export const ordersKeyed = (db: Reader, ability: Ability) =>
-  editableOrders(db, ability)
+  db
+    .selectFrom('personnelOrder')
+    .where(editable(ability))
     .selectAll()
     .where('id', 'in', db.selectFrom('keyedLine').select('orderId').where('stale', '=', 0))
     .orderBy('effectiveOn', 'desc')

@@ -2,7 +2,8 @@ import {type Caller, canSome, type Deps} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import {countDifferences} from './comparison.store.ts'
 import {countOrdersToKey} from './keying.store.ts'
-import {keyingOfDifferences, keyingPath, letterPath, letters} from './liaison.ts'
+import {lettersToAnswer} from './letter.store.ts'
+import {keyingOfDifferences, keyingPath, letterPath} from './liaison.ts'
 
 export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
   const [orders, differences] = await Promise.all([
@@ -23,7 +24,7 @@ export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]
 
 export async function letterTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', 'CommissionLetter')) return []
-  const rows = await letters.all(db, ability).where('dueOn', 'is not', null).where('answeredOn', 'is', null).execute()
+  const rows = await lettersToAnswer(db, ability)
   return rows.map(({id, number, title, dueOn}) => ({
     label: {key: 'commissionLetter.task'},
     about: {key: 'commissionLetter.taskAbout', values: {number, title}},

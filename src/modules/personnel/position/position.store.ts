@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, entity, inBatches, insertMany, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, entity, inBatches, insertMany, type Reader, visible, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
@@ -120,28 +120,37 @@ async function link(db: Writer, official: Named & {id: string}, postOf: (one: Na
   if (ids.length > 0) await db.updateTable('officialPosting').set({positionId}).where('id', 'in', ids).execute()
 }
 
+const everPosted = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('officialPosting').select('officialId').where('positionId', 'in', ids),
+)
+
+const postingRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db
+    .selectFrom('officialPosting')
+    .select(['id', 'officialId', 'validFrom', 'positionId'])
+    .where('officialId', 'in', ids)
+    .where('supersededAt', 'is', null),
+)
+
+const statusRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db
+    .selectFrom('officialStatus')
+    .select(['id', 'officialId', 'validFrom', 'status'])
+    .where('officialId', 'in', ids)
+    .where('supersededAt', 'is', null),
+)
+
 /** The past, present and future holders of each of these posts, earliest first. */
 export async function holdingsOfPositions(db: Reader, ids: string[]): Promise<Map<string, Holding[]>> {
   const wanted = new Set(ids)
   const officials = new Set<string>()
   await inBatches(ids, async (batch) => {
-    const rows = await db.selectFrom('officialPosting').select('officialId').where('positionId', 'in', batch).execute()
+    const rows = await everPosted(db, {ids: batch})
     for (const {officialId} of rows) officials.add(officialId)
   })
   const found: Holding[] = []
   await inBatches([...officials], async (batch) => {
-    const postings = await db
-      .selectFrom('officialPosting')
-      .select(['id', 'officialId', 'validFrom', 'positionId'])
-      .where('officialId', 'in', batch)
-      .where('supersededAt', 'is', null)
-      .execute()
-    const statuses = await db
-      .selectFrom('officialStatus')
-      .select(['id', 'officialId', 'validFrom', 'status'])
-      .where('officialId', 'in', batch)
-      .where('supersededAt', 'is', null)
-      .execute()
+    const [postings, statuses] = await Promise.all([postingRows(db, {ids: batch}), statusRows(db, {ids: batch})])
     const posted: Map<string, PostingRow[]> = Map.groupBy(postings, ({officialId}) => officialId)
     const stated: Map<string, StatusRow[]> = Map.groupBy(statuses, ({officialId}) => officialId)
     for (const id of batch) found.push(...holdingsOf(id, posted.get(id) ?? [], stated.get(id) ?? []))

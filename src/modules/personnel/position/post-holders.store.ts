@@ -1,6 +1,6 @@
 // The holders of numbered posts on a day, for modules whose records belong to a post rather than a person.
 import {sql} from 'kysely'
-import {type Ability, type Action, contains, inBatches, type Reader, visible} from '#core'
+import {type Ability, type Action, cachedQuery, contains, inBatches, type Reader, visible} from '#core'
 import {type Day, searchText} from '#thai'
 import {holds} from './occupancy.ts'
 import {holdingsOfPositions} from './position.store.ts'
@@ -10,17 +10,17 @@ export type PostOnDay = {title: string; unitId: string; heads: boolean; official
 
 const directing = ['บริหาร', 'อำนวยการ']
 
+const postRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('position').select(['id', 'title', 'unitId', 'positionType']).where('id', 'in', ids),
+)
+
 /** Each of these posts with its holder on a day; null if it was vacant. */
 export async function postsOnDay(db: Reader, ids: readonly string[], day: Day): Promise<Map<string, PostOnDay>> {
   const found = new Map<string, PostOnDay>()
   if (ids.length === 0) return found
   const holdings = await holdingsOfPositions(db, [...ids])
   await inBatches([...ids], async (batch) => {
-    const rows = await db
-      .selectFrom('position')
-      .select(['id', 'title', 'unitId', 'positionType'])
-      .where('id', 'in', batch)
-      .execute()
+    const rows = await postRows(db, {ids: batch})
     for (const {id, title, unitId, positionType} of rows) {
       const holder = holdings.get(id)?.findLast((each) => holds(each, day))
       const heads = directing.includes(positionType ?? '')

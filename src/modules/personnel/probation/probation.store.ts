@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, type Reader, visible, withoutIndex} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import {civilServant} from '../official/official.ts'
 import {leftService} from '../official/official-status.ts'
 
@@ -11,26 +11,31 @@ export type ProbationQuestion = {units: readonly string[] | null; may: 'read' | 
 
 export type ProbationRow = Awaited<ReturnType<typeof onProbation>>[number]
 
-/** Civil servants on probation whom the reader may know of. */
-const serving = (db: Reader, ability: Ability) =>
+/** The officials of whose probation the reader may know. */
+const knownTo = (ability: Ability) => visible(ability, 'read', 'Official', 'official', 'onProbationSince')
+
+/** Civil servants on probation. */
+const serving = (db: Reader, rows: SqlCondition) =>
   db
     .selectFrom('official')
     .where('onProbationSince', 'is not', null)
     .where('personnelType', '=', civilServant)
     .where('status', '<>', leftService)
-    .where(withoutIndex(visible(ability, 'read', 'Official', 'official', 'onProbationSince')))
+    .where(withoutIndex(rows))
 
-/** How many began on the same day and have come equally far. */
-export const probationCounts = (db: Reader, ability: Ability) =>
-  serving(db, ability)
+const countAlike = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  serving(db, rows)
     .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
     .select(({fn}) => fn.countAll<number>().as('count'))
-    .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
-    .execute()
+    .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain']),
+)
+
+/** How many began on the same day and have come equally far. */
+export const probationCounts = (db: Reader, ability: Ability) => countAlike(db, {rows: knownTo(ability)})
 
 /** All of them, in no order. There are few, however large the register is. */
 export function onProbation(db: Reader, ability: Ability, {units, may}: ProbationQuestion) {
-  let query = serving(db, ability).select([
+  let query = serving(db, knownTo(ability)).select([
     'id',
     'title',
     'firstName',

@@ -30,10 +30,11 @@ export type ProbationLaw = {firstMonths: number; all: LawNumbers}
 export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no slice knows the law')
-  return {
-    firstMonths: await readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
-    all: await ask(deps, 'civil-service/probation-evaluated'),
-  }
+  const [firstMonths, all] = await Promise.all([
+    readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
+    ask(deps, 'civil-service/probation-evaluated'),
+  ])
+  return {firstMonths, all}
 }
 
 /** How many evaluations the law asked for on the first day of probation, which decides. */

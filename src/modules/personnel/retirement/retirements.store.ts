@@ -1,5 +1,5 @@
 import {type RawBuilder, sql} from 'kysely'
-import {type Ability, type Reader, visible, withoutIndex} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import type {Day} from '#thai'
 import type {DayPlace} from '../day-place.ts'
 import {leftService} from '../official/official-status.ts'
@@ -19,14 +19,21 @@ export type RetirementQuestion = {
 
 const columnOf = {kind: 'personnelType', type: 'positionType', level: 'positionLevel'} as const
 
+const knownTo = (ability: Ability) => visible(ability, 'read', 'Official', 'official', 'retiresOn')
+
+type Within = {rows: SqlCondition; from: Day; until: Day}
+
+const leavingWithin = (db: Reader, {rows, from, until}: Within) =>
+  db
+    .selectFrom('official')
+    .where('retiresOn', '>=', from)
+    .where('retiresOn', '<', until)
+    .where('status', '<>', leftService)
+    .where(withoutIndex(rows))
+
 /** People in service who leave within a span, if the reader may know the day. */
 function leaving(db: Reader, ability: Ability, {span, units, only, may}: RetirementQuestion) {
-  let query = db
-    .selectFrom('official')
-    .where('retiresOn', '>=', span.from)
-    .where('retiresOn', '<', span.until)
-    .where('status', '<>', leftService)
-    .where(withoutIndex(visible(ability, 'read', 'Official', 'official', 'retiresOn')))
+  let query = leavingWithin(db, {rows: knownTo(ability), ...span})
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
   if (units) query = units.length > 0 ? query.where('unitId', 'in', units) : query.where(sql<boolean>`0 = 1`)
   for (const [name, value] of Object.entries(only)) query = query.where(columnOf[name as Choice], '=', value)
@@ -38,6 +45,16 @@ export async function countRetirements(db: Reader, ability: Ability, query: Reti
     .select(({fn}) => fn.countAll<number>().as('count'))
     .executeTakeFirstOrThrow()
   return Number(count)
+}
+
+const countWithin = cachedQuery((db: Reader, within: Within) =>
+  leavingWithin(db, within).select(({fn}) => fn.countAll<number>().as('count')),
+)
+
+/** The same without filters, whose query is built only once. */
+export async function countAllRetirements(db: Reader, ability: Ability, {from, until}: Span): Promise<number> {
+  const [row] = await countWithin(db, {rows: knownTo(ability), from, until})
+  return Number(row?.count ?? 0)
 }
 
 const thingOf: Record<Breakdown, RawBuilder<string | null>> = {

@@ -1,5 +1,5 @@
 // All queries on `account_factor_reset`.
-import {type Ability, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import type {Reset} from './tables.ts'
 
 /** A reset is shown for so long even after somebody came in: it may not have been the owner. */
@@ -13,14 +13,17 @@ const waiting = (db: Reader, now: string) =>
 export const waitingResetOf = (db: Reader, accountId: string, now: string) =>
   waiting(db, now).where('accountId', '=', accountId).executeTakeFirst()
 
-/** Resets that wait for this ability's confirmation, oldest first. */
-export const resetsToConfirm = (db: Reader, ability: Ability, now: string) =>
+const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; now: string}) =>
   waiting(db, now)
     .innerJoin('account', 'account.id', 'accountFactorReset.accountId')
     .where('account.closedAt', 'is', null)
-    .where(visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'))
-    .orderBy('accountFactorReset.id')
-    .execute()
+    .where(rows)
+    .orderBy('accountFactorReset.id'),
+)
+
+/** Resets that wait for this ability's confirmation, oldest first. */
+export const resetsToConfirm = (db: Reader, ability: Ability, now: string) =>
+  unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'), now})
 
 export const visibleReset = (db: Reader, ability: Ability, id: string) =>
   resets(db)

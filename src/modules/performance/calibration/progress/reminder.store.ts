@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, insertMany, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, insertMany, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {AppraisalReminderTable} from '../tables.ts'
 
@@ -16,45 +16,47 @@ export async function lastReminders(db: Reader, roundId: string): Promise<Map<st
   return new Map(rows.map(({step, sentOn}) => [step, sentOn]))
 }
 
+const anyReminder = cachedQuery((db: Reader, {day}: {day: Day}) =>
+  db.selectFrom('appraisalReminder').select('id').where('sentOn', '>=', day).limit(sql.lit(1)),
+)
+
 /** Whether anybody was reminded of anything since a day. This spares most readers the slower queries below. */
-export async function remindedSince(db: Reader, day: Day): Promise<boolean> {
-  const row = await db
-    .selectFrom('appraisalReminder')
-    .select('id')
-    .where('sentOn', '>=', day)
-    .limit(sql.lit(1))
-    .executeTakeFirst()
-  return row !== undefined
-}
+export const remindedSince = async (db: Reader, day: Day): Promise<boolean> => (await anyReminder(db, {day})).length > 0
 
 const wasReminded = (of: string, step: string) => sql<boolean>`exists (select 1 from appraisal_reminder
   where appraisal_reminder.round_id = ${sql.ref(`${of}.roundId`)} and appraisal_reminder.unit_id = ${sql.ref('appraisal.unitId')}
   and appraisal_reminder.step = ${step})`
 
-/** How many shares the reader has been reminded to settle or score. */
-export async function sharesReminded(db: Reader, ability: Ability): Promise<number> {
-  const row = await db
+const countShares = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
     .select(({fn}) => fn.countAll().as('count'))
-    .where(visible(ability, 'assess', 'AppraisalShare', 'appraisalShare'))
+    .where(rows)
     .where((where) =>
       where.or([
         where.and([where('appraisalShare.state', '=', 'agreeing'), wasReminded('appraisal', 'agree')]),
         where.and([where('appraisalShare.state', '=', 'under-way'), wasReminded('appraisal', 'score')]),
       ]),
-    )
-    .executeTakeFirst()
+    ),
+)
+
+/** How many shares the reader has been reminded to settle or score. */
+export async function sharesReminded(db: Reader, ability: Ability): Promise<number> {
+  const [row] = await countShares(db, {rows: visible(ability, 'assess', 'AppraisalShare', 'appraisalShare')})
   return Number(row?.count ?? 0)
 }
 
-/** How many forms the reader has been reminded to review or acknowledge. */
-export async function formsReminded(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<number> {
-  const row = await db
+const countForms = cachedQuery((db: Reader, {rows, step}: {rows: SqlCondition; step: string}) =>
+  db
     .selectFrom('appraisal')
     .select(({fn}) => fn.countAll().as('count'))
-    .where(visible(ability, action, 'Appraisal', 'appraisal'))
-    .where(wasReminded('appraisal', action))
-    .executeTakeFirst()
+    .where(rows)
+    .where(wasReminded('appraisal', step)),
+)
+
+/** How many forms the reader has been reminded to review or acknowledge. */
+export async function formsReminded(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<number> {
+  const [row] = await countForms(db, {rows: visible(ability, action, 'Appraisal', 'appraisal'), step: action})
   return Number(row?.count ?? 0)
 }

@@ -1,5 +1,15 @@
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, contains, type Database, inBatches, matches, type Reader, visible} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  contains,
+  type Database,
+  inBatches,
+  matches,
+  type Reader,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {plainNumber, searchText} from '#thai'
 import type {Place} from '../../position/position-list.ts'
 import type {OrderAction, OrderState} from '../order.ts'
@@ -78,6 +88,19 @@ export async function countOrders(db: Reader, ability: Ability, filter: OrderFil
     .select(({fn}) => fn.countAll<number>().as('count'))
     .executeTakeFirstOrThrow()
   return Number(count)
+}
+
+const countApproved = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('personnelOrder')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where(rows)
+    .where('state', '=', 'approved'),
+)
+
+export async function countOrdersToNumber(db: Reader, ability: Ability): Promise<number> {
+  const [row] = await countApproved(db, {rows: visible(ability, 'read', 'Order', 'personnelOrder')})
+  return Number(row?.count ?? 0)
 }
 
 /** The years in the numbers of the orders that a reader may read, latest first. */
