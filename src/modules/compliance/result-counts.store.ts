@@ -40,18 +40,18 @@ export async function cachedWhileUnchanged<T>(
   return known.by.get(name) as T
 }
 
-const cachedRules = cacheWhile<string[]>(byUrgency.length)
+const cachedRules = cacheWhile<Map<string, number>>(byUrgency.length)
 
-/** The rules that have such results, whoever asks. They are few, and a reader's condition is costly for each rule. */
-const rulesWith = (db: Reader, urgencies: number[], stamp: string) =>
+/** Such results of all readers. Few rules have any, and a reader's condition is costly to build for each rule. */
+const countsByRule = (db: Reader, urgencies: number[], stamp: string) =>
   cachedRules(db, urgencies.join(), stamp, async () => {
     const rows = await db
       .selectFrom('ruleResult')
-      .select('ruleId')
-      .distinct()
+      .select(({fn}) => ['ruleId', fn.countAll().as('count')])
       .where('urgency', 'in', urgencies)
+      .groupBy('ruleId')
       .execute()
-    return rows.map(({ruleId}) => ruleId)
+    return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
   })
 
 /**
@@ -67,7 +67,7 @@ export const knownCounts = (
   cachedWhileUnchanged(db, ability, `counts ${among}`, async (stamp) => {
     const urgencies = among.map((outcome) => byUrgency.indexOf(outcome))
     const isPart = among.length < byUrgency.length
-    const ruleIds = isPart ? await rulesWith(db, urgencies, stamp) : undefined
+    const byRule = isPart ? await countsByRule(db, urgencies, stamp) : undefined
     const rows = await db
       .selectFrom('ruleResult')
       .select([
@@ -80,7 +80,7 @@ export const knownCounts = (
       ])
       // an index has the urgent results together, and most are not urgent
       .$if(isPart, (query) => query.where('urgency', 'in', urgencies))
-      .where(visibleResults(db, deps, ability, undefined, ruleIds))
+      .where(visibleResults(db, deps, ability, undefined, byRule))
       .groupBy(['subject', 'ruleId', 'unitId', 'outcome', 'missed'])
       .execute()
     return rows.map((row) => ({...row, count: Number(row.count)}))

@@ -8,25 +8,33 @@ import {ruleSubjectsOf} from './rule-subject.ts'
 
 const nothing = sql<SqlBool>`(1 = 0)`
 
+/** For so many results, looking up each one's record is quicker than listing all records that the reader may read. */
+const mostOneByOne = 500
+
 /**
  * The rows of `rule_result` this reader may know of: those of records he may read, by rules that demand something of a
  * field he may see there. To know that a rule about absence is breached is to know of the absence. `among`: limits the
- * condition to these subjects when no others are asked for; `ruleIds`, to these rules.
+ * condition to these subjects when no others are asked for. `counts`: limits it to these rules, each with the number
+ * of its results that are asked for.
  */
 export function visibleResults(
   db: Reader,
   {modules}: {modules: readonly Module[]},
   ability: Ability,
   among?: readonly string[],
-  ruleIds?: readonly string[],
+  counts?: ReadonlyMap<string, number>,
 ): Expression<SqlBool> {
   const catalogue = catalogueOf({modules})
   const kinds: Record<string, RecordKind> = Object.assign({}, ...modules.map(({records}) => records ?? {}))
   const parts = ruleSubjectsOf(modules).flatMap((ruleSubject) => {
     const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds[ruleSubject.record]
     if (!kind) return []
-    const rules = rulesOf(catalogue, ruleSubject).filter(({id}) => !ruleIds || ruleIds.includes(id))
-    return ofSubject(db, ability, ruleSubject, kind, rules, among !== undefined)
+    const rules = rulesOf(catalogue, ruleSubject).filter(({id}) => !counts || counts.has(id))
+    // who may read a secret record is costly to tell, so for one page it is not worked out of all
+    const oneByOne = counts
+      ? rules.reduce((sum, {id}) => sum + (counts.get(id) ?? 0), 0) <= mostOneByOne
+      : among !== undefined && Boolean(ruleSubject.secret)
+    return ofSubject(db, ability, ruleSubject, kind, rules, oneByOne)
   })
   return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
 }
@@ -35,10 +43,10 @@ export function visibleResults(
 function ofSubject(
   db: Reader,
   ability: Ability,
-  {subject, record, secret}: RuleSubject,
+  {subject, record}: RuleSubject,
   kind: RecordKind,
   rules: readonly Rule[],
-  areFew: boolean,
+  oneByOne: boolean,
 ): Expression<SqlBool>[] {
   const alike = Map.groupBy(rules, (rule) =>
     demandedFacts(rule)
@@ -50,9 +58,8 @@ function ofSubject(
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
     if (readable.length === 0) return []
     const id = sql.ref('ruleResult.subjectId')
-    // who may read a secret record is costly to tell, so for one page it is not worked out of all
     const records = readable.map((ids) =>
-      secret && areFew ? sql`exists (select 1 from ${ids} as known where known.id = ${id})` : sql`${id} in ${ids}`,
+      oneByOne ? sql`exists (select 1 from ${ids} as known where known.id = ${id})` : sql`${id} in ${ids}`,
     )
     const ruleIds = group.map(({id}) => id)
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}

@@ -3,10 +3,11 @@ import type {Tile} from '#services/tasks'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {resultsToTell} from './appraisal.store.ts'
 import {appraisalSubject, assessmentsPath, reviewsPath, shareSubject} from './appraisal.ts'
-import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
+import {formsWaiting, toAgree, toAssessOneself, toScore, toWrite, type Waiting} from './tasks.store.ts'
 
 /** What waits for the reader as official, assessor, reviewer or HR. It is marked late from the day after it was due. */
-export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
+export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, caller) => {
+  const {ability, actor} = caller
   if (actor.kind !== 'account') return []
   const today = clock.today()
   const tile = (name: string, {count, dueOn}: Waiting, href: string): Tile => ({
@@ -19,12 +20,12 @@ export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   const assesses = canSome(ability, 'assess', shareSubject)
   const assessed = canSome(ability, 'self-assess', shareSubject)
   const tiles = await Promise.all([
-    assesses && toAgree(db, ability, 'assess').then((waiting) => tile('agree', waiting, assessmentsPath)),
+    assesses && toAgree(db, ability).then((waiting) => tile('agree', waiting, assessmentsPath)),
     assesses && toScore(db, ability, today).then((waiting) => tile('score', waiting, assessmentsPath)),
     canSome(ability, 'review', appraisalSubject) &&
       formsWaiting(db, ability, 'review').then((waiting) => tile('review', waiting, reviewsPath)),
-    assessed && toAgree(db, ability, 'write').then((waiting) => tile('write', waiting, appraisalsPath)),
-    assessed && toAssessOneself(db, ability, today).then((waiting) => tile('self', waiting, appraisalsPath)),
+    assessed && toWrite(db, caller).then((waiting) => tile('write', waiting, appraisalsPath)),
+    assessed && toAssessOneself(db, caller, today).then((waiting) => tile('self', waiting, appraisalsPath)),
     assessed &&
       formsWaiting(db, ability, 'acknowledge').then((waiting) => tile('acknowledge', waiting, appraisalsPath)),
     canSome(ability, 'edit', roundSubject) &&

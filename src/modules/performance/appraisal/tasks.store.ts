@@ -1,6 +1,6 @@
 // Forms and shares that wait for a reader, and the reader's own forms.
 import {sql} from 'kysely'
-import {type Ability, type Action, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, type Action, type Caller, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {type AppraisalRow, appraisalsWithNames} from './appraisal.store.ts'
 import type {AppraisalShareTable} from './tables.ts'
@@ -89,6 +89,17 @@ const waiting = ([row]: {count: number | string | bigint; dueOn: string | null}[
   dueOn: row?.dueOn ?? null,
 })
 
+type Own = {rows: SqlCondition; officialId: string}
+
+const own = ({ability, actor}: Caller): Own => ({
+  rows: sharesFor(ability, 'self-assess'),
+  officialId: actor.officialId ?? '',
+})
+
+/** Shares have no index by official, so one's own are found through one's forms. */
+const formsOf = (db: Reader, officialId: string) =>
+  db.selectFrom('appraisal').select('appraisal.id').where('appraisal.officialId', '=', officialId)
+
 const agreeing = (db: Reader, {rows}: {rows: SqlCondition}) =>
   shares(db, rows)
     .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.agreedBy').as('dueOn')])
@@ -96,24 +107,27 @@ const agreeing = (db: Reader, {rows}: {rows: SqlCondition}) =>
 
 const unsettled = cachedQuery(agreeing)
 
-const unwritten = cachedQuery((db: Reader, values: {rows: SqlCondition}) =>
-  agreeing(db, values).where(({not, exists, selectFrom}) =>
-    not(
-      exists(
-        selectFrom('appraisalItem')
-          .select('appraisalItem.id')
-          .whereRef('appraisalItem.shareId', '=', 'appraisalShare.id')
-          .where('appraisalItem.kind', '=', 'result'),
+const unwritten = cachedQuery((db: Reader, values: Own) =>
+  agreeing(db, values)
+    .where('appraisalShare.appraisalId', 'in', formsOf(db, values.officialId))
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('appraisalItem')
+            .select('appraisalItem.id')
+            .whereRef('appraisalItem.shareId', '=', 'appraisalShare.id')
+            .where('appraisalItem.kind', '=', 'result'),
+        ),
       ),
     ),
-  ),
 )
 
-/** Shares whose indicators the assessor has yet to settle ('assess'), or the official has yet to write ('write'). */
-export const toAgree = (db: Reader, ability: Ability, as: 'assess' | 'write'): Promise<Waiting> =>
-  as === 'assess'
-    ? unsettled(db, {rows: sharesFor(ability, 'assess')}).then(waiting)
-    : unwritten(db, {rows: sharesFor(ability, 'self-assess')}).then(waiting)
+/** Shares whose indicators the assessor has yet to settle. */
+export const toAgree = (db: Reader, ability: Ability): Promise<Waiting> =>
+  unsettled(db, {rows: sharesFor(ability, 'assess')}).then(waiting)
+
+/** Shares whose indicators the official has yet to write. */
+export const toWrite = (db: Reader, caller: Caller): Promise<Waiting> => unwritten(db, own(caller)).then(waiting)
 
 const ended = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   shares(db, rows)
@@ -123,16 +137,18 @@ const ended = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
 
 const unscored = cachedQuery(ended)
 
-const notSelfAssessed = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day}) =>
-  ended(db, values).where('appraisalShare.selfAssessedAt', 'is', null),
+const notSelfAssessed = cachedQuery((db: Reader, values: Own & {today: Day}) =>
+  ended(db, values)
+    .where('appraisalShare.appraisalId', 'in', formsOf(db, values.officialId))
+    .where('appraisalShare.selfAssessedAt', 'is', null),
 )
 
 /** Shares that can be scored because their time is over. */
 export const toScore = (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
   unscored(db, {rows: sharesFor(ability, 'assess'), today}).then(waiting)
 
-export const toAssessOneself = (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
-  notSelfAssessed(db, {rows: sharesFor(ability, 'self-assess'), today}).then(waiting)
+export const toAssessOneself = (db: Reader, caller: Caller, today: Day): Promise<Waiting> =>
+  notSelfAssessed(db, {...own(caller), today}).then(waiting)
 
 const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
   cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>

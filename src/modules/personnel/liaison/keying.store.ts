@@ -1,9 +1,13 @@
 // What orders leave to be keyed follows from the orders themselves; only the ticks are stored.
+import {sql} from 'kysely'
 import {type Ability, cachedQuery, inBatches, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {givesPower, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
 const editable = (ability: Ability) => visible(ability, 'draft', 'Order', 'personnelOrder')
+
+const countOf = (table: 'personnelOrderLine' | 'keyedLine') =>
+  sql<number>`(select count(*) from ${sql.table(table)} as counted where counted.order_id = personnel_order.id)`
 
 /** The orders that leave something to key, those that took effect first coming first. */
 const waiting = (db: Reader, rows: SqlCondition) =>
@@ -14,6 +18,8 @@ const waiting = (db: Reader, rows: SqlCondition) =>
       or([
         and([
           eb('state', '=', 'applied'),
+          // most orders are keyed completely, which two indexes tell without looking up every line
+          eb(countOf('personnelOrderLine'), '>', countOf('keyedLine')),
           exists(
             selectFrom('personnelOrderLine as line')
               .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
