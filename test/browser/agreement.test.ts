@@ -63,7 +63,7 @@ test.serial('an agreement goes from the province to an agency, is signed by both
 
   house().deps.clock.today = () => '2027-04-05'
   await head.goto('/')
-  await head.getByRole('link', {name: 'รายงานคำรับรองที่ครบรอบแล้ว ยังไม่ส่ง'}).click()
+  await head.getByRole('link', {name: 'ส่งรายงานคำรับรอง'}).click()
   await head
     .locator('#indicators')
     .getByRole('link', {name: new RegExp(disbursement)})

@@ -11,7 +11,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   const {as, deps} = house()
   const page = await as('hr-officer')
   await page.goto('/')
-  await goOnBy(page.getByRole('link', {name: 'รายการที่ไม่เป็นไปตามเกณฑ์'}))
+  await goOnBy(page.getByRole('link', {name: 'แก้ไขให้เป็นไปตามเกณฑ์'}))
   t.is(await page.locator('tbody tr').count(), 6)
   await page.locator('tr', {hasText: misdated}).getByRole('link').first().click()
   await heading(page, 'วันพ้นจากราชการ').waitFor()

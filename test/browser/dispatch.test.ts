@@ -31,7 +31,7 @@ test.serial(
     await page.getByText('กำลังส่งอีเมล').waitFor()
     t.like(await smtp.deliver(), [{rcpt: 'chair@example.go.th'}])
     await page.goto('/')
-    await goOnBy(page.getByRole('link', {name: 'ส่งหนังสือทางอีเมลไม่สำเร็จ'}))
+    await goOnBy(page.getByRole('link', {name: 'ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง'}))
     t.regex(await page.locator('#dispatch').innerText(), /ส่งฉบับนี้แล้ว 1 ราย[\s\S]*ไม่รับที่อยู่นี้/)
 
     const governor = await pageOf(t, secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie))

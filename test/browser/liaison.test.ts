@@ -32,7 +32,7 @@ test.serial('HR compares an export, takes one value over, and ticks the other wh
     await page.getByText(text).waitFor()
   }
   await page.goto('/')
-  await page.getByRole('link', {name: 'ข้อมูลที่ต้องแก้ใน DPIS'}).click()
+  await page.getByRole('link', {name: 'แก้ข้อมูลใน DPIS'}).click()
   await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
   await page.getByRole('button', {name: 'ยืนยันว่าบันทึก'}).click()
   await page.getByText('ไม่มีรายการที่รอบันทึก').waitFor()

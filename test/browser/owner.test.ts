@@ -49,7 +49,7 @@ test.serial('an official asks for a correction with evidence and for a certifica
 
   const hr = await house().holding(cookies.hr)
   await hr.goto('/')
-  await follow(hr, 'คำขอแก้ไขทะเบียนประวัติที่รอตอบ')
+  await follow(hr, 'ตอบคำขอแก้ไขประวัติ')
   t.is(await hr.getByRole('link', {name: scan.name}).count(), 1)
   await follow(hr, 'แก้ไขตามคำขอ')
   t.is(await box(hr, 'นามสกุล').inputValue(), 'ใจดียิ่ง')
@@ -57,7 +57,7 @@ test.serial('an official asks for a correction with evidence and for a certifica
   await hr.getByText('บันทึกการแก้ไข และตอบคำขอของเจ้าของแฟ้มแล้ว').waitFor()
   await heading(hr, 'นายสมชาย ใจดียิ่ง').waitFor()
   await hr.goto('/')
-  await follow(hr, 'หนังสือรับรองที่รอออก')
+  await follow(hr, 'ออกหนังสือรับรอง')
   await follow(hr, 'นายสมชาย ใจดียิ่ง')
   await hr.getByText('25,470 บาท').waitFor()
   await press(hr, 'บันทึก')

@@ -4,7 +4,7 @@ import {withQuery} from '#web'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
-import {worksHere} from './works-here.ts'
+import {onlyWatches, worksHere} from './works-here.ts'
 
 const tileOutcomes = ['breached', 'undecided'] as const
 
@@ -21,6 +21,8 @@ export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}
     // it is worth saying that nothing is breached, but not that nothing is missed or undecided
     if (name !== 'breached' && count === 0) return []
     const href = withQuery('/compliance/results', filterOf(name))
-    return [{label: {key: `compliance.tile.${name}`}, count, href, tone: count > 0 ? tone : 'neutral'}]
+    if (name === 'undecided' || (count > 0 && !onlyWatches(actor)))
+      return [{label: {key: `compliance.tile.${name}`}, count, href, tone}]
+    return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })
 }

@@ -6,8 +6,8 @@ import type {Tile} from '#services/tasks'
 import {isEmpty} from './first-steps.store.ts'
 import {importsPath} from './import/import.ts'
 
-const step = (name: string, href: string): Tile[] => [
-  {label: {key: `personnel.first.${name}`}, count: null, href, tone: 'due'},
+const step = (name: string, href: string, about = 'about'): Tile[] => [
+  {label: {key: `personnel.first.${name}`}, about: {key: `personnel.first.${about}`}, count: null, href, tone: 'due'},
 ]
 
 export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
@@ -17,7 +17,7 @@ export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock}, {abi
       ...(await holdersOf(db, 'governor', clock.today())),
       ...(await holdersOf(db, 'head-of-office', clock.today())),
     ]
-    if (confirmers.length === 0) return step('confirmer', '/accounts/new')
+    if (confirmers.length === 0) return step('confirmer', '/accounts/new', 'confirmerAbout')
   }
   if (canSome(ability, 'apply', 'Import') && (await isEmpty(db, 'official'))) return step('officials', importsPath)
   return []

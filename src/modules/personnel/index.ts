@@ -10,11 +10,12 @@ import {registersPath} from '#services/registers'
 import {abilities, exportOfficialsJob} from './abilities.ts'
 import {certificateAbilities} from './certificate/certificate.abilities.ts'
 import {certificateRecord} from './certificate/certificate.record.ts'
+import {certificatesPath} from './certificate/certificate.ts'
 import {entryRecords} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
 import {importAbilities} from './import/import.abilities.ts'
 import {imports} from './import/import.store.ts'
-import {importJobs} from './import/import.ts'
+import {importJobs, importsPath} from './import/import.ts'
 import {comparisons, letters, liaisonAbilities, liaisonPath, sectionsFor} from './liaison/liaison.ts'
 import {scopeOf} from './official/list/list.ts'
 import {ownPath} from './official/official.ts'
@@ -25,6 +26,7 @@ import {orderRecords} from './order/order.record.ts'
 import {applyOrdersJob, orderMatter, ordersPath} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
 import {requestRecord} from './owner/correction-request.record.ts'
+import {requestsPath} from './owner/correction-request.ts'
 import {establishmentPath} from './position/establishment.ts'
 import {positionAbilities} from './position/position.abilities.ts'
 import {positions} from './position/position.store.ts'
@@ -187,6 +189,7 @@ export const personnel: Module = {
     {
       label: 'personnel.nav.officials',
       href: '/personnel/officials',
+      under: [certificatesPath, requestsPath, importsPath],
       group: 'people',
       order: 1,
       shows: (ability, actor) => reachesUnits(ability) || actor.kind !== 'account',
@@ -214,7 +217,7 @@ export const personnel: Module = {
       shows: (ability) => canSome(ability, 'read', 'Position'),
     },
     {
-      label: 'liaison.title',
+      label: 'liaison.nav',
       href: liaisonPath,
       group: 'people',
       order: 7,

@@ -11,22 +11,24 @@ import {officialPath} from './official/official.ts'
 import {countOrdersToNumber} from './order/list/list.store.ts'
 import {ordersPath} from './order/order.ts'
 import {requestsPath} from './owner/correction-request.ts'
-import {probationCounts} from './probation/probation.store.ts'
-import {evaluationsOf, probationLaw, probationsPath, standingOf} from './probation/probation.ts'
+import {probationTiles} from './probation/probation.tiles.ts'
 import {countUnread, countWaiting} from './requests.store.ts'
 import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
 import {countAllRetirements} from './retirement/retirements.store.ts'
 
 type Tiles = NonNullable<Module['tiles']>
 
-const counted = (key: string, count: number, href: string, tone: Tile['tone'] = 'due'): Tile[] =>
-  count > 0 ? [{label: {key}, count, href, tone}] : []
+const counted = (key: string, count: number, href: string, more: Partial<Tile> = {}): Tile[] =>
+  count > 0 ? [{label: {key}, count, href, tone: 'due', ...more}] : []
+
+const figure = (key: string, count: number, href: string) =>
+  counted(key, count, href, {tone: 'info', about: {key: `${key}About`}})
 
 const retiring: Tiles = async ({db, clock}, {ability}) => {
   if (scopeOf(ability, 'read').units?.length === 0) return []
   const year = fiscalYearOf(clock.today())
   const count = await countAllRetirements(db, ability, spanOf(year))
-  return counted('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`, 'info')
+  return figure('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`)
 }
 
 const ordersToNumber: Tiles = async ({db}, {ability}) => {
@@ -38,16 +40,7 @@ const ordersToNumber: Tiles = async ({db}, {ability}) => {
 const contractsEnding: Tiles = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const due = await countDue(db, ability, foreseenUntil(clock.today()))
-  return counted('personnel.tile.contracts', due, contractsPath, 'info')
-}
-
-const probationsOverdue: Tiles = async (deps, {ability}) => {
-  if (!canSome(ability, 'draft', 'Order')) return []
-  const [counts, law] = await Promise.all([probationCounts(deps.db, ability), probationLaw(deps)])
-  const today = deps.clock.today()
-  const overdue = counts.filter((each) => standingOf(evaluationsOf(each, law), today) === 'overdue')
-  const sum = overdue.reduce((before, {count}) => before + Number(count), 0)
-  return counted('personnel.tile.probation', sum, `${probationsPath}?tab=overdue`)
+  return figure('personnel.tile.contracts', due, contractsPath)
 }
 
 const requestsWaiting: Tiles = async ({db}, {ability}) =>
@@ -63,7 +56,7 @@ const certificatesWaiting: Tiles = async ({db}, {ability}) =>
 const ownNews: Tiles = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
   const unread = await countUnread(db, officialId, clock.now())
-  return counted('entry.owner.news', unread, `${officialPath(officialId)}/owner`, 'info')
+  return counted('entry.owner.news', unread, `${officialPath(officialId)}/owner`, {tone: 'info'})
 }
 
 /** The tiles on the home page, in this order. */
@@ -72,7 +65,7 @@ export const tiles = tilesOf(
   retiring,
   ordersToNumber,
   contractsEnding,
-  probationsOverdue,
+  probationTiles,
   requestsWaiting,
   certificatesWaiting,
   keyingTiles,

@@ -28,6 +28,6 @@ export const api: Module = {
   listeners: [{hears: ['Account'], listen: lazy(async () => (await import('./token.actions.ts')).endWithAccount)}],
   async tiles({db}, {actor}) {
     const {length: count} = actor.accountId === null ? [] : await unknownTokensOf(db, actor.accountId)
-    return count === 0 ? [] : [{label: {key: 'token.unknown.tile'}, count, href: tokensPath, tone: 'due'}]
+    return count === 0 ? [] : [{label: {key: 'token.unknown.check'}, count, href: tokensPath, tone: 'due'}]
   },
 }

@@ -49,12 +49,17 @@ const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, acto
   ])
   const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
     count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
+  const about = (name: string) => ({key: `decision.tile.${name}About`})
   const news = ({latest, latestSecret}: typeof waiting) => ({latest, unlisted: latest === latestSecret})
   return [
     ...tile('waiting', waiting.count, decisionsPath, {notice: 'decide', ...news(waiting)}),
-    ...tile('paper', paper.count, listPath('paper'), {notice: 'decide', ...news(paper)}),
-    ...tile('returned', returned.count, listPath('proposed'), {notice: 'returned', ...news(returned)}),
-    ...tile('open', open, listPath('proposed'), {tone: 'info'}),
+    ...tile('paper', paper.count, listPath('paper'), {about: about('paper'), notice: 'decide', ...news(paper)}),
+    ...tile('returned', returned.count, listPath('proposed'), {
+      about: about('returned'),
+      notice: 'returned',
+      ...news(returned),
+    }),
+    ...tile('open', open, listPath('proposed'), {about: about('open'), tone: 'info'}),
   ]
 }
 
@@ -78,6 +83,8 @@ export const approvals: Module = {
       href: listPath('paper'),
       group: 'work',
       order: 4,
+      // for whoever does not have the entry above
+      under: [decisionsPath],
       shows: (ability) => canSome(ability, 'record', 'DecisionStep'),
     },
   ],

@@ -23,6 +23,8 @@ export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, confi
     ['hr', heads.length > 0, '/accounts/new'],
   ]
   return steps.flatMap(([name, isDone, href]): Tile[] =>
-    isDone ? [] : [{label: {key: `health.first.${name}`}, count: null, href, tone: 'due'}],
+    isDone
+      ? []
+      : [{label: {key: `health.first.${name}`}, about: {key: 'health.first.about'}, count: null, href, tone: 'due'}],
   )
 }

@@ -21,7 +21,7 @@ export const health: Module = {
   tiles: async (deps, caller) => (canSome(caller.ability, 'read', 'Health') ? firstSteps(deps, caller) : []),
   nav: [
     {
-      label: 'health.title',
+      label: 'health.nav',
       href: '/health',
       group: 'office',
       order: 8,

@@ -28,7 +28,7 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
   nav: [
-    {label: 'setting.holiday.title', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
+    {label: 'setting.holiday.nav', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
     {
       label: 'setting.title',
       href: '/settings',

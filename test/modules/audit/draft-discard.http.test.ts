@@ -53,7 +53,7 @@ test('a plan that was sent back is given up: its paper stays with who read it an
   await send(t, chief, `${plan}/items`, item(office))
   const paper = await propose()
   await send(t, governor, `${paper}/signature`, sendBack)
-  const waits = async () => JSON.stringify(await read(chief, '/')).includes('เรื่องของท่านถูกส่งกลับ')
+  const waits = async () => JSON.stringify(await read(chief, '/')).includes('แก้ไขเรื่องที่ถูกส่งกลับ')
   t.true(await waits())
   await discarded(t, chief, plan, '/audit/plans')
   t.false(await waits())

@@ -50,7 +50,7 @@ test('an overdue finding goes before a committee, which hears only what the agen
   const [offer] = (await secretary.client.getJson('/meetings/offers')).json().items
   t.regex(offer.background, /ให้เรียกใบสำคัญและเรียกเงินคืน/)
   t.notRegex(JSON.stringify(offer), /ผู้เบิกไม่ทราบระเบียบ|12 รายการ/, 'cause and evidence stay with the audit')
-  t.regex((await secretary.client.get('/')).text, /เรื่องที่เสนอเข้าที่ประชุม รอบรรจุวาระ/)
+  t.regex((await secretary.client.get('/')).text, /บรรจุเรื่องเข้าวาระการประชุม/)
   t.is((await secretary.client.get(offer.place)).status, 409, 'no meeting lies ahead')
   const meeting = await send(t, secretary.client, '/meetings', {...meetingOf(committeeId), heldOn: '20/4/2570'})
   t.regex((await secretary.client.get(meeting)).text, /มี 1 เรื่องรอบรรจุในระเบียบวาระ/)

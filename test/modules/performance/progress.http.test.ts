@@ -13,7 +13,7 @@ test('progress is reported with evidence, scored between the levels, and sent as
   const office = await agreementOffice(t, april)
   const {head, clerk, hr, governor, deps} = office
   const path = await office.signed()
-  t.regex((await clerk.client.get('/')).text, /รายงานคำรับรองที่ครบรอบแล้ว ยังไม่ส่ง/)
+  t.regex((await clerk.client.get('/')).text, /ส่งรายงานคำรับรอง/)
   const [first, second, third] = (await pageOf(clerk, path)).indicators.map(({href}: {href: string}) => href)
   const file = {field: 'evidence', name: 'รายงาน GFMIS.pdf', bytes: samples.pdf}
   t.is((await clerk.client.upload(`${first}/results/6`, {value: '82', note: '', version: '0'}, file)).status, 303)
@@ -72,7 +72,7 @@ test('whoever answers for an indicator reports it, and finds nothing else of the
   const mine = await pageOf(owner, '/indicators')
   t.is(mine.total, 1)
   t.is(mine.items[0].href, own.href)
-  t.regex((await owner.client.get('/')).text, /ตัวชี้วัดของท่านที่ยังไม่รายงานผล/)
+  t.regex((await owner.client.get('/')).text, /รายงานผลตัวชี้วัดของท่าน/)
   await sent(t, owner.client, `${own.href}/results/6`, {value: '75', version: '0'})
   t.is((await pageOf(owner, own.href)).periods[0].score, '2.0000')
   for (const path of [pagePath, other.href, `${pagePath}/reports/6`, `${other.href}/results/6`])

@@ -8,7 +8,7 @@ test('a new installation tells its administrator all that is left to do, until i
   const client = await serve(t, deps)
   const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
   const next = async (who = admin): Promise<string[]> =>
-    (await who.getJson('/')).json().awaits.map(({label}: {label: string}) => label.replace('เริ่มใช้งาน: ', ''))
+    (await who.getJson('/')).json().awaits.map(({label}: {label: string}) => label)
   t.deepEqual(await next(), [
     'กำหนดชื่อสำนักงาน',
     'สร้างบัญชีผู้ดูแลระบบคนที่สอง',
@@ -19,7 +19,7 @@ test('a new installation tells its administrator all that is left to do, until i
   ])
   const {units} = await seededUnits(deps)
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
-  t.is((await next()).at(-1), 'สร้างบัญชีและให้บทบาทผู้ว่าราชการจังหวัดหรือหัวหน้าสำนักงานจังหวัดก่อนผู้อื่น')
+  t.is((await next()).at(-1), 'สร้างบัญชีผู้ว่าราชการจังหวัดหรือหัวหน้าสำนักงานจังหวัด')
   await person(deps, {roles: ['governor'], unitId})
   await person(deps, {roles: ['administrator']})
   const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)

@@ -67,7 +67,22 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
   const {text} = await hr.get(path)
   t.regex(text, /ยังไม่ได้ตรวจสอบกับตัวบทกฎหมาย/)
   t.deepEqual(await htmlProblems(text), [])
-  t.regex((await hr.get('/')).text, /เกินกำหนดประเมินผลการทดลอง/)
+})
+
+test('Today names a few overdue evaluations with their days, counts more, and tells nobody who drafts no orders', async (t) => {
+  const {hr, as, begun} = await house(t)
+  const first = async (client = hr) =>
+    (await client.getJson('/'))
+      .json()
+      .first.rows.map(({note, count, when, href}: Fields) => [count ?? note, when, href])
+  const {id} = await begun('เกินวัน', '2026-10-14')
+  await begun('พอดี', '2026-10-15')
+  const [[name, ...rest], ...others] = await first()
+  t.regex(name, /เกินวัน/)
+  t.deepEqual([rest, others], [['เกินกำหนด 1 วัน', `/personnel/officials/${id}`], []])
+  t.deepEqual(await first((await as('governor')).client), [])
+  for (const day of ['11', '12', '13']) await begun('นาน', `2026-10-${day}`)
+  t.deepEqual(await first(), [['4', 'เกินกำหนด 4 วัน', `${path}?tab=overdue`]])
 })
 
 test('each extension has its own evaluation, and a probation that is never decided does not stay met', async (t) => {

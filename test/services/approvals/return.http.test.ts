@@ -15,7 +15,7 @@ test('sent back to the proposer with a reason, the way up is over and the record
   t.like(office.bought.ended, [{state: 'returned', office: null, words: 'แก้วันที่'}])
   t.is((await read(office.clerk, paper)).badge.label, 'ส่งกลับแก้ไข')
   const tiles = await read(office.clerk, '/')
-  t.regex(JSON.stringify(tiles), /เรื่องของท่านถูกส่งกลับ/)
+  t.regex(JSON.stringify(tiles), /แก้ไขเรื่องที่ถูกส่งกลับ/)
 })
 
 test('sent back to the deputy, he is asked again in another round, then the governor again', async (t) => {

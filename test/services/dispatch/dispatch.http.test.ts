@@ -109,17 +109,17 @@ test('the letters of an audit reach the agency, and the distribution list holds 
     listed.map(({paper, recipient}) => [paper, recipient]),
     [['notice', people.contact.caller.actor.name]],
   )
-  t.regex((await auditor.get('/')).text, /ส่งหนังสือทางอีเมลไม่สำเร็จ/)
-  t.notRegex((await people.chief.client.get('/')).text, /ส่งหนังสือทางอีเมลไม่สำเร็จ/)
+  t.regex((await auditor.get('/')).text, /ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง/)
+  t.notRegex((await people.chief.client.get('/')).text, /ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง/)
   t.deepEqual((await offered(auditor, href)).accounts, [], 'who has it is not ticked again')
   await mail(t, auditor, href, 'right@example.go.th')
-  t.notRegex((await auditor.get('/')).text, /ส่งหนังสือทางอีเมลไม่สำเร็จ/)
+  t.notRegex((await auditor.get('/')).text, /ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง/)
 
   for (const paper of papers.slice(1)) await mail(t, auditor, paper.href)
   smtp.mode = 'down'
   await smtp.deliver()
   minutesLater(deps, 61)
-  t.regex((await auditor.get('/')).text, /ยังไม่ออกจากระบบ/)
+  t.regex((await auditor.get('/')).text, /ตรวจหนังสือที่อีเมลยังไม่ออก/)
   smtp.mode = 'up'
   t.deepEqual(
     (await smtp.deliver()).map((each) => wordFiles(each).length),

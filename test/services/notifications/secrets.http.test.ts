@@ -23,7 +23,7 @@ test('the administrator sees no failed mail of a docket on its way to be signed 
   smtp.refuse.clear()
   await admin.post('/health/mail/retry')
   const mails = await smtp.deliver()
-  t.regex(mails.find(({rcpt}) => rcpt === mailOf(chief.accountId))?.subject ?? '', /เรื่องรอ.*พิจารณา/)
+  t.regex(mails.find(({rcpt}) => rcpt === mailOf(chief.accountId))?.subject ?? '', /พิจารณาเรื่องที่เสนอ/)
   t.true(mails.some(({rcpt}) => rcpt === mailOf(secretary.accountId)))
 })
 

@@ -9,13 +9,15 @@ export const committeeTiles: NonNullable<Module['tiles']> = async (deps, {abilit
   const today = deps.clock.today()
   const warnings = await warningsOf(deps, await editableCommittees(deps.db, ability), today)
   if (warnings.length === 0) return []
-  const isLate = warnings.some(({dueOn}) => dueOn !== null && dueOn < today)
+  const [dueOn = null] = warnings.flatMap((warning) => warning.dueOn ?? []).sort()
   return [
     {
       label: {key: 'committee.tile'},
+      about: {key: 'committee.tileAbout'},
       count: warnings.length,
       href: committeesPath,
-      tone: isLate ? 'breached' : 'due',
+      tone: dueOn !== null && dueOn < today ? 'breached' : 'due',
+      dueOn,
     },
   ]
 }

@@ -7,8 +7,8 @@ import {seatsOn} from './seat.store.ts'
 const looksAt = 5
 
 /**
- * A member is asked to answer a notice, and then led to the meeting and its papers until it is over; a secretary is led
- * to today's meeting.
+ * A member is asked to answer a notice, and then led to the meeting and its papers until it is over; a secretary sees
+ * it coming, and is led to the room on its day.
  */
 export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
   if (actor.accountId === null || !canSome(ability, 'read', meetingSubject)) return []
@@ -20,28 +20,33 @@ export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
   const tiles = []
   for (const [at, row] of rows.entries()) {
     const [seats = [], replies = []] = found[at] ?? []
-    const values = {committee: row.committeeName, day: row.heldOn}
+    const about = {key: 'meeting.tile.about', values: {committee: row.committeeName, day: row.heldOn}}
+    const keeps = mayEdit(row, {ability})
     const unlisted = isInquiry(row)
-    if (row.heldOn === today && mayEdit(row, {ability}))
+    if (row.heldOn === today && keeps)
       tiles.push({
-        label: {key: 'meeting.tile.today', values},
+        label: {key: 'meeting.tile.today'},
+        about,
+        dueOn: today,
         count: null,
         href: roomPath(row.id),
         tone: 'due' as const,
         unlisted,
       })
     const own = seats.find(({accountId}) => accountId === actor.accountId)
-    if (!own?.counts) continue
-    const answered = replies.some(({memberId}) => memberId === own.id)
-    const asks = row.state === 'called' && !answered
+    if (!own?.counts && !(keeps && row.heldOn > today)) continue
+    const answered = replies.some(({memberId}) => memberId === own?.id)
+    const asks = own?.counts && row.state === 'called' && !answered
     // only a postponement changes a called meeting, if just by an hour
     const latest = String(row.version).padStart(6, '0')
     tiles.push({
-      label: {key: `meeting.tile.${asks ? 'answer' : 'next'}`, values},
+      label: {key: `meeting.tile.${asks ? 'answer' : 'next'}`},
+      about,
+      dueOn: row.heldOn,
       count: null,
       href: `${meetingPath(row.id)}${asks ? '#reply' : ''}`,
       tone: asks ? ('due' as const) : ('neutral' as const),
-      ...(asks ? {notice: 'meeting' as const, dueOn: row.heldOn, latest, unlisted} : {icon: 'calendar'}),
+      ...(asks ? {notice: 'meeting' as const, latest, unlisted} : {icon: 'calendar'}),
     })
   }
   return tiles

@@ -7,7 +7,8 @@ import {minutesPath, minutesSubject} from './minutes.ts'
 const remarksToAnswer: NonNullable<Module['tiles']> = async ({db}, {ability}) => {
   if (!canSome(ability, 'edit', minutesSubject)) return []
   return (await minutesUnanswered(db, ability)).map(({meetingId, ...values}) => ({
-    label: {key: 'minutes.remarkTile', values},
+    label: {key: 'minutes.remarkTile'},
+    about: {key: 'meeting.named', values},
     count: null,
     href: `${minutesPath(meetingId)}#remarks`,
     tone: 'due' as const,
@@ -23,7 +24,15 @@ const minutesToRead: NonNullable<Module['tiles']> = async ({db}, {ability, actor
   return waiting.flatMap(({meetingId, committeeId: _, heldOn: __, ...values}, at) => {
     // only members of that day may remark
     if (!seats[at]?.some((seat) => seat.accountId === accountId)) return []
-    return [{label: {key: 'minutes.tile', values}, count: null, href: minutesPath(meetingId), tone: 'due' as const}]
+    return [
+      {
+        label: {key: 'minutes.tile'},
+        about: {key: 'meeting.named', values},
+        count: null,
+        href: minutesPath(meetingId),
+        tone: 'due' as const,
+      },
+    ]
   })
 }
 

@@ -14,6 +14,7 @@ export const oversightTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   ])
   const tile = (key: string, tone: Tile['tone'], {committeeId, count}: {committeeId: string; count: number}): Tile => ({
     label: {key: `oversight.tile.${key}`},
+    about: {key: `oversight.tile.${key}About`},
     count,
     href: planPath(committeeId),
     tone,

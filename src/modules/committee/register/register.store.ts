@@ -119,13 +119,14 @@ const overdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; tod
   db
     .selectFrom('resolutionTask')
     .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
-    .select(({fn}) => fn.countAll().as('count'))
+    .select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')])
     .where(rows)
     .where('resolutionTask.doneOn', 'is', null)
     .where('resolutionTask.dueOn', '<', today),
 )
 
-export async function countOverdue(db: Reader, ability: Ability, today: string): Promise<number> {
+/** How many tasks are overdue, and since when at the longest. */
+export async function countOverdue(db: Reader, ability: Ability, today: string) {
   const [row] = await overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
-  return Number(row?.count ?? 0)
+  return {count: Number(row?.count ?? 0), dueOn: row?.dueOn ?? null}
 }

@@ -5,6 +5,6 @@ import {tasksPath} from './register.ts'
 
 export const registerTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'edit', resolutionSubject)) return []
-  const count = await countOverdue(db, ability, clock.today())
-  return count === 0 ? [] : [{label: {key: 'resolutions.tasks.tile'}, count, href: tasksPath, tone: 'due'}]
+  const {count, dueOn} = await countOverdue(db, ability, clock.today())
+  return count === 0 ? [] : [{label: {key: 'resolutions.tasks.tile'}, count, href: tasksPath, tone: 'due', dueOn}]
 }

@@ -17,11 +17,12 @@ export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
     actor.officialId === null ? 0 : resultsMissing(db, actor.officialId, today),
   ])
   const tiles: Tile[] = []
+  const about = {key: 'agreement.tile.reportsAbout'}
   if (count > 0 && reports) {
     const href = count === 1 && agreementId ? `${agreementPath(agreementId)}#reports` : agreementsPath
-    tiles.push({label: {key: 'agreement.tile.reports'}, count, href, tone: 'due'})
+    tiles.push({label: {key: 'agreement.tile.reports'}, about, count, href, tone: 'due'})
   } else if (count > 0)
-    tiles.push({label: {key: 'agreement.tile.late'}, count, href: `${dashboardPath}#agencies`, tone: 'info'})
+    tiles.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#agencies`, tone: 'info'})
   if (results > 0)
     tiles.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath, tone: 'due'})
   return tiles

@@ -33,6 +33,16 @@ const countAlike = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 /** How many began on the same day and have come equally far. */
 export const probationCounts = (db: Reader, ability: Ability) => countAlike(db, {rows: knownTo(ability)})
 
+const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; days: readonly string[]}) =>
+  serving(db, rows)
+    .select(['id', 'title', 'firstName', 'surname'])
+    .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
+    .where('onProbationSince', 'in', days)
+    .orderBy('sortKey'),
+)
+
+export const begunOn = (db: Reader, ability: Ability, days: string[]) => namesSince(db, {rows: knownTo(ability), days})
+
 /** All of them, in no order. There are few, however large the register is. */
 export function onProbation(db: Reader, ability: Ability, {units, may}: ProbationQuestion) {
   let query = serving(db, knownTo(ability)).select([

@@ -15,7 +15,7 @@ test('an order that took effect waits to be keyed, and again when it is correcte
   const [{href, id}] = items
   const [line] = (await page(href)).items
   t.regex(line.cells[1].text, /26,000/)
-  t.regex((await hr.get('/')).text, /คำสั่งที่ยังไม่ได้บันทึกใน DPIS/)
+  t.regex((await hr.get('/')).text, /บันทึกคำสั่งใน DPIS/)
   t.is((await hr.post(href, {ids: line.id})).status, 303)
   t.is((await hr.post(href, {ids: line.id})).status, 409)
   t.deepEqual((await page(keying)).items, [])

@@ -85,7 +85,7 @@ test('an order of the province is drafted, decided, numbered and applied', async
   const {location: paper} = await hr.post(`${order}/proposal`, {route: 'governor'})
   t.regex(paper ?? '', /^\/decisions\//)
   t.is((await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})).status, 303)
-  const waiting = (await hr.getJson('/')).json().awaits.find(({label}: {label: string}) => /รอออกเลข/.test(label))
+  const waiting = (await hr.getJson('/')).json().awaits.find(({label}: {label: string}) => /ออกเลขคำสั่ง/.test(label))
   t.is((await hr.getJson(waiting.href)).json().items.length, 1, 'the first page says that it waits for its number')
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const {fields} = (await hr.getJson(`${order}/issue`)).json().form

@@ -100,7 +100,7 @@ test('who goes to another office acts for nobody in the old one, and the adminis
   t.is(items.length, 1)
   t.regex(items[0].text, /สำนักงานคลังจังหวัดมุกดาหาร เดิม ผู้มีหน้าที่/)
   const tiles = (await admin.client.getJson('/')).json()
-  t.regex(JSON.stringify(tiles), /บทบาทที่ยังไม่มีผู้รับช่วง/)
+  t.regex(JSON.stringify(tiles), /หาผู้รับช่วงบทบาท/)
   const office = `/personnel/units/${id(treasury)}`
   t.true((await head.client.get('/')).text.includes(`href="${office}"`), 'his own office, and nothing of the accounts')
   t.regex((await head.client.get(office)).text, /หน้าที่ที่ยังไม่มีผู้รับช่วง[\s\S]*เดิม ผู้มีหน้าที่/)

@@ -1,0 +1,36 @@
+import {canSome, type Module} from '#core'
+import {asText} from '#services/briefing'
+import type {Tile} from '#services/tasks'
+import {fullName} from '#thai'
+import {officialPath} from '../official/official.ts'
+import {begunOn, probationCounts} from './probation.store.ts'
+import {evaluationsOf, type OnProbation, probationLaw, probationsPath, standingOf} from './probation.ts'
+
+const mostNamed = 3
+
+/** Overdue evaluations: a few by name, more as one count with the earliest day. */
+export const probationTiles: NonNullable<Module['tiles']> = async (deps, {ability}) => {
+  if (!canSome(ability, 'draft', 'Order')) return []
+  const [counts, law] = await Promise.all([probationCounts(deps.db, ability), probationLaw(deps)])
+  const overdue = <Row extends OnProbation>(rows: Row[]) =>
+    rows
+      .map((row) => ({...row, ...evaluationsOf(row, law)}))
+      .filter((row) => standingOf(row, deps.clock.today()) === 'overdue')
+  const groups = overdue(counts)
+  const count = groups.reduce((sum, group) => sum + Number(group.count), 0)
+  if (count === 0) return []
+  const [dueOn = null] = groups.map(({next}) => next).sort()
+  const all: Tile = {
+    label: {key: 'personnel.tile.probation'},
+    count,
+    href: `${probationsPath}?tab=overdue`,
+    tone: 'due',
+    dueOn,
+  }
+  if (count > mostNamed) return [all]
+  const days = groups.flatMap(({onProbationSince}) => onProbationSince ?? [])
+  const named = overdue(await begunOn(deps.db, ability, days)).map(
+    (row): Tile => ({...all, about: asText(fullName(row)), count: null, href: officialPath(row.id), dueOn: row.next}),
+  )
+  return [{...all, notice: 'none'}, ...named]
+}

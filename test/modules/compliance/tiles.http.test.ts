@@ -1,0 +1,22 @@
+import test from 'ava'
+import {serve} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+
+type Row = {href: string; value?: string; note?: string}
+
+test('breaches wait for who keeps the records, and are a figure for the governor; both count what the list shows', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const isBreaches = ({href}: Row) => href.startsWith('/compliance/results?outcome=breached')
+  for (const [account, shownIn, notIn] of [
+    ['hr-head', 'awaits', 'tiles'],
+    ['governor', 'tiles', 'awaits'],
+  ] as const) {
+    const client = await signedIn(deps, nobody, account)
+    const today = (await client.getJson('/')).json()
+    const {href, value, note} = today[shownIn].find(isBreaches)
+    t.false(today[notIn].some(isBreaches), account)
+    t.is(Number.parseInt(value ?? note, 10), (await client.getJson(href)).json().items.length, account)
+  }
+})
