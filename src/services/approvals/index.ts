@@ -5,7 +5,7 @@ import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
-import {countPending, countReturned, countWaiting} from './inbox.store.ts'
+import {countPending, countReturned, countWaiting, noRequests} from './inbox.store.ts'
 import {records} from './records.ts'
 
 export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
@@ -40,22 +40,26 @@ export const requestsToSign = lazy(async () => (await import('./inbox.briefing.t
 
 const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {
   const {accountId} = actor
-  const none = {count: 0, latest: null, latestSecret: null}
   const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
   const [waiting, paper, returned, open] = await Promise.all([
-    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : none,
-    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : none,
-    accountId === null ? none : countReturned(db, {accountId, ability}, secrets),
+    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : noRequests,
+    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : noRequests,
+    accountId === null ? noRequests : countReturned(db, {accountId, ability}, secrets),
     accountId === null ? 0 : countPending(db, {accountId, ability}),
   ])
   const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
     count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
+  const about = (name: string) => ({key: `decision.tile.${name}About`})
   const news = ({latest, latestSecret}: typeof waiting) => ({latest, unlisted: latest === latestSecret})
   return [
     ...tile('waiting', waiting.count, decisionsPath, {notice: 'decide', ...news(waiting)}),
-    ...tile('paper', paper.count, listPath('paper'), {notice: 'decide', ...news(paper)}),
-    ...tile('returned', returned.count, listPath('proposed'), {notice: 'returned', ...news(returned)}),
-    ...tile('open', open, listPath('proposed'), {tone: 'info'}),
+    ...tile('paper', paper.count, listPath('paper'), {about: about('paper'), notice: 'decide', ...news(paper)}),
+    ...tile('returned', returned.count, listPath('proposed'), {
+      about: about('returned'),
+      notice: 'returned',
+      ...news(returned),
+    }),
+    ...tile('open', open, listPath('proposed'), {about: about('open'), tone: 'info'}),
   ]
 }
 
@@ -80,6 +84,8 @@ export const approvals: Module = {
       href: listPath('paper'),
       group: 'work',
       order: 4,
+      // for whoever does not have the entry above
+      under: [decisionsPath],
       shows: (ability) => canSome(ability, 'record', 'DecisionStep'),
     },
   ],
