@@ -24,9 +24,10 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
     agencyOf(deps, caller),
   ])
   const textOf = ({label}: Tile) => t(label.key, label.values)
+  const aboutOf = ({about}: Tile) => (about ? t(about.key, about.values) : null)
   const awaits = tiles.filter(waits).map((tile) => ({
     label: textOf(tile),
-    note: tile.count === null ? null : t('home.count', {count: tile.count}),
+    note: tile.count === null ? aboutOf(tile) : t('home.count', {count: tile.count}),
     href: tile.href,
     tone: tones[tile.tone],
   }))
@@ -53,7 +54,12 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
         .map(({label, href, icon}) => ({label: t(label), href, icon})),
       ...others
         .filter(({count}) => count === null)
-        .map((tile) => ({label: textOf(tile), href: tile.href, icon: tile.icon ?? 'chevron-right'})),
+        .map((tile) => ({
+          label: textOf(tile),
+          note: aboutOf(tile),
+          href: tile.href,
+          icon: tile.icon ?? 'chevron-right',
+        })),
       ...ownLinks.map((link) => ({...link, label: t(link.label)})),
     ],
     panels: panels.flat(),

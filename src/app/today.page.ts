@@ -91,7 +91,7 @@ export function todayPage(found: Found, reader: Reader) {
     isIdle: first.length + waiting === 0,
     weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
     figures: folded(figures, most.figures),
-    notes: others.flatMap((tile) => (tile.count === null ? [rowOf(tile)] : [])),
+    notes: [...tiles.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === null)].map(rowOf),
     incomplete,
     lost: actor.grants.length === 0 && all.length + figures.length === 0 ? t('home.noRole') : null,
   }

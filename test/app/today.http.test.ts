@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {home} from '#app/home.ts'
 import type {Module} from '#core'
+import {demoPeople} from '#example/people.ts'
 import type {Task, Tile} from '#services/tasks'
 import {listPage, type NavEntry, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
@@ -45,7 +46,7 @@ async function opened(t: ExecutionContext, ...modules: Module[]) {
 }
 
 const hrefs = ({rows}: {rows: {href: string}[]}) => rows.map(({href}) => href)
-const railOf = (html: string) => [...html.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href]) => href)
+const railOf = (html: string) => [...html.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href = '']) => href)
 const countAt = (html: string, href: string) =>
   new RegExp(`class="rail-link" href="${href}"(?:(?!</a>).)*?rail-count">(\\d+)`, 's').exec(html)?.[1]
 
@@ -113,4 +114,19 @@ test('the governor is shown his papers by name, and a secret one without it', as
   t.true(names.some((name: string) => name.startsWith('เรื่องลับ')))
   t.false(hrefs(queues).includes('/decisions'))
   t.is((await (await signedIn(deps, nobody, 'official')).getJson('/')).json().toSign, null)
+})
+
+test('every entry of everybody’s navigation opens for him, and is then the one that is marked', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const wrong: string[] = []
+  for (const {account} of demoPeople) {
+    const client = await signedIn(deps, nobody, account)
+    for (const href of railOf((await client.get('/account')).text)) {
+      const first = await client.get(href)
+      const {status, text} = first.location ? await client.get(first.location) : first
+      if (status !== 200 || !text.includes(`href="${href}" aria-current`)) wrong.push(`${account} ${href} ${status}`)
+    }
+  }
+  t.deepEqual(wrong, [])
 })

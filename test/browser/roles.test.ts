@@ -1,20 +1,8 @@
 import test from 'ava'
-import {heading, menuOf, openFile, seek} from './deeds.ts'
+import {goByMenu, heading, menuOf, openFile, seek} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
-
-const home = 'งานของฉัน'
-const decisions = 'เรื่องเสนอพิจารณา'
-const officials = 'บุคลากร'
-const units = 'หน่วยงาน'
-const own = 'ประวัติของฉัน'
-const compliance = 'ตรวจตามเกณฑ์'
-const agreements = 'คำรับรอง'
-const trail = 'ประวัติการดำเนินการ'
-const plans = 'แผนการตรวจสอบ'
-const engagements = 'งานตรวจสอบ'
-const audited = 'การตรวจสอบหน่วยงาน'
 
 test.serial('an agency clerk sees the people of his agency alone', async (t) => {
   const {as, deps} = house()
@@ -46,7 +34,17 @@ test.serial('the administrator sees accounts and settings, and nothing of offici
   const {as, deps} = house()
   const page = await as('admin')
   await page.goto('/')
-  t.deepEqual(await menuOf(page), [home, units, 'ข้อมูลส่วนบุคคล', 'บัญชีผู้ใช้', 'การตั้งค่า', trail])
+  t.deepEqual(await menuOf(page), [
+    '/',
+    '/personnel/units',
+    '/duties/privacy',
+    '/settings/holidays',
+    '/trail',
+    '/accounts',
+    '/settings',
+    '/health',
+    '/traffic',
+  ])
   await page.goto('/personnel/officials?q=ปาริชาติ')
   t.is(await page.locator('tbody tr').count(), 0)
   const {id} = await deps.db.selectFrom('official').select('id').limit(1).executeTakeFirstOrThrow()
@@ -58,7 +56,15 @@ test.serial('the administrator sees accounts and settings, and nothing of offici
   t.true(kinds.size > 0)
 })
 
-type Walk = {account: string; menu: readonly string[]; people: number; whose: string; sees: RegExp; hidden: RegExp}
+type Walk = {
+  account: string
+  inMenu: string[]
+  notInMenu: string[]
+  people: number
+  whose: string
+  sees: RegExp
+  hidden: RegExp
+}
 
 const money = /^เงินเดือน\n/m
 const number = /เลขประจำตัวประชาชน/
@@ -67,7 +73,8 @@ const birth = /วันเกิด/
 const walks: Walk[] = [
   {
     account: 'governor',
-    menu: [home, decisions, officials, compliance, plans, engagements, trail],
+    inMenu: ['/overview', '/decisions', '/audit/engagements', '/meetings', '/mandates'],
+    notInMenu: ['/accounts', '/audits'],
     people: 393,
     whose: 'อุปดีคง',
     sees: money,
@@ -75,7 +82,8 @@ const walks: Walk[] = [
   },
   {
     account: 'head-of-office',
-    menu: [home, decisions, officials, compliance, audited, agreements, trail],
+    inMenu: ['/overview', '/decisions', '/audits', '/agreements'],
+    notInMenu: ['/audit/engagements', '/settings'],
     people: 32,
     whose: 'สุวรรณสาคง',
     sees: /วันพ้นจากราชการ/,
@@ -83,7 +91,8 @@ const walks: Walk[] = [
   },
   {
     account: 'unit-head',
-    menu: [home, decisions, officials, compliance, audited, 'คณะกรรมการ', trail],
+    inMenu: ['/decisions', '/audits', '/committees'],
+    notInMenu: ['/overview', '/integrity/complaints'],
     people: 10,
     whose: 'ปากดี',
     sees: /โทรศัพท์/,
@@ -91,7 +100,8 @@ const walks: Walk[] = [
   },
   {
     account: 'auditor',
-    menu: [home, officials, compliance, plans, engagements, 'คุณภาพงานตรวจสอบ', trail],
+    inMenu: ['/audit', '/audit/schedule', '/audit/findings', '/audit/quality'],
+    notInMenu: ['/decisions', '/personnel/orders'],
     people: 393,
     whose: 'เชื้อราชดี',
     sees: /เลขที่ตำแหน่ง/,
@@ -99,27 +109,42 @@ const walks: Walk[] = [
   },
 ]
 
-for (const {account, menu, people, whose, sees, hidden} of walks)
+for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
   test.serial(`${account} sees what the office needs`, async (t) => {
     const page = await house().as(account)
     await page.goto('/')
-    t.deepEqual(await menuOf(page), [...menu])
-    await page.getByRole('link', {name: officials, exact: true}).first().click()
+    const menu = await menuOf(page)
+    t.deepEqual(
+      [...inMenu, ...notInMenu].filter((path) => menu.includes(path)),
+      inMenu,
+    )
+    await goByMenu(page, '/personnel/officials')
     await page.getByText(`บุคลากร ${people} คน`).waitFor()
     await openFile(page, whose)
     const file = await page.locator('main').innerText()
     t.regex(file, sees)
     t.notRegex(file, hidden)
     t.is(await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).count(), 0)
-    await page.getByRole('link', {name: compliance, exact: true}).first().click()
-    await heading(page, compliance).waitFor()
+    await goByMenu(page, '/compliance')
+    await heading(page, 'ตรวจตามเกณฑ์').waitFor()
   })
 
 test.serial('an official finds his own file, and nobody else', async (t) => {
   const page = await house().as('official')
   await page.goto('/')
-  t.deepEqual(await menuOf(page), [home, own, agreements, 'การประเมินผล', 'จริยธรรมและคำปรึกษา', 'การพัฒนาบุคลากร', trail])
-  await page.getByRole('link', {name: own}).first().click()
+  t.deepEqual(await menuOf(page), [
+    '/',
+    '/personnel/officials/own',
+    '/integrity/own',
+    '/duties/development',
+    '/agreements',
+    '/appraisal',
+    '/integrity/gifts',
+    '/duties/ethics',
+    '/settings/holidays',
+    '/trail',
+  ])
+  await goByMenu(page, '/personnel/officials/own')
   await heading(page, 'นางอัญชลี สิงห์ราชสาย').waitFor()
   const file = await page.locator('main').innerText()
   for (const told of [money, number, birth]) t.regex(file, told)

@@ -25,6 +25,8 @@ export type Tile = Noticed & {
   count: number | null
   href: string
   tone: 'neutral' | 'due' | 'breached' | 'met' | 'info'
+  /** It reminds of work that another tile counts, so it is notified, but is only a note on Today. */
+  isReminder?: true
   /** For a tile without a number, which is a link. */
   icon?: string
 }
@@ -50,7 +52,7 @@ export type ToDo = Tile & {cameOn?: Day}
 /** All that the reader has to do, each thing once: a tile that only counts tasks is left out. */
 export const toDo = ({tiles, tasks}: {tiles: readonly Tile[]; tasks: readonly Task[]}): ToDo[] => [
   ...tasks.map((task): ToDo => ({...task, count: null, tone: 'due'})),
-  ...tiles.filter((tile) => waits(tile) && tile.notice !== 'none'),
+  ...tiles.filter((tile) => waits(tile) && tile.notice !== 'none' && !tile.isReminder),
 ]
 
 declare module '#core' {

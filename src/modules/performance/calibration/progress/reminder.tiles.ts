@@ -15,5 +15,7 @@ export const reminderTiles: NonNullable<Module['tiles']> = async ({db, clock}, {
     canSome(ability, 'acknowledge', 'Appraisal') ? formsReminded(db, ability, 'acknowledge') : 0,
   ])
   const count = counts.reduce((sum, each) => sum + each, 0)
-  return count === 0 ? [] : [{label: {key: 'calibration.remind.tile'}, count, href: appraisalsPath, tone: 'due'}]
+  return count === 0
+    ? []
+    : [{label: {key: 'calibration.remind.tile'}, count, href: appraisalsPath, tone: 'due', isReminder: true}]
 }
