@@ -46,10 +46,11 @@ const engagements = indexed({
       .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
       .leftJoin('unit as above', 'above.id', 'agency.parentId')
       .select(['engagement.id', 'engagement.unitId', 'title', 'fiscalYear', 'noticeLetter', 'notifiedOn', 'recordedAt'])
+      .select('engagement.number')
       .select(agencyColumns)
       .where('engagement.destroyedOn', 'is', null),
   follows: {Engagement: 'engagement.id', Unit: 'engagement.agencyId'},
-  texts: ({title, unitName, noticeLetter, fiscalYear}) => [title, unitName, noticeLetter, String(fiscalYear)],
+  texts: (row) => [`${row.number}/${row.fiscalYear}`, row.title, row.unitName, row.noticeLetter],
   day: ({notifiedOn, recordedAt}) => notifiedOn ?? bangkokDay(recordedAt),
   may: (ability) => canSome(ability, 'read', 'Engagement') || canSome(ability, 'read', 'AuditNotice'),
   readable: (ability) =>

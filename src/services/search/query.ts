@@ -21,6 +21,8 @@ const nouns = new Map<string, Kind>([
   ['matter', 'matters'],
   ['คำสั่ง', 'orders'],
   ['order', 'orders'],
+  ['งาน', 'engagements'],
+  ['engagement', 'engagements'],
   ['การประชุม', 'meetings'],
   ['ประชุม', 'meetings'],
   ['meeting', 'meetings'],

@@ -1,4 +1,6 @@
 import test from 'ava'
+import {runJobs} from '#services/jobs'
+import {up as indexNumbers} from '../../../migrations/0109-engagement-numbers.ts'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
@@ -36,6 +38,17 @@ test('records are found as they are shown or said, and only by who may read them
   const centre = await signedIn(deps, nobody, 'centre-head')
   const [first] = (await centre.getJson(searchFor('เรื่องที่ 4/2570'))).json().groups
   t.like(first, {kind: 'matters', items: {length: 1, 0: {under: '4/2570'}}})
+})
+
+test('an engagement that was indexed without its number is found by it after the upgrade', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
+  const count = async () => (await found(chief, 'งานที่ 7/2570', {kind: 'engagements'})).length
+  await deps.db.updateTable('searchEntry').set({searchText: '2570'}).where('part', '=', 7).execute()
+  t.is(await count(), 0)
+  await indexNumbers(deps.db as never)
+  await runJobs(deps)
+  t.is(await count(), 1)
 })
 
 test('pages are found by their name in either language, and only those that the reader may open', async (t) => {

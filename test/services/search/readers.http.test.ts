@@ -43,7 +43,7 @@ async function recordsIn(db: Reader): Promise<Known[]> {
     add('findings', [`/audit/findings/${it.id}`, `/audits/findings/${it.id}`], ...texts, units.get(it.agencyId)?.name)
   }
   for (const it of await all('engagement')) {
-    const texts = [it.title, it.noticeLetter, it.fiscalYear, units.get(it.agencyId)?.name]
+    const texts = [it.title, it.noticeLetter, `${it.number}/${it.fiscalYear}`, units.get(it.agencyId)?.name]
     add('engagements', [`/audit/engagements/${it.id}`, `/audits/${it.id}`], ...texts)
   }
   for (const it of await all('meeting')) {
