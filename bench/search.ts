@@ -6,7 +6,7 @@ import {insertMany} from '#core'
 import {newId} from '#lib'
 import {searchTextOf} from '#modules/damrongtham/matter/matter.actions.ts'
 import {search} from '#services/search'
-import {wordsOf} from '#services/search/search.ts'
+import {parseQuery} from '#services/search/query.ts'
 import {hitsOf} from '#services/search/sources.ts'
 import {addDays} from '#thai'
 import {depsOn, serve} from '../test/support/app.ts'
@@ -51,9 +51,9 @@ process.stdout.write(`${count} records were indexed in ${Math.round((performance
 const year = {from: addDays(clock.today(), -2000), to: addDays(clock.today(), -1635)}
 const questions = [['ฟาร์ม'], ['นอกระบบ 4324'], [String(count - 4000)], ['ถน'], ['ทับซ้อน', year], ['ไม่มีคำนี้']] as const
 for (const [q, days] of questions) {
-  const question = {words: wordsOf(q), from: null, to: null, ...days, after: null, limit: 31, lang: 'th'} as const
+  const question = {...parseQuery(q).readings[0], number: '', from: null, to: null, ...days, after: null, limit: 31, lang: 'th'} as const
   const ask = async () => {
-    for (const kind of ['findings', 'matters'] as const) await hitsOf(deps, governor.caller.ability, kind, question)
+    for (const kind of ['findings', 'matters'] as const) await hitsOf(deps, governor.caller.ability, kind, [question])
   }
   const {count: statements, plainly} = await statementsOf(deps, ask)
   const [own = 0, bare = 0, page = 0] = await mediansOf(ask, plainly, () => governor.client.get(searchFor(q)))

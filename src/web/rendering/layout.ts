@@ -9,12 +9,14 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
   const t = translator(lang)
   const other = lang === 'th' ? 'en' : 'th'
   const roleKeys = [...new Set(caller.actor.grants.map((grant) => `role.${grant.role}`))]
+  // the entry of one's own file has 'own' in place of its id
+  const navPath = account?.officialId ? ctx.path.replace(account.officialId, 'own') : ctx.path
   return {
     lang,
     otherLang: {label: t(`layout.language.${other}`), href: withLang(ctx, other)},
     product: t('layout.product'),
     banner: deps.config.demo ? t('layout.demoBanner', {today: deps.clock.today()}) : null,
-    nav: account ? navigation(entriesFor(deps, caller), ctx.path, ctx.state.navCounts, lang) : [],
+    nav: account ? navigation(entriesFor(deps, caller), navPath, ctx.state.navCounts, lang) : [],
     user: account
       ? {
           name: account.name,
