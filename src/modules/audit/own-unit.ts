@@ -1,5 +1,5 @@
 // The audit unit somebody works for. A province has one.
-import {type Ability, type Action, can, type Reader, type Subject} from '#core'
+import {type Ability, type Action, can, canSome, type Reader, type Subject} from '#core'
 import {forbidden} from '#lib'
 import {type AuditUnit, auditUnits} from './auditor/auditor.store.ts'
 
@@ -17,7 +17,9 @@ export async function ownAuditUnits<S extends Subject>(
   cache.set(ability, found)
   const known = found.get(`${action} ${subject}`)
   if (known) return known
-  const units = (await auditUnits(db)).filter((each) => can(ability, action, subject, each))
+  const units = (canSome(ability, action, subject) ? await auditUnits(db) : []).filter((each) =>
+    can(ability, action, subject, each),
+  )
   found.set(`${action} ${subject}`, units)
   return units
 }

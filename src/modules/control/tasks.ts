@@ -16,7 +16,7 @@ import {
 } from './control.ts'
 import {plans} from './plan/plan.store.ts'
 import {hasBegun} from './plan/plan.ts'
-import {reports} from './report/report.store.ts'
+import {reportsIn} from './report/report.store.ts'
 
 /** The last day on which the report of a year is sent in time, while it is not sent. */
 export async function lastDays(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
@@ -48,10 +48,9 @@ async function ofAgencies({db}: Deps, {ability}: Caller): Promise<Task[]> {
 async function ofReports(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const reviews = canSome(ability, 'write', reviewSubject)
   if (!reviews && !canSome(ability, 'edit', reportSubject)) return []
-  const waiting = reports
-    .all(deps.db, ability)
-    .where('state', 'in', reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
-  const [found, lastDay] = await Promise.all([waiting.execute(), lastDays(deps)])
+  const found = await reportsIn(deps.db, ability, reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
+  if (found.length === 0) return []
+  const lastDay = await lastDays(deps)
   return found
     .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'edit', reportSubject, it)))
     .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportPath(id), lastDay(fiscalYear)))

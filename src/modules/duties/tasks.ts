@@ -7,7 +7,7 @@ import {lagging, openItemsOf} from './item/standing.store.ts'
 import {latePath} from './tabs.ts'
 
 export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
-  return (actor.accountId ? await openItemsOf(db, actor.accountId) : []).map(
+  return (actor.accountId ? await openItemsOf(db, {accountId: actor.accountId}) : []).map(
     ({id, code, title, kind, fiscalYear, dueOn}) => ({
       label: {key: 'dutyItem.task', values: {code, title}},
       about: {key: 'dutyItem.taskOf', values: {kind, year: fiscalYear}},

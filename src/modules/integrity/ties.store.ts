@@ -1,16 +1,16 @@
 import {type ExpressionBuilder, sql} from 'kysely'
-import type {Actor, Database, Reader} from '#core'
+import {type Actor, cachedQuery, type Database, type Reader} from '#core'
 import type {Day} from '#thai'
 import {desks} from './docket/docket.ts'
 import {isOver} from './docket/duty-over.store.ts'
 
 const latestEnded = 20
 
-/** In one query, as every ability asks it. */
-export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
+type Whose = Pick<Actor, 'accountId' | 'officialId'> & {ownDesks: string[]; day: Day}
+
+const tieRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}: Whose) => {
   const his = db.selectFrom('docketDuty').where('accountId', '=', accountId).where('endedOn', 'is', null)
   const own = his.where('restedOn', 'is', null).where((where) => where.not(isOver(db, day)))
-  const ownDesks = desks.filter((desk) => grants.some(({role}) => role === desk))
   const tie = (name: string) => sql.lit(name).as('tie')
   const isKeeper = (where: ExpressionBuilder<Database, 'docket'>) =>
     where.or([
@@ -36,7 +36,7 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
       on.on('decision.subject', '=', 'DocketStep').onRef('decision.subjectId', '=', 'docketStep.id'),
     )
     .select([tie('barred'), 'decision.id'])
-  const rows = await ownDecisions
+  return ownDecisions
     .where('docketStep.state', '=', 'proposed')
     .union(db.selectFrom(justEnded.as('ended')).select(['ended.tie', 'ended.id']))
     .union(approvalRequests.where('docket.id', 'in', bars))
@@ -47,7 +47,12 @@ export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor,
     )
     .union(own.select([tie('duties'), sql<string>`duty`.as('id')]))
     .union(his.where(isOver(db, day)).select([tie('lapsed'), 'id']))
-    .execute()
+})
+
+/** In one query, as every ability asks it. */
+export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
+  const ownDesks = desks.filter((desk) => grants.some(({role}) => role === desk))
+  const rows = await tieRows(db, {accountId, officialId, ownDesks, day})
   const of = (name: string) => rows.flatMap((row) => (row.tie === name ? [row.id] : []))
   return {duties: of('duties'), lapsed: of('lapsed'), kept: of('kept'), barred: of('barred')}
 }

@@ -15,6 +15,7 @@ import {improvements} from './improvement/improvement.store.ts'
 import {notes} from './note/assessor-note.store.ts'
 import {programmeRecord, programmeRuleSubject} from './programme/quality-programme.rule-subject.ts'
 import {qualityPath} from './quality-tabs.ts'
+import {renewPercent} from './readiness/cached-percent.ts'
 
 export const quality: Module = {
   name: 'quality',
@@ -23,6 +24,7 @@ export const quality: Module = {
     assessorAbilities(define)
   },
   scopes: {'quality-assessment': assessmentScope},
+  listeners: [renewPercent],
   middleware: assessorsSeen,
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [

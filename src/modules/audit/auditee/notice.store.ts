@@ -1,5 +1,5 @@
 import {type RawBuilder, sql} from 'kysely'
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {latestAnswer} from '../finding/answer/answer.store.ts'
@@ -58,7 +58,7 @@ const nextDueOn = sql<Day | null>`case when ${sql.ref('finding.state')} = 'issue
   then coalesce(${sql.ref('finding.answerDueOn')}, ${sql.ref('engagement.responseDueOn')}, ${sql.ref('finding.dueOn')}) else ${sql.ref('finding.dueOn')} end`
 
 /** Only what was issued of a finding, with the response that waits for the head, if any. */
-const findings = (db: Reader, ability: Ability, action: 'answer' | 'confirm') =>
+const findings = (db: Reader, rows: SqlCondition) =>
   db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
@@ -92,20 +92,17 @@ const findings = (db: Reader, ability: Ability, action: 'answer' | 'confirm') =>
     )
     .select(nextDueOn.as('nextDueOn'))
     .select(agencyColumns)
-    .where(visible(ability, action, 'Finding', 'finding'))
+    .where(rows)
 
 export type AgencyFindingRow = Awaited<ReturnType<typeof openFindingsOf>>[number]
 
+const openFindings = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
+  findings(db, rows).where('finding.state', 'in', openStates).orderBy('nextDueOn').orderBy('finding.id').limit(limit),
+)
+
 /** What an agency has yet to answer or to put right, the most urgent first. */
-export async function openFindingsOf(db: Reader, ability: Ability, limit: number) {
-  const rows = await findings(db, ability, 'answer')
-    .where('finding.state', 'in', openStates)
-    .orderBy('nextDueOn')
-    .orderBy('finding.id')
-    .limit(sql.lit(limit))
-    .execute()
-  return rows.map(withAgency)
-}
+export const openFindingsOf = async (db: Reader, ability: Ability, limit: number) =>
+  (await openFindings(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), limit})).map(withAgency)
 
 /** All issued findings of an engagement. */
 export async function findingsOfNotice(
@@ -113,7 +110,7 @@ export async function findingsOfNotice(
   ability: Ability,
   engagementId: string,
 ): Promise<AgencyFindingRow[]> {
-  const rows = await findings(db, ability, 'answer')
+  const rows = await findings(db, visible(ability, 'answer', 'Finding', 'finding'))
     .where('finding.engagementId', '=', engagementId)
     .orderBy('finding.number')
     .orderBy('finding.id')
@@ -135,14 +132,13 @@ export const ordersGiven = (db: Reader, {id, agencyId}: Pick<NoticeRow, 'id' | '
 
 export type AgencyCounts = {toAnswer: number; toConfirm: number; doneToConfirm: number; overdue: number}
 
-/** Counts of what waits for an agency. `confirms`: the reader heads it. */
-export async function agencyCounts(db: Reader, ability: Ability, today: Day, confirms: boolean): Promise<AgencyCounts> {
+const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
   const {ref} = sql
   const prepared = sql`(${ref('finding.id')} in (select ${ref('r.findingId')} from ${sql.table('findingResponse')} as r
     where ${ref('r.findingId')} = ${ref('finding.id')} and ${ref('r.confirmedOn')} is null and ${ref('r.returnedOn')} is null))`
   const sum = (condition: RawBuilder<unknown>) =>
     sql<number>`coalesce(sum(case when ${condition} then 1 else 0 end), 0)`
-  const counts = await db
+  return db
     .selectFrom('finding')
     .select([
       // a response that waits for the head does not need another answer
@@ -153,13 +149,17 @@ export async function agencyCounts(db: Reader, ability: Ability, today: Day, con
         sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${ref('finding.doneReportedOn')} is null`,
       ).as('overdue'),
     ])
-    .where(visible(ability, 'answer', 'Finding', 'finding'))
+    .where(rows)
     .where('finding.state', 'in', openStates)
-    .executeTakeFirstOrThrow()
+})
+
+/** Counts of what waits for an agency. `confirms`: the reader heads it. */
+export async function agencyCounts(db: Reader, ability: Ability, today: Day, confirms: boolean): Promise<AgencyCounts> {
+  const [counts] = await countWaiting(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), today})
   return {
-    toAnswer: Number(counts.toAnswer),
-    toConfirm: confirms ? Number(counts.toConfirm) : 0,
-    doneToConfirm: confirms ? Number(counts.doneToConfirm) : 0,
-    overdue: Number(counts.overdue),
+    toAnswer: Number(counts?.toAnswer),
+    toConfirm: confirms ? Number(counts?.toConfirm) : 0,
+    doneToConfirm: confirms ? Number(counts?.doneToConfirm) : 0,
+    overdue: Number(counts?.overdue),
   }
 }

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, awaitAll, inBatches, type Reader, visible, withEvents} from '#core'
+import {type Ability, awaitAll, cachedQuery, inBatches, type Reader, visible, withEvents} from '#core'
 import {leftService, postedOn} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
@@ -108,9 +108,8 @@ export type AuditUnit = {
   confirmedOn: Day | null
 }
 
-/** All open internal audit units; a province has one. With a day, `confirmedOn` is as it was on that day. */
-export async function auditUnits(db: Reader, day: Day | null = null): Promise<AuditUnit[]> {
-  const rows = await db
+const openUnits = cachedQuery((db: Reader, {day}: {day: Day | undefined}) =>
+  db
     .selectFrom('unit')
     .leftJoin('unit as above', 'above.id', 'unit.reportsToId')
     .select(['unit.id', 'unit.provinceId', 'unit.name', 'above.name as aboveName', 'above.kind as aboveKind'])
@@ -119,15 +118,17 @@ export async function auditUnits(db: Reader, day: Day | null = null): Promise<Au
         .selectFrom('independenceConfirmation')
         .select(({fn}) => fn.max('confirmedOn').as('confirmedOn'))
         .whereRef('independenceConfirmation.unitId', '=', 'unit.id')
-        .$if(day !== null, (query) => query.where('confirmedOn', '<=', day ?? ''))
+        .$if(day !== undefined, (query) => query.where('confirmedOn', '<=', day ?? ''))
         .as('confirmedOn'),
     )
     .where('unit.kind', '=', 'audit-unit')
     .where('unit.closedOn', 'is', null)
-    .orderBy('unit.id')
-    .execute()
-  return rows.map((row) => ({...row, unitId: row.id}))
-}
+    .orderBy('unit.id'),
+)
+
+/** All open internal audit units; a province has one. With a day, `confirmedOn` is as it was on that day. */
+export const auditUnits = async (db: Reader, day: Day | null = null): Promise<AuditUnit[]> =>
+  (await openUnits(db, {day: day ?? undefined})).map((row) => ({...row, unitId: row.id}))
 
 /** The records of these auditors, with a constant number of queries. */
 export async function recordsOf(db: Reader, ids: string[]): Promise<AuditorRecords> {

@@ -1,4 +1,4 @@
-import {type Ability, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {engagementPath, stepDays} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
@@ -143,3 +143,13 @@ export const objectivesOf = (db: Reader, engagementId: string): Promise<Engageme
     .orderBy('position')
     .orderBy('id')
     .execute()
+
+export type EngagementStart = Pick<EngagementTable, 'id' | 'kind' | 'startedOn'>
+
+const starts = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
+  db.selectFrom('engagement').select(['id', 'kind', 'startedOn']).where('id', 'in', ids),
+)
+
+/** Without checking what the reader may see. */
+export const engagementStarts = async (db: Reader, ids: string[]): Promise<EngagementStart[]> =>
+  ids.length === 0 ? [] : starts(db, {ids})

@@ -4,7 +4,7 @@ import {can, hasRole, type Reader, type Tx} from '#core'
 import {forbidden} from '#lib'
 import {successorOf} from '#modules/personnel'
 import type {Day} from '#thai'
-import {engagementById} from '../engagement/engagement.store.ts'
+import {type EngagementStart, engagementStarts} from '../engagement/engagement.store.ts'
 import {type Impairment, impairmentsInEach} from '../team/impairment.store.ts'
 import type {FindingTable} from './tables.ts'
 
@@ -21,20 +21,27 @@ export async function barsOf(db: Reader, finding: Of, officialId: string, today:
 
 /** The same for several findings, in their order, and several auditors. */
 export async function barsInEach(db: Reader, findings: readonly Of[], officialIds: readonly string[], today: Day) {
-  const views = await Promise.all(findings.map((finding) => viewsOf(db, finding)))
+  const agencyIds = [...new Set(findings.map(({agencyId}) => agencyId))]
+  const [engagements, successors] = await Promise.all([
+    engagementStarts(db, [...new Set(findings.flatMap(({engagementId}) => engagementId ?? []))]),
+    Promise.all(agencyIds.map((id) => successorOf(db, id))),
+  ])
+  const views = findings.map((finding) =>
+    viewsOf(
+      finding,
+      engagements.find(({id}) => id === finding.engagementId),
+      successors[agencyIds.indexOf(finding.agencyId)]?.id,
+    ),
+  )
   const found = await impairmentsInEach(db, views.flat(), officialIds, today)
   return views.map(({length}): Impairment[] => found.splice(0, length).flatMap((all) => all.filter(({bars}) => bars)))
 }
 
 /** The finding's audit for its agency and its successor, each as seen today and when it began. */
-async function viewsOf(db: Reader, {engagementId, agencyId, unitId}: Of) {
-  const [engagement, successor] = await Promise.all([
-    engagementId === null ? undefined : engagementById(db, engagementId),
-    successorOf(db, agencyId),
-  ])
+function viewsOf({agencyId, unitId}: Of, engagement: EngagementStart | undefined, successorId: string | undefined) {
   const of = {id: engagement?.id ?? '', unitId, kind: engagement?.kind ?? 'follow-up'}
   const starts = [null, ...(engagement?.startedOn ? [engagement.startedOn] : [])]
-  return [agencyId, ...(successor ? [successor.id] : [])].flatMap((id) =>
+  return [agencyId, ...(successorId ? [successorId] : [])].flatMap((id) =>
     starts.map((startedOn) => ({...of, agencyId: id, startedOn})),
   )
 }

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, entity, lockRow, type Reader, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, entity, lockRow, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {FindingTable} from '../tables.ts'
 import {heardColumns} from './answer/answer.store.ts'
@@ -92,17 +92,20 @@ export async function urgentFindings(db: Reader, ability: Ability, limit: number
   return rows.map(withAgency)
 }
 
-/** How many of them the reader has to report as head of the audit unit, and since when the first has waited. */
-export const countUrgent = async (db: Reader, ability: Ability): Promise<{count: number; since: string | null}> => {
-  const {count, since} = await db
+const urgentCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
     .selectFrom('finding')
     .select(({fn}) => [fn.countAll<number>().as('count'), fn.min('seriousNotedOn').as('since')])
     .where('seriousNotedOn', 'is not', null)
     .where('seriousReportedOn', 'is', null)
     .where('state', '<>', 'withdrawn')
-    .where(visible(ability, 'issue', 'Finding', 'finding'))
-    .executeTakeFirstOrThrow()
-  return {count: Number(count), since: since ?? null}
+    .where(rows),
+)
+
+/** How many of them the reader has to report as head of the audit unit, and since when the first has waited. */
+export const countUrgent = async (db: Reader, ability: Ability): Promise<{count: number; since: string | null}> => {
+  const [found] = await urgentCount(db, {rows: visible(ability, 'issue', 'Finding', 'finding')})
+  return {count: Number(found?.count), since: found?.since ?? null}
 }
 
 export const lockedFindingsOf = (

@@ -1,4 +1,4 @@
-import {type Reader, type Tx, withEvents} from '#core'
+import {cachedQuery, type Reader, type Tx, withEvents} from '#core'
 import type {EngagementTable} from '../engagement/tables.ts'
 import type {MatrixRow} from './matrix.ts'
 import type {MatrixLinkTable} from './tables.ts'
@@ -28,13 +28,18 @@ export const linksWhere = (
     .orderBy('id')
     .execute()
 
+const rowsIn = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('matrixRow').selectAll().where('engagementId', 'in', ids).orderBy('position').orderBy('id'),
+)
+
+const linksIn = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('matrixLink').selectAll().where('engagementId', 'in', ids).orderBy('id'),
+)
+
 /** The matrices of these engagements. Rows of one subject stand together, and so do those of one risk. */
 export async function matricesOf(db: Reader, ids: readonly string[]): Promise<Map<string, MatrixRow[]>> {
   if (ids.length === 0) return new Map()
-  const [found, hung] = await Promise.all([
-    db.selectFrom('matrixRow').selectAll().where('engagementId', 'in', ids).orderBy('position').orderBy('id').execute(),
-    db.selectFrom('matrixLink').selectAll().where('engagementId', 'in', ids).orderBy('id').execute(),
-  ])
+  const [found, hung] = await Promise.all([rowsIn(db, {ids}), linksIn(db, {ids})])
   const byRow = Map.groupBy(hung, ({rowId}) => rowId)
   const hungOn = (id: string, what: 'procedureId' | 'findingId') =>
     (byRow.get(id) ?? []).flatMap((it) => it[what] ?? [])

@@ -1,6 +1,6 @@
 // What its preparer has signed and another person now has to review, in the engagements the reader may review.
 
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from '../engagement/tables.ts'
 import {matricesOf} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
@@ -8,16 +8,19 @@ import type {WorkingPaperTable} from './tables.ts'
 
 export type WorkingPaperToReview = Pick<WorkingPaperTable, 'engagementId' | 'hands'> & Pick<EngagementTable, 'title'>
 
-export const papersToReview = (db: Reader, ability: Ability): Promise<WorkingPaperToReview[]> =>
+const preparedPapers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('workingPaper')
     .innerJoin('engagement', 'engagement.id', 'workingPaper.engagementId')
     .select(['workingPaper.engagementId', 'workingPaper.hands', 'engagement.title'])
-    .where(visible(ability, 'review', 'WorkingPaper', 'workingPaper'))
+    .where(rows)
     .where('workingPaper.state', '=', 'prepared')
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
-    .orderBy('engagement.id')
-    .execute()
+    .orderBy('engagement.id'),
+)
+
+export const papersToReview = (db: Reader, ability: Ability): Promise<WorkingPaperToReview[]> =>
+  preparedPapers(db, {rows: visible(ability, 'review', 'WorkingPaper', 'workingPaper')})
 
 export type ProgrammeSigned = Pick<EngagementTable, 'id' | 'title'> & {
   procedures: AuditProcedureTable[]
@@ -25,32 +28,38 @@ export type ProgrammeSigned = Pick<EngagementTable, 'id' | 'title'> & {
   signOffs: SignOffTable[]
 }
 
-/** Programmes with a signature, in engagements whose report has not gone up. */
-export async function programmesSigned(db: Reader, ability: Ability): Promise<ProgrammeSigned[]> {
-  const engagements = await db
+const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
     .selectFrom('engagement')
     .select(['id', 'title'])
-    .where(visible(ability, 'review', 'Engagement', 'engagement'))
+    .where(rows)
     .where('state', 'in', ['notified', 'programme-approved', 'fieldwork', 'draft-report', 'response'])
-    .orderBy('id')
-    .execute()
-  const ids = engagements.map(({id}) => id)
-  if (ids.length === 0) return []
-  const signOffs = await db
+    .orderBy('id'),
+)
+
+const signOffsIn = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
+  db
     .selectFrom('signOff')
     .selectAll()
     .where('engagementId', 'in', ids)
     .where('subject', '=', 'programme')
-    .orderBy('id')
-    .execute()
-  const procedureQuery = db
-    .selectFrom('auditProcedure')
-    .selectAll()
-    .where('engagementId', 'in', ids)
-    .orderBy('position')
-    .orderBy('id')
-    .execute()
-  const [procedures, matrices] = await Promise.all([procedureQuery, matricesOf(db, ids)])
+    .orderBy('id'),
+)
+
+const proceduresIn = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
+  db.selectFrom('auditProcedure').selectAll().where('engagementId', 'in', ids).orderBy('position').orderBy('id'),
+)
+
+/** Programmes with a signature, in engagements whose report has not gone up. */
+export async function programmesSigned(db: Reader, ability: Ability): Promise<ProgrammeSigned[]> {
+  const engagements = await underWay(db, {rows: visible(ability, 'review', 'Engagement', 'engagement')})
+  const ids = engagements.map(({id}) => id)
+  if (ids.length === 0) return []
+  const [signOffs, procedures, matrices] = await Promise.all([
+    signOffsIn(db, {ids}),
+    proceduresIn(db, {ids}),
+    matricesOf(db, ids),
+  ])
   return engagements.map((each) => ({
     ...each,
     procedures: procedures.filter(({engagementId}) => engagementId === each.id),

@@ -1,5 +1,4 @@
-import {sql} from 'kysely'
-import {type Ability, type Action, entity, namesFrom, type Reader, visible} from '#core'
+import {type Ability, type Action, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
@@ -50,55 +49,46 @@ export async function visibleRequest(
   return row && withAgency(row)
 }
 
-/** What an agency has yet to send, the most urgent first. */
-export async function owedRequests(db: Reader, ability: Ability, limit: number): Promise<RequestRow[]> {
-  const rows = await withEngagements(db)
-    .where(visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'))
+const firstOwed = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
+  withEngagements(db)
+    .where(rows)
     .where('documentRequest.deliveredOn', 'is', null)
     .where('documentRequest.withdrawnReason', 'is', null)
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
     .orderBy('documentRequest.dueOn')
     .orderBy('documentRequest.id')
-    .limit(sql.lit(limit))
-    .execute()
-  return rows.map(withAgency)
-}
+    .limit(limit),
+)
+
+/** What an agency has yet to send, the most urgent first. */
+export const owedRequests = async (db: Reader, ability: Ability, limit: number): Promise<RequestRow[]> =>
+  (await firstOwed(db, {rows: visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'), limit})).map(
+    withAgency,
+  )
+
+const owedCounts = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition; before: Day | undefined}) =>
+  db
+    .selectFrom('documentRequest')
+    .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
+    .select(({fn}) => [
+      'documentRequest.engagementId',
+      fn.countAll<number>().as('count'),
+      fn.min<Day>('documentRequest.dueOn').as('firstDueOn'),
+    ])
+    .where(rows)
+    .where('documentRequest.deliveredOn', 'is', null)
+    .where('documentRequest.withdrawnReason', 'is', null)
+    .where('engagement.state', 'not in', ['closed', 'cancelled'])
+    .$if(before !== undefined, (query) => query.where('documentRequest.dueOn', '<', before as Day))
+    .groupBy('documentRequest.engagementId')
+    .orderBy('firstDueOn'),
+)
 
 /**
- * How many requests that the reader may do this with are not delivered. With `before`, only those due before that day.
+ * How many requests that the reader may do this with are not delivered, and the engagement that has waited longest.
+ * With `before`, only those due before that day.
  */
-export async function countOwed(
-  db: Reader,
-  ability: Ability,
-  action: Action<'DocumentRequest'>,
-  before: Day | null,
-): Promise<number> {
-  let query = db
-    .selectFrom('documentRequest')
-    .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .where(visible(ability, action, 'DocumentRequest', 'documentRequest'))
-    .where('documentRequest.deliveredOn', 'is', null)
-    .where('documentRequest.withdrawnReason', 'is', null)
-    .where('engagement.state', 'not in', ['closed', 'cancelled'])
-  if (before !== null) query = query.where('documentRequest.dueOn', '<', before)
-  const {count} = await query.executeTakeFirstOrThrow()
-  return Number(count)
-}
-
-/** The engagement of the longest overdue request, to link to. */
-export async function longestOwed(db: Reader, ability: Ability, before: Day): Promise<string | undefined> {
-  const row = await db
-    .selectFrom('documentRequest')
-    .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
-    .select('documentRequest.engagementId')
-    .where(visible(ability, 'ask', 'DocumentRequest', 'documentRequest'))
-    .where('documentRequest.deliveredOn', 'is', null)
-    .where('documentRequest.withdrawnReason', 'is', null)
-    .where('documentRequest.dueOn', '<', before)
-    .where('engagement.state', 'not in', ['closed', 'cancelled'])
-    .orderBy('documentRequest.dueOn')
-    .limit(sql.lit(1))
-    .executeTakeFirst()
-  return row?.engagementId
+export async function countOwed(db: Reader, ability: Ability, action: Action<'DocumentRequest'>, before?: Day) {
+  const rows = await owedCounts(db, {rows: visible(ability, action, 'DocumentRequest', 'documentRequest'), before})
+  return {count: rows.reduce((sum, {count}) => sum + Number(count), 0), longest: rows[0]}
 }

@@ -1,6 +1,6 @@
 // What the schedule of a year needs besides its slots: the work still to be placed, and planned and finished work by
 // quarter.
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import type {EngagementState} from '../engagement/tables.ts'
 import type {Span} from './working-time.ts'
@@ -98,15 +98,24 @@ export async function minutesByDay(
   return rows.map(({workedOn, minutes}) => ({workedOn, minutes: Number(minutes)}))
 }
 
+const slotsUntil = cachedQuery(
+  (db: Reader, {rows, officialId, until}: {rows: SqlCondition; officialId: string; until: Day}) =>
+    db
+      .selectFrom('engagementSlot')
+      .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
+      .select([
+        'engagementSlot.fromDay',
+        'engagementSlot.engagementId',
+        'engagement.startedOn',
+        'engagement.fiscalYear',
+      ])
+      .where('engagementSlot.officialId', '=', officialId)
+      .where('engagementSlot.fromDay', '<=', until)
+      .where('engagement.state', 'in', working)
+      .where(rows)
+      .orderBy('engagementSlot.fromDay'),
+)
+
 /** An auditor's slots that begin by a day, in engagements with work still to be done. */
 export const ownSlots = (db: Reader, ability: Ability, officialId: string, until: Day) =>
-  db
-    .selectFrom('engagementSlot')
-    .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
-    .select(['engagementSlot.fromDay', 'engagementSlot.engagementId', 'engagement.startedOn', 'engagement.fiscalYear'])
-    .where('engagementSlot.officialId', '=', officialId)
-    .where('engagementSlot.fromDay', '<=', until)
-    .where('engagement.state', 'in', working)
-    .where(visible(ability, 'read', 'Engagement', 'engagement'))
-    .orderBy('engagementSlot.fromDay')
-    .execute()
+  slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), officialId, until})

@@ -1,15 +1,17 @@
 // What is an auditor's own. No query needs the answer of another, so that all of them go out together.
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {openStates} from '../finding/follow-up/follow-up.ts'
 import {owingReply} from '../finding/others/others.store.ts'
 
 export type Me = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
 
+type Member = Pick<Me, 'officialId' | 'today'>
+
 const over = ['closed', 'cancelled'] as const
 
 /** The teams he is on, or will join. */
-export const teamsOf = ({db, officialId, today}: Me) =>
+const teams = (db: Reader, {officialId, today}: Member) =>
   db
     .selectFrom('engagementMember')
     .select('engagementMember.engagementId')
@@ -18,10 +20,13 @@ export const teamsOf = ({db, officialId, today}: Me) =>
       where.or([where('engagementMember.toDay', 'is', null), where('engagementMember.toDay', '>=', today)]),
     )
 
-/** With the first and the last day that the schedule gives each. */
-export function engagementsLed(me: Me) {
-  const slots = me.db.selectFrom('engagementSlot')
-  return me.db
+const teamRows = cachedQuery(teams)
+
+export const teamsOf = ({db, officialId, today}: Me) => teamRows(db, {officialId, today})
+
+const led = cachedQuery((db: Reader, {rows, ...member}: Member & {rows: SqlCondition}) => {
+  const slots = db.selectFrom('engagementSlot')
+  return db
     .selectFrom('engagement')
     .select(['id', 'title', 'state', 'responseDueOn'])
     .select(({ref}) => {
@@ -31,22 +36,24 @@ export function engagementsLed(me: Me) {
         own.select(({fn}) => fn.max('toDay').as('day')).as('lastDay'),
       ]
     })
-    .where('engagement.id', 'in', teamsOf(me).where('engagementMember.role', '=', 'lead'))
+    .where('engagement.id', 'in', teams(db, member).where('engagementMember.role', '=', 'lead'))
     .where('state', 'not in', over)
-    .where(visible(me.ability, 'work', 'Engagement', 'engagement'))
+    .where(rows)
     .orderBy('id')
-    .execute()
-}
+})
 
-/** Assigned to him, and without a working paper or with one that is not signed. */
-export const proceduresToDo = ({db, ability, officialId}: Me) =>
+/** With the first and the last day that the schedule gives each. */
+export const engagementsLed = ({db, ability, officialId, today}: Me) =>
+  led(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId, today})
+
+const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
   db
     .selectFrom('auditProcedure')
     .innerJoin('engagement', 'engagement.id', 'auditProcedure.engagementId')
     .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title'])
     .where('auditProcedure.officialId', '=', officialId)
     .where('engagement.state', 'in', ['planned', 'notified', 'programme-approved', 'fieldwork'])
-    .where(visible(ability, 'work', 'Engagement', 'engagement'))
+    .where(rows)
     .where((where) => {
       const papers = where
         .selectFrom('workingPaper')
@@ -59,11 +66,14 @@ export const proceduresToDo = ({db, ability, officialId}: Me) =>
       ])
     })
     .orderBy('engagementId')
-    .orderBy('position')
-    .execute()
+    .orderBy('position'),
+)
 
-/** Review notes that are not cleared, in engagements that go on. */
-export const openNotes = ({db, ability}: Me) =>
+/** Assigned to him, and without a working paper or with one that is not signed. */
+export const proceduresToDo = ({db, ability, officialId}: Me) =>
+  openProcedures(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId})
+
+const unclearedNotes = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('engagement')
     .innerJoin('workingPaper', 'workingPaper.engagementId', 'engagement.id')
@@ -72,22 +82,22 @@ export const openNotes = ({db, ability}: Me) =>
     .select(['workingPaper.reference', 'workingPaper.title', 'hands', 'engagement.title as engagementTitle'])
     .where('engagement.state', 'not in', over)
     .where('clearedAt', 'is', null)
-    .where(visible(ability, 'read', 'WorkingPaper', 'workingPaper'))
-    .orderBy('reviewNote.id')
-    .execute()
+    .where(rows)
+    .orderBy('reviewNote.id'),
+)
 
-/**
- * The latest answers to open findings. An objection waits for the auditors' reply; an agreement only until it is
- * followed up or has gone to the governor. Not narrowed to his teams: that would walk all their closed findings too.
- */
-export const answersThatCame = ({db, ability}: Me) =>
+/** Review notes that are not cleared, in engagements that go on. */
+export const openNotes = ({db, ability}: Me) =>
+  unclearedNotes(db, {rows: visible(ability, 'read', 'WorkingPaper', 'workingPaper')})
+
+const latestAnswers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('finding')
     .innerJoin('findingResponse as answer', 'answer.findingId', 'finding.id')
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .select(['finding.id', 'finding.title', 'finding.source', 'engagement.title as engagementTitle'])
     .select(['finding.engagementId', 'answer.stance', 'answer.confirmedOn'])
-    .where(visible(ability, 'follow-up', 'Finding', 'finding'))
+    .where(rows)
     .where('finding.state', 'in', openStates)
     .where('answer.confirmedOn', 'is not', null)
     .where('answer.repliedOn', 'is', null)
@@ -115,33 +125,52 @@ export const answersThatCame = ({db, ability}: Me) =>
         ),
       ]),
     )
-    .orderBy('answer.id')
-    .execute()
+    .orderBy('answer.id'),
+)
+
+/**
+ * The latest answers to open findings. An objection waits for the auditors' reply; an agreement only until it is
+ * followed up or has gone to the governor. Not narrowed to his teams: that would walk all their closed findings too.
+ */
+export const answersThatCame = ({db, ability}: Me) =>
+  latestAnswers(db, {rows: visible(ability, 'follow-up', 'Finding', 'finding')})
+
+const proposedEditions = cachedQuery(
+  (db: Reader, {rows, issued, accountId}: {rows: SqlCondition; issued: SqlCondition; accountId: string}) =>
+    db
+      .selectFrom('findingEdition')
+      .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
+      .innerJoin('engagement', 'engagement.id', 'finding.engagementId')
+      .select([
+        'findingEdition.id',
+        'findingEdition.kind',
+        'proposedOn',
+        'finding.title',
+        'engagement.title as engagementTitle',
+      ])
+      .where('findingEdition.state', '=', 'proposed')
+      .where('finding.state', 'in', openStates)
+      .where(rows)
+      .where((where) =>
+        where.or([
+          issued,
+          where.and([where('proposedBy', '<>', accountId), where('engagement.reportDecidedOn', 'is', null)]),
+        ]),
+      )
+      .orderBy('findingEdition.id'),
+)
 
 /** Proposed editions of findings: all for the head of the unit, and for others those they might be the second person of. */
 export const editionsProposed = ({db, ability, accountId}: Me) =>
-  db
-    .selectFrom('findingEdition')
-    .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
-    .innerJoin('engagement', 'engagement.id', 'finding.engagementId')
-    .select([
-      'findingEdition.id',
-      'findingEdition.kind',
-      'proposedOn',
-      'finding.title',
-      'engagement.title as engagementTitle',
-    ])
-    .where('findingEdition.state', '=', 'proposed')
-    .where('finding.state', 'in', openStates)
-    .where(visible(ability, 'draft', 'Finding', 'finding'))
-    .where((where) =>
-      where.or([
-        visible(ability, 'issue', 'Finding', 'finding'),
-        where.and([where('proposedBy', '<>', accountId), where('engagement.reportDecidedOn', 'is', null)]),
-      ]),
-    )
-    .orderBy('findingEdition.id')
-    .execute()
+  proposedEditions(db, {
+    rows: visible(ability, 'draft', 'Finding', 'finding'),
+    issued: visible(ability, 'issue', 'Finding', 'finding'),
+    accountId,
+  })
+
+const owedReplies = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  owingReply(db, rows).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']),
+)
 
 export const repliesDue = ({db, ability}: Me) =>
-  owingReply(db, ability).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']).execute()
+  owedReplies(db, {rows: visible(ability, 'inspect', 'Finding', 'finding')})

@@ -74,7 +74,7 @@ async function notes(me: Me): Promise<Task[]> {
 
 /** Tells by its engagement whether a finding is his. One of another body has none, and is everybody's. */
 async function findingsOf(me: Me): Promise<(engagementId: string | null) => boolean> {
-  const teams = await teamsOf(me).execute()
+  const teams = await teamsOf(me)
   return (id) => id === null || teams.some(({engagementId}) => engagementId === id)
 }
 

@@ -1,5 +1,15 @@
 import {sql} from 'kysely'
-import {type Ability, canSome, entity, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  canSome,
+  entity,
+  type Reader,
+  type RecordKind,
+  SqlCondition,
+  visible,
+  withEvents,
+} from '#core'
 import {readSettings} from '#services/settings'
 import type {Day} from '#thai'
 import {openStates} from '../finding/follow-up/follow-up.ts'
@@ -122,14 +132,30 @@ const findingColumns = [
 /** Open cases, closed ones, or those of these findings. */
 export type Which = 'open' | 'closed' | readonly string[]
 
-const begun = (db: Reader, ability: Ability, which: Which) => {
-  const all = db.selectFrom('tortCase').where(visible(ability, 'read', 'TortCase', 'tortCase'))
-  if (typeof which !== 'string') return all.where('tortCase.findingId', 'in', which)
-  return all.where('tortCase.closedOn', which === 'open' ? 'is' : 'is not', null)
+type Begun = {rows: SqlCondition; ids: readonly string[] | undefined}
+type NotBegun = Begun & {findings: SqlCondition}
+
+function begunOf(ability: Ability, which: Which): Begun {
+  const rows = visible(ability, 'read', 'TortCase', 'tortCase')
+  if (typeof which !== 'string') return {rows, ids: which}
+  const closed = `tort_case.closed_on ${which === 'open' ? 'is' : 'is not'} null`
+  return {rows: new SqlCondition(`(${rows.text} and ${closed})`, rows.values), ids: undefined}
 }
 
+const notBegunOf = (ability: Ability, which: Which): NotBegun => ({
+  rows: visible(ability, 'read', 'TortCase', 'coming'),
+  findings: visible(ability, 'inspect', 'Finding', 'finding'),
+  ids: typeof which === 'string' ? undefined : which,
+})
+
+const begun = (db: Reader, {rows, ids}: Begun) =>
+  db
+    .selectFrom('tortCase')
+    .where(rows)
+    .$if(ids !== undefined, (query) => query.where('tortCase.findingId', 'in', ids ?? []))
+
 /** Damage in an open finding is followed up from its issue, before anybody has recorded a step. */
-const notBegun = (db: Reader, ability: Ability) =>
+const notBegun = (db: Reader, {rows, findings, ids}: NotBegun) =>
   db
     .selectFrom('finding')
     .innerJoin(
@@ -137,8 +163,9 @@ const notBegun = (db: Reader, ability: Ability) =>
       'coming.findingId',
       'finding.id',
     )
-    .where(visible(ability, 'inspect', 'Finding', 'finding'))
-    .where(visible(ability, 'read', 'TortCase', 'coming'))
+    .where(findings)
+    .where(rows)
+    .$if(ids !== undefined, (query) => query.where('finding.id', 'in', ids ?? []))
     .where('finding.state', 'in', openStates)
     .where('finding.damage', '>', sql.lit(0))
     .where(({not, exists, selectFrom}) =>
@@ -156,8 +183,8 @@ export const findingsInTort = (db: Reader) =>
 
 export async function countOpenTorts(db: Reader, ability: Ability): Promise<number> {
   const count = sql<number>`count(*)`.as('count')
-  const open = await begun(db, ability, 'open').select(count).executeTakeFirstOrThrow()
-  const waiting = await notBegun(db, ability).select(count).executeTakeFirstOrThrow()
+  const open = await begun(db, begunOf(ability, 'open')).select(count).executeTakeFirstOrThrow()
+  const waiting = await notBegun(db, notBegunOf(ability, 'open')).select(count).executeTakeFirstOrThrow()
   return Number(open.count) + Number(waiting.count)
 }
 
@@ -174,27 +201,31 @@ export type Tort = Standing &
     closedOn: string | null
   }
 
+const caseRows = cachedQuery((db: Reader, which: Begun) =>
+  begun(db, which)
+    .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+    .select([...findingColumns, 'tortCase.id as caseId', 'tortCase.auditorId', 'tortCase.closedOn']),
+)
+
+const stepRows = cachedQuery((db: Reader, which: Begun) =>
+  begun(db, which)
+    .innerJoin('tortStep', 'tortStep.caseId', 'tortCase.id')
+    .select(['caseId', 'kind', 'onDay', 'outcome', 'amount', 'occurredOn', 'nextDueOn'])
+    .where('withdrawnReason', 'is', null)
+    .orderBy('tortStep.id'),
+)
+
+const waitingRows = cachedQuery((db: Reader, which: NotBegun) => notBegun(db, which).select(findingColumns))
+
 /** Where the cases stand, with nothing that is confidential. All its queries are asked at once. */
 export async function tortsOf(db: Reader, ability: Ability, which: Which, today: Day): Promise<Tort[]> {
   if (which.length === 0) return []
+  const asked = begunOf(ability, which)
   const [limits, rows, taken, waiting] = await Promise.all([
     limitsOn(db, today),
-    begun(db, ability, which)
-      .innerJoin('finding', 'finding.id', 'tortCase.findingId')
-      .select([...findingColumns, 'tortCase.id as caseId', 'tortCase.auditorId', 'tortCase.closedOn'])
-      .execute(),
-    begun(db, ability, which)
-      .innerJoin('tortStep', 'tortStep.caseId', 'tortCase.id')
-      .select(['caseId', 'kind', 'onDay', 'outcome', 'amount', 'occurredOn', 'nextDueOn'])
-      .where('withdrawnReason', 'is', null)
-      .orderBy('tortStep.id')
-      .execute(),
-    which === 'closed'
-      ? []
-      : notBegun(db, ability)
-          .select(findingColumns)
-          .$if(which !== 'open', (query) => query.where('finding.id', 'in', which as readonly string[]))
-          .execute(),
+    caseRows(db, asked),
+    stepRows(db, asked),
+    which === 'closed' ? [] : waitingRows(db, notBegunOf(ability, which)),
   ])
   const byCase = Map.groupBy(taken, ({caseId}) => caseId)
   return [...rows, ...waiting.map((row) => ({...row, caseId: null, auditorId: null, closedOn: null}))].map((row) => ({

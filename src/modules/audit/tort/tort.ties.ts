@@ -1,14 +1,16 @@
 // Keeps the cases of an agency from auditors who are impaired with regard to it, through their abilities.
-import {hasRole, type Listener, type Reader, type Recorded, type TiesOf} from '#core'
+import {cachedQuery, hasRole, type Listener, type Reader, type Recorded, type TiesOf} from '#core'
 import {holders, invalidateAbility} from '#services/accounts'
 import {barsInEach} from '../finding/bars.ts'
 import {barredTorts, findingsInTort, tortsToHandOver} from './tort.store.ts'
+
+const allInTort = cachedQuery(findingsInTort)
 
 /** The head of the unit is barred from no case, because only he hands one over. He gets those that need it. */
 export const tortTies: TiesOf = async (db, actor, day) => {
   const isHead = hasRole(actor, 'chief-auditor')
   if (!isHead && !hasRole(actor, 'auditor')) return {}
-  const cases = (await findingsInTort(db).execute()).flatMap((finding) => {
+  const cases = (await allInTort(db, {})).flatMap((finding) => {
     const isOthers = finding.closedOn === null && finding.auditorId !== actor.officialId
     const officialId = isHead ? (isOthers ? finding.auditorId : null) : actor.officialId
     return officialId === null ? [] : [{...finding, officialId}]

@@ -1,4 +1,14 @@
-import {type Ability, canSome, entity, type Reader, translator, visible, withEvents} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  canSome,
+  entity,
+  type Reader,
+  type SqlCondition,
+  translator,
+  visible,
+  withEvents,
+} from '#core'
 import type {Day} from '#thai'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {openStates} from '../report/report.ts'
@@ -41,21 +51,23 @@ export const assessmentsOf = (db: Reader, reportId: string) =>
   named(db).where('reportId', '=', reportId).orderBy('controlAssessment.id').execute()
 
 /** With the state and the day of their report, the latest year first. */
-const writable = (db: Reader, ability: Ability) =>
+const writable = (db: Reader, rows: SqlCondition) =>
   named(db)
     .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
     .select(['controlReport.dueOn', 'controlReport.state as reportState'])
-    .where(visible(ability, 'write', assessmentSubject, 'controlAssessment'))
+    .where(rows)
     .orderBy('controlAssessment.fiscalYear', 'desc')
     .orderBy('controlAssessment.id')
 
-export const ownAssessments = (db: Reader, ability: Ability) => writable(db, ability).execute()
+export const ownAssessments = (db: Reader, ability: Ability) =>
+  writable(db, visible(ability, 'write', assessmentSubject, 'controlAssessment')).execute()
+
+const owed = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  writable(db, rows).where('controlAssessment.state', '!=', 'submitted').where('controlReport.state', 'in', openStates),
+)
 
 export const owedAssessments = (db: Reader, ability: Ability) =>
-  writable(db, ability)
-    .where('controlAssessment.state', '!=', 'submitted')
-    .where('controlReport.state', 'in', openStates)
-    .execute()
+  owed(db, {rows: visible(ability, 'write', assessmentSubject, 'controlAssessment')})
 
 /** Those that are not sent by their day, while the report still waits for them. */
 export const lateAssessments = (db: Reader, ability: Ability, today: Day) =>

@@ -1,4 +1,14 @@
-import {entity, namesFrom, type Reader, translator} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  type Database,
+  entity,
+  namesFrom,
+  type Reader,
+  type SqlCondition,
+  translator,
+  visible,
+} from '#core'
 import {reportPath, reportSubject, reviewSubject} from '../control.ts'
 
 export const reports = entity('controlReport', {
@@ -26,3 +36,12 @@ export const reportById = (db: Reader, id: string) =>
 
 export const reviewOf = (db: Reader, reportId: string) =>
   db.selectFrom('controlReview').selectAll().where('reportId', '=', reportId).executeTakeFirst()
+
+type ReportState = Database['controlReport']['state']
+
+const inStates = cachedQuery((db: Reader, {rows, states}: {rows: SqlCondition; states: ReportState[]}) =>
+  db.selectFrom('controlReport').selectAll().where(rows).where('state', 'in', states),
+)
+
+export const reportsIn = (db: Reader, ability: Ability, states: ReportState[]) =>
+  inStates(db, {rows: visible(ability, 'read', reportSubject, 'controlReport'), states})

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Actor, type Reader, withEvents} from '#core'
+import {type Actor, cachedQuery, type Reader, type Role, withEvents} from '#core'
 import {holders} from '#services/accounts'
 import type {Day} from '#thai'
 import {offeredAs} from '../field/taking-back.ts'
@@ -71,19 +71,26 @@ export const holdersOn = (db: Reader, day: Day): Promise<Holder[]> =>
     .orderBy('account.id')
     .execute()
 
-/** The matters that are closed to him. `standsInFor`: posts that give him nothing but by a mandate. */
-function closedTo(db: Reader, {accountId, officialId, grants}: Actor, standsInFor: Actor['mandates'], day: Day) {
-  const roles = [...grants.map(({role}) => role), ...standsInFor.map(({office}) => office)]
-  const headed = grants.flatMap(({role, scopeId}) => (role === 'unit-head' && scopeId) || [])
-  const offices = standsInFor.map(({office}) => office)
+/** `headed`: his agencies. `held`: his posts. `offices`: those that he stands in for. */
+type Whose = {
+  accountId: string | null
+  officialId: string
+  headed: string[]
+  held: (typeof posts)[number][]
+  offices: Role[]
+  day: Day
+}
+
+/** The matters that are closed to him. */
+function closedTo(db: Reader, {accountId, officialId, headed, held, offices, day}: Whose) {
   return barred(db)
     .select('matter.id')
     .where((where) =>
       where.or([
         where('bar.accountId', '=', accountId),
-        where('bar.officialId', '=', officialId ?? ''),
+        where('bar.officialId', '=', officialId),
         where('bar.agencyId', 'in', ['', ...headed]),
-        ...posts.filter((post) => roles.includes(post)).map((post) => where('bar.post', '=', post)),
+        ...held.map((post) => where('bar.post', '=', post)),
         ...(offices.length > 0 ? [where('bar.accountId', 'in', holders(db, offices, day))] : []),
       ]),
     )
@@ -108,25 +115,36 @@ function withoutHead(db: Reader, day: Day) {
 
 export type BarTie = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
 
-/** In one query, as every ability asks it. */
-export function tiesOf(db: Reader, actor: Actor, standsInFor: Actor['mandates'], day: Day) {
-  const tie = (name: BarTie) => sql.lit(name).as('tie')
+const tie = (name: BarTie) => sql.lit(name).as('tie')
+
+function barTies(db: Reader, whose: Whose) {
   const letters = db
     .selectFrom('link')
     .innerJoin('decision', (on) => on.on('decision.subject', '=', linkSubject).onRef('subjectId', '=', 'link.id'))
   const items = db.selectFrom('agendaItem').where('sourceSubject', 'in', offeredAs)
   const offers = db.selectFrom('agendaOffer').where('subject', 'in', offeredAs)
-  const closed = closedTo(db, actor, standsInFor, day)
+  const closed = closedTo(db, whose)
   return closed
     .select(tie('matters'))
     .union(letters.where('link.matterId', 'in', closed).select(['decision.id', tie('papers')]))
     .union(items.where('sourceId', 'in', closed).select(['id', tie('items')]))
     .union(offers.where('subjectId', 'in', closed).select(['id', tie('offers')]))
-    .$if(
-      actor.grants.some(({role}) => role === 'centre-officer'),
-      (query) => query.union(withoutHead(db, day).select(tie('headless'))),
-    )
-    .execute()
+}
+
+const ofAnybody = cachedQuery(barTies)
+
+const ofOfficer = cachedQuery((db: Reader, whose: Whose) =>
+  barTies(db, whose).union(withoutHead(db, whose.day).select(tie('headless'))),
+)
+
+/** In one query, as every ability asks it. `standsInFor`: posts that give him nothing but by a mandate. */
+export function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, standsInFor: Actor['mandates'], day: Day) {
+  const offices = standsInFor.map(({office}) => office)
+  const roles = [...grants.map(({role}) => role), ...offices]
+  const headed = grants.flatMap(({role, scopeId}) => (role === 'unit-head' && scopeId) || [])
+  const held = posts.filter((post) => roles.includes(post))
+  const ask = grants.some(({role}) => role === 'centre-officer') ? ofOfficer : ofAnybody
+  return ask(db, {accountId, officialId: officialId ?? '', headed, held, offices, day})
 }
 
 /** Matters with a text of which nobody has said whom they concern, in order of id. */

@@ -1,4 +1,4 @@
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, visible} from '#core'
 import {matterSubject, openStates} from '../matter/matter.ts'
 import {offeredAs} from './taking-back.ts'
 
@@ -33,15 +33,17 @@ export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string
     .execute()
 }
 
-/** The items about matters that were handed over to HR. */
-export const itemsHandedOver = (db: Reader) =>
+const handedOver = cachedQuery((db: Reader) =>
   db
     .selectFrom('agendaItem')
     .innerJoin('matter', 'matter.id', 'agendaItem.sourceId')
     .select(['agendaItem.id', 'agendaItem.state', 'agendaItem.secrecy', 'matter.id as matterId'])
     .where('agendaItem.sourceSubject', 'in', offeredAs)
-    .where('matter.state', '=', 'handed-over')
-    .execute()
+    .where('matter.state', '=', 'handed-over'),
+)
+
+/** The items about matters that were handed over to HR. */
+export const itemsHandedOver = (db: Reader) => handedOver(db, {})
 
 export const offersHandedOver = (db: Reader) =>
   db

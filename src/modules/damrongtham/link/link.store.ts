@@ -1,17 +1,7 @@
-import {
-  type Ability,
-  type Action,
-  canSome,
-  entity,
-  namesFrom,
-  type Reader,
-  type RecordKind,
-  visible,
-  withEvents,
-} from '#core'
+import {type Ability, canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {openStates} from '../matter/matter.ts'
-import {centreStates, entrySubject, linkMatter, linkPath, linkSubject, liveStates} from './link.ts'
+import {centreStates, entrySubject, linkMatter, linkPath, linkSubject} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 declare module '#core' {
@@ -75,8 +65,8 @@ export const entries = withEvents('linkEntry', {
   say: {onPaper: yes},
 })
 
-const seen = (db: Reader, ability: Ability, action: Action<'Link'> = 'open') =>
-  db.selectFrom('link').where(visible(ability, action, linkSubject, 'link'))
+const seen = (db: Reader, ability: Ability) =>
+  db.selectFrom('link').where(visible(ability, 'open', linkSubject, 'link'))
 
 export const linkRecords: Record<string, RecordKind> = {
   ...links.record,
@@ -164,7 +154,7 @@ function onBucket(query: ReturnType<typeof seen>, bucket: Bucket, today: Day) {
   return bucket === 'reminded' ? sent.where('reminders', '>', 0) : sent
 }
 
-const listed = [
+export const listed = [
   'id',
   'title',
   'letter',
@@ -186,27 +176,6 @@ export function linksOn(db: Reader, ability: Ability, {shelf: bucket, agencyId, 
     bucket === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
   return ordered.limit(most).offset(skip).execute()
 }
-
-export const waitingFor = (db: Reader, ability: Ability, action: 'answer' | 'edit', most: number) =>
-  seen(db, ability, action)
-    .select(listed)
-    .where('state', 'in', action === 'answer' ? ['sent'] : centreStates)
-    .orderBy('dueOn')
-    .orderBy('id')
-    .limit(most)
-    .execute()
-
-export const liveCounts = (db: Reader, ability: Ability, today: Day) =>
-  seen(db, ability)
-    .select((eb) => [
-      'state',
-      eb.fn.countAll<number>().as('links'),
-      eb.fn.count<number>(eb.case().when('dueOn', '<', today).then(1).end()).as('overdue'),
-      eb.fn.count<number>(eb.case().when('reminders', '>', 0).then(1).end()).as('reminded'),
-    ])
-    .where('state', 'in', liveStates)
-    .groupBy('state')
-    .execute()
 
 export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
   onBucket(seen(db, ability), 'overdue', today)

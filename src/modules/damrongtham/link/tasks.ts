@@ -1,8 +1,9 @@
 import {canSome, type Module} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import type {NavEntry} from '#web'
-import {type Bucket, liveCounts, waitingFor} from './link.store.ts'
+import type {Bucket} from './link.store.ts'
 import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
+import {liveCounts, waitingFor} from './tasks.store.ts'
 
 /** The list has the others. */
 const mostTasks = 30

@@ -1,4 +1,4 @@
-import {type Ability, type Action, type Reader, visible} from '#core'
+import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {leftService} from '#modules/personnel'
 import type {Day} from '#thai'
 import {nameColumns} from '../names.store.ts'
@@ -44,19 +44,23 @@ export const candidatesFor = (db: Reader, ability: Ability, {id, need, fiscalYea
     .limit(300)
     .execute()
 
+const unjudged = cachedQuery(
+  (db: Reader, {rows, judged, today}: {rows: SqlCondition; judged: SqlCondition; today: Day}) =>
+    db
+      .selectFrom('course')
+      .select(['id', 'title', 'endsOn'])
+      .where('state', '!=', 'cancelled')
+      .where('endsOn', '<', today)
+      .where(rows)
+      .where('id', 'in', (of) =>
+        of.selectFrom('courseParticipant').select('courseId').where('result', '=', 'named').where(judged),
+      ),
+)
+
 /** Courses that are over and lack a result which the reader can give. */
 export const coursesToJudge = (db: Reader, ability: Ability, today: Day) =>
-  db
-    .selectFrom('course')
-    .select(['id', 'title', 'endsOn'])
-    .where('state', '!=', 'cancelled')
-    .where('endsOn', '<', today)
-    .where(visible(ability, 'edit', courseSubject, 'course'))
-    .where('id', 'in', (of) =>
-      of
-        .selectFrom('courseParticipant')
-        .select('courseId')
-        .where('result', '=', 'named')
-        .where(visible(ability, 'judge', participantSubject, 'courseParticipant')),
-    )
-    .execute()
+  unjudged(db, {
+    rows: visible(ability, 'edit', courseSubject, 'course'),
+    judged: visible(ability, 'judge', participantSubject, 'courseParticipant'),
+    today,
+  })

@@ -1,4 +1,4 @@
-import {type Ability, type Action, type Reader, visible} from '#core'
+import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {gapsIn, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService} from '#modules/personnel'
 import {readSetting} from '#services/settings'
@@ -57,32 +57,37 @@ export const plansOfYear = (db: Reader, ability: Ability, fiscalYear: number, fr
     .offset(from)
     .execute()
 
+const waitingPlans = cachedQuery(
+  (db: Reader, {accept, approve, today}: {accept: SqlCondition; approve: SqlCondition; today: Day}) => {
+    const overdue = db
+      .selectFrom('planActivity')
+      .where('progress', 'in', ['open', 'running'])
+      .where('endsOn', '<=', today)
+    return withNames(db)
+      .select(({selectFrom}) =>
+        selectFrom('planActivity')
+          .select(({fn}) => fn.min('endsOn').as('dueOn'))
+          .whereRef('planId', '=', 'individualPlan.id')
+          .where('progress', 'in', ['open', 'running'])
+          .as('dueOn'),
+      )
+      .where('official.status', '!=', leftService)
+      .where((is) =>
+        is.or([
+          is.and([accept, is('officialAgreedOn', 'is', null)]),
+          is.and([approve, is('state', '=', 'proposed'), is('superiorAgreedOn', 'is', null)]),
+          is.and([approve, is('state', '=', 'agreed'), is('individualPlan.id', 'in', overdue.select('planId'))]),
+        ]),
+      )
+      .orderBy('individualPlan.id')
+      .limit(50)
+  },
+)
+
 /** Plans that wait for the reader's word, or whose activities he has to follow up; `dueOn` is the earliest of these. */
 export function plansWaiting(db: Reader, ability: Ability, today: Day) {
   const may = (action: Action<'IndividualPlan'>) => visible(ability, action, planSubject, 'individualPlan')
-  const overdue = db
-    .selectFrom('planActivity')
-    .where('progress', 'in', ['open', 'running'])
-    .where('endsOn', '<=', today)
-  return withNames(db)
-    .select(({selectFrom}) =>
-      selectFrom('planActivity')
-        .select(({fn}) => fn.min('endsOn').as('dueOn'))
-        .whereRef('planId', '=', 'individualPlan.id')
-        .where('progress', 'in', ['open', 'running'])
-        .as('dueOn'),
-    )
-    .where('official.status', '!=', leftService)
-    .where((is) =>
-      is.or([
-        is.and([may('accept'), is('officialAgreedOn', 'is', null)]),
-        is.and([may('approve'), is('state', '=', 'proposed'), is('superiorAgreedOn', 'is', null)]),
-        is.and([may('approve'), is('state', '=', 'agreed'), is('individualPlan.id', 'in', overdue.select('planId'))]),
-      ]),
-    )
-    .orderBy('individualPlan.id')
-    .limit(50)
-    .execute()
+  return waitingPlans(db, {accept: may('accept'), approve: may('approve'), today})
 }
 
 /** The courses of the year for which the official is named, and those that teach what his plan has. */

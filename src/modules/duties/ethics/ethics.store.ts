@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, entity, type Reader, withEvents} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
 import {breachPath, breachSubject, questionPath, questionSubject} from './ethics.ts'
@@ -79,8 +79,12 @@ export const adviceForAll = (db: Reader, unitId: string) =>
     .orderBy('answeredOn', 'desc')
     .execute()
 
+const withoutAnswer = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db.selectFrom('ethicsQuestion').selectAll().where(rows).where('answeredOn', 'is', null),
+)
+
 export const unanswered = (db: Reader, ability: Ability) =>
-  questions.all(db, ability).where('answeredOn', 'is', null).execute()
+  withoutAnswer(db, {rows: visible(ability, 'read', questionSubject, 'ethicsQuestion')})
 
 /** For counting. */
 export async function casesBetween(db: Reader, unitId: string, from: Day, to: Day) {

@@ -1,5 +1,5 @@
 // Items with their owners and the number of their evidence, in one query.
-import {type Ability, cachedQuery, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {itemSubject} from '../duty.ts'
 import {hasLeft} from './owner.store.ts'
@@ -33,14 +33,19 @@ export type Standing = Awaited<ReturnType<typeof standingOfItem>>
 
 const open = (db: Reader) => standing(db).where('dutyItem.state', '=', 'open').orderBy('dueOn').orderBy('dutyItem.id')
 
-export const openItemsOf = (db: Reader, accountId: string) => open(db).where('ownerId', '=', accountId).execute()
+export const openItemsOf = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+  open(db).where('ownerId', '=', accountId),
+)
+
+const laggingRows = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  open(db)
+    .where(rows)
+    .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), hasLeft])),
+)
 
 /** Open items that are late or have nobody to do them. */
 export const lagging = (db: Reader, ability: Ability, action: 'read' | 'edit', today: Day) =>
-  open(db)
-    .where(visible(ability, action, itemSubject, 'dutyItem'))
-    .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), hasLeft]))
-    .execute()
+  laggingRows(db, {rows: visible(ability, action, itemSubject, 'dutyItem'), today})
 
 export const dueBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
   standing(db)

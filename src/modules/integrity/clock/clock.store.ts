@@ -1,20 +1,18 @@
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
-import {type Action, docketsFor, may} from '../docket/access.store.ts'
+import {type Action, may} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {DutyTable} from '../docket/tables.ts'
 
-/**
- * The dockets that he may read and that were not closed before `since`, with his part in each. Every change of a docket
- * leaves an event and every number of the office a row, so their counts tell whether its clocks can have changed.
- */
-export function docketsUnderWay(db: Reader, ability: Ability, since: Day) {
-  const can = (action: Action) => sql<number>`case when ${may(ability, action)} then 1 else 0 end`
+const underWay = cachedQuery((db: Reader, {since, ...rows}: Record<Action | 'duties', SqlCondition> & {since: Day}) => {
+  const can = (action: Action) => sql<number>`case when ${rows[action]} then 1 else 0 end`
   const has = (duty: DutyTable['duty']) =>
     sql<number>`case when docket.id in (select docket_id from docket_duty
-      where duty = ${duty} and ${visible(ability, 'read', 'DocketDuty', 'docketDuty')}) then 1 else 0 end`
-  return docketsFor(db, ability)
+      where duty = ${duty} and ${rows.duties}) then 1 else 0 end`
+  return db
+    .selectFrom('docket')
+    .where(rows.read)
     .select(['docket.id', 'docket.reference', 'docket.state', 'docket.closedOn'])
     .select([can('assign').as('assign'), can('edit').as('edit'), can('inquire').as('inquire')])
     .select([has('officer').as('officer'), has('investigator').as('investigator')])
@@ -23,8 +21,21 @@ export function docketsUnderWay(db: Reader, ability: Ability, since: Day) {
         + (select count(*) from office_parameter)`.as('changes'),
     )
     .where((where) => where.or([where('docket.closedOn', 'is', null), where('docket.closedOn', '>=', since)]))
-    .execute()
-}
+})
+
+/**
+ * The dockets that he may read and that were not closed before `since`, with his part in each. Every change of a docket
+ * leaves an event and every number of the office a row, so their counts tell whether its clocks can have changed.
+ */
+export const docketsUnderWay = (db: Reader, ability: Ability, since: Day) =>
+  underWay(db, {
+    read: may(ability, 'read'),
+    assign: may(ability, 'assign'),
+    edit: may(ability, 'edit'),
+    inquire: may(ability, 'inquire'),
+    duties: visible(ability, 'read', 'DocketDuty', 'docketDuty'),
+    since,
+  })
 
 export type UnderWay = Awaited<ReturnType<typeof docketsUnderWay>>[number]
 

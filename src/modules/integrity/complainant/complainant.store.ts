@@ -1,7 +1,16 @@
 import {sql} from 'kysely'
-import {type Ability, type Caller, canSome, type Deps, type Reader, withEvents} from '#core'
+import {
+  type Ability,
+  type Caller,
+  cachedQuery,
+  canSome,
+  type Deps,
+  type Reader,
+  type SqlCondition,
+  withEvents,
+} from '#core'
 import type {Tile} from '#services/tasks'
-import {docketsFor} from '../docket/access.store.ts'
+import {docketsFor, may} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
 import type {} from './tables.ts'
 
@@ -52,15 +61,20 @@ export const custodianOf = (db: Reader, docketId: string) =>
 export const unsealingsOf = (db: Reader, docketId: string) =>
   db.selectFrom('unsealing').selectAll().where('docketId', '=', docketId).orderBy('id', 'desc').execute()
 
-/** Tells whoever holds the desk of each opening, until he has taken note of it. */
-export async function unsealingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
-  if (!canSome(ability, 'assign', docketSubject)) return []
-  const rows = await docketsFor(db, ability, 'assign')
+const unnoted = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('docket')
+    .where(rows)
     .innerJoin('unsealing', 'unsealing.docketId', 'docket.id')
     .where('unsealing.notedByName', 'is', null)
     .select(['docket.id', 'docket.reference', sql<number>`count(*)`.as('times')])
-    .groupBy(['docket.id', 'docket.reference'])
-    .execute()
+    .groupBy(['docket.id', 'docket.reference']),
+)
+
+/** Tells whoever holds the desk of each opening, until he has taken note of it. */
+export async function unsealingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
+  if (!canSome(ability, 'assign', docketSubject)) return []
+  const rows = await unnoted(db, {rows: may(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
     label: {key: 'complainant.tile', values: {reference}},
     count: Number(times),

@@ -1,6 +1,6 @@
 // Who may know of a docket: the one condition behind every page, list, file, event and result.
-import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, always, canSome, type Reader, visible, withoutIndex} from '#core'
+import {sql} from 'kysely'
+import {type Ability, always, canSome, type Reader, SqlCondition, visible} from '#core'
 import {docketSubject} from './docket.ts'
 
 export type Action = 'read' | 'inquire' | 'edit' | 'assign'
@@ -10,40 +10,48 @@ export const maySome = (ability: Ability, action: Action = 'read'): boolean =>
   canSome(ability, action, docketSubject) || canSome(ability, action, 'DocketDuty')
 
 /** `few`: duties and bars are looked up for each docket, which is quicker than gathering the thousands of his. */
-type Scope = {table: string; few: boolean}
+type Scope = {table: 'docket' | 'earlier'; few: boolean}
 
-function has({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', his: Expression<SqlBool>) {
-  const id = sql.ref(`${table}.id`)
-  const from = sql.table(rows)
+/** Writes conditions and names into a text, so that the whole is a condition that `cachedQuery` takes as a value. */
+function condition(texts: TemplateStringsArray, ...parts: (SqlCondition | string)[]): SqlCondition {
+  const text = String.raw(texts, ...parts.map((part) => (typeof part === 'string' ? part : part.text)))
+  return new SqlCondition(
+    text,
+    parts.flatMap((part) => (typeof part === 'string' ? [] : part.values)),
+  )
+}
+
+function has({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', his: SqlCondition) {
+  // `case` hides his condition from the query planner, as `withoutIndex` does
   return few
-    ? sql`exists (select 1 from ${from} where docket_id = ${id} and ${withoutIndex(his)})`
-    : sql`${id} in (select docket_id from ${from} where ${his})`
+    ? condition`exists (select 1 from ${rows} where docket_id = ${table}.id and case when ${his} then 1 else 0 end = 1)`
+    : condition`${table}.id in (select docket_id from ${rows} where ${his})`
 }
 
 /** The rows of `docket` that are not closed to him by a bar. */
-export const notBarred = (ability: Ability, scope: Scope = {table: 'docket', few: false}): Expression<SqlBool> =>
+export const notBarred = (ability: Ability, scope: Scope = {table: 'docket', few: false}): SqlCondition =>
   ability.can('manage', 'all')
     ? always
-    : sql`not (${has(scope, 'docket_bar', visible(ability, 'heed', 'DocketBar', 'docketBar'))})`
+    : condition`not (${has(scope, 'docket_bar', visible(ability, 'heed', 'DocketBar', 'docketBar'))})`
 
-function byItself(ability: Ability, action: Action, scope: Scope): Expression<SqlBool> {
+function byItself(ability: Ability, action: Action, scope: Scope): SqlCondition {
   const byRole = visible(ability, action, docketSubject, scope.table)
-  if (!canSome(ability, action, 'DocketDuty')) return sql`(${byRole} and ${notBarred(ability, scope)})`
+  if (!canSome(ability, action, 'DocketDuty')) return condition`(${byRole} and ${notBarred(ability, scope)})`
   const duties = visible(ability, action, 'DocketDuty', 'docketDuty')
   const byDuty = has(scope, 'docket_duty', duties)
-  return sql`(${canSome(ability, action, docketSubject) ? sql`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability, scope)})`
+  return condition`(${canSome(ability, action, docketSubject) ? condition`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability, scope)})`
 }
 
 /** One that was joined to another tells that there is another. */
-function withEarlier(ability: Ability, action: Action, few: boolean): Expression<SqlBool> {
-  const earlier = sql`select 1 from docket as earlier where earlier.id = docket.joined_to_id`
-  const knowsEarlier = sql`exists (${earlier} and ${byItself(ability, 'read', {table: 'earlier', few: true})})`
-  return sql`(${byItself(ability, action, {table: 'docket', few})} and (docket.joined_to_id is null or ${knowsEarlier}))`
+function withEarlier(ability: Ability, action: Action, few: boolean): SqlCondition {
+  const earlier = condition`select 1 from docket as earlier where earlier.id = docket.joined_to_id`
+  const knowsEarlier = condition`exists (${earlier} and ${byItself(ability, 'read', {table: 'earlier', few: true})})`
+  return condition`(${byItself(ability, action, {table: 'docket', few})} and (docket.joined_to_id is null or ${knowsEarlier}))`
 }
 
 /** The rows of `docket` in which he may do this. In one that was destroyed nobody may do anything. */
-export const may = (ability: Ability, action: Action = 'read', {few = false} = {}): Expression<SqlBool> =>
-  sql`(docket.destroyed_on is null and ${withEarlier(ability, action, few)})`
+export const may = (ability: Ability, action: Action = 'read', {few = false} = {}): SqlCondition =>
+  condition`(docket.destroyed_on is null and ${withEarlier(ability, action, few)})`
 
 /** Those that he may read, and what is left of those that were destroyed. */
 export const countedFor = (db: Reader, ability: Ability) =>

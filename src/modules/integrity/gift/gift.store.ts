@@ -1,4 +1,4 @@
-import {type Ability, entity, namesFrom, type Reader} from '#core'
+import {type Ability, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
 import {giftName, giftPath, giftSubject, itemsOf} from './gift.ts'
 
@@ -14,8 +14,12 @@ export const gifts = entity('gift', {
   page: {label: 'gift.one', messages: 'gift', href: giftPath, confidential: true},
 })
 
+const openRows = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db.selectFrom('gift').selectAll().where(rows).where('state', 'in', ['reported', 'decided']).orderBy('id'),
+)
+
 export const openGifts = (db: Reader, ability: Ability) =>
-  gifts.all(db, ability).where('state', 'in', ['reported', 'decided']).orderBy('id').execute()
+  openRows(db, {rows: visible(ability, 'read', giftSubject, 'gift')})
 
 /** Those received in a year, and all that are not closed; the latest first. */
 export const giftsListed = (db: Reader, ability: Ability, fiscalYear: number) =>

@@ -10,10 +10,9 @@ import {postChangeDeadlines} from './law.ts'
 
 export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, actor}) => {
   const {db} = deps
-  const [gifts, changes, interests] = await Promise.all([
-    openGifts(db, ability),
+  const [gifts, changes] = await Promise.all([
+    canSome(ability, 'read', giftSubject) ? openGifts(db, ability) : [],
     canSome(ability, 'read', postChangeSubject) ? openPostChanges(db, ability, actor.officialId) : [],
-    actor.officialId ? ownInterests(db, [actor.officialId]) : [],
   ])
   const tasks: Task[] = []
   for (const gift of gifts) {
@@ -33,7 +32,11 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
     if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record')) add(gift.sentUpOn ? 'answer' : 'sendUp')
   }
   if (changes.length === 0) return tasks
-  const law = await postChangeDeadlines(deps, db)
+  const own = changes.find(({officialId}) => officialId === actor.officialId)
+  const [law, interests] = await Promise.all([
+    postChangeDeadlines(deps, db),
+    own ? ownInterests(db, [own.officialId]) : [],
+  ])
   for (const change of changes) {
     const {id, name, effectiveOn, orderedOn} = change
     const facts = {orderedOn, tookPostOn: effectiveOn}

@@ -1,4 +1,4 @@
-import {type Ability, entity, namesFrom, type Reader} from '#core'
+import {type Ability, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible} from '#core'
 import {fullName} from '#thai'
 import {interestSubject, interestsOfPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
@@ -32,20 +32,25 @@ export const ownInterests = (db: Reader, officialIds: readonly string[]): Promis
 export const standingPostChanges = (db: Reader) =>
   db.selectFrom('postChange').selectAll().where('state', '=', 'standing')
 
-/** Those about which something is left to do, and all of the reader's own. */
-export const openPostChanges = (db: Reader, ability: Ability, officialId: string | null) =>
-  postChanges
-    .all(db, ability)
+const openChanges = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
+  db
+    .selectFrom('postChange')
+    .selectAll()
+    .where(rows)
     .where('state', '=', 'standing')
     .where((where) =>
       where.or([
-        where('officialId', '=', officialId ?? ''),
+        where('officialId', '=', officialId),
         where('naccToldOn', 'is', null),
         where.and([where('postTaken', 'is not', null), where('declaredOn', 'is', null)]),
       ]),
     )
-    .orderBy('id')
-    .execute()
+    .orderBy('id'),
+)
+
+/** Those about which something is left to do, and all of the reader's own. */
+export const openPostChanges = (db: Reader, ability: Ability, officialId: string | null) =>
+  openChanges(db, {rows: visible(ability, 'read', postChangeSubject, 'postChange'), officialId: officialId ?? ''})
 
 export const postChangesOfOrder = (db: Reader, orderId: string) =>
   db.selectFrom('postChange').selectAll().where('orderId', '=', orderId).execute()

@@ -1,8 +1,10 @@
-import type {Actor, Reader} from '#core'
+import {type Actor, cachedQuery, type Reader} from '#core'
 import {services} from './own.ts'
 
+type Whose = Pick<Actor, 'accountId' | 'officialId'>
+
 /** Where he is accused and was served, as far as this account of his was admitted. */
-export const servedOn = (db: Reader, {accountId, officialId}: Actor) =>
+export const servedOn = (db: Reader, {accountId, officialId}: Whose) =>
   db
     .selectFrom('accused')
     .innerJoin('docket', 'docket.id', 'accused.docketId')
@@ -19,6 +21,8 @@ export const servedOn = (db: Reader, {accountId, officialId}: Actor) =>
           .where('docketStep.kind', 'in', services),
       ),
     )
+
+export const firstServed = cachedQuery((db: Reader, whose: Whose) => servedOn(db, whose).select('accused.id').limit(1))
 
 export async function withDocuments(db: Reader, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()

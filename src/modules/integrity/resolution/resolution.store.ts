@@ -1,4 +1,4 @@
-import type {Actor, Reader, Recorded} from '#core'
+import {type Actor, cachedQuery, type Reader, type Recorded} from '#core'
 import {docketSubject, stepSubject} from '../docket/docket.ts'
 
 const offered = (db: Reader) =>
@@ -7,22 +7,25 @@ const offered = (db: Reader) =>
     .innerJoin('docketStep', 'docketStep.id', 'agendaOffer.subjectId')
     .where('agendaOffer.subject', '=', stepSubject)
 
-/** The offers and items of dockets that are closed to him; to a token, all are. */
-export function barredMatters(db: Reader, {accountId, officialId, token}: Actor) {
-  const all = offered(db)
+const offersWithItems = (db: Reader) =>
+  offered(db)
     .leftJoin('agendaItem', (on) =>
       on.on('agendaItem.sourceSubject', '=', stepSubject).onRef('agendaItem.sourceId', '=', 'docketStep.id'),
     )
     .select(['agendaOffer.id as offerId', 'agendaItem.id as itemId'])
-  if (token) return all.execute()
-  return all
+
+const barredOffers = cachedQuery((db: Reader, {accountId, officialId}: Pick<Actor, 'accountId' | 'officialId'>) =>
+  offersWithItems(db)
     .innerJoin('docketBar', 'docketBar.docketId', 'docketStep.docketId')
     .where('docketBar.liftedReason', 'is', null)
     .where((where) =>
       where.or([where('docketBar.accountId', '=', accountId), where('docketBar.officialId', '=', officialId)]),
-    )
-    .execute()
-}
+    ),
+)
+
+/** The offers and items of dockets that are closed to him; to a token, all are. */
+export const barredMatters = (db: Reader, {accountId, officialId, token}: Actor) =>
+  token ? offersWithItems(db).execute() : barredOffers(db, {accountId, officialId})
 
 /** The dockets with a matter in a committee that these events are about; all, if seats, roles or families changed. */
 export async function docketsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {

@@ -1,5 +1,15 @@
 import {sql} from 'kysely'
-import {type Ability, entity, lockRow, namesFrom, type Reader, translator} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  entity,
+  lockRow,
+  namesFrom,
+  type Reader,
+  type SqlCondition,
+  translator,
+  visible,
+} from '#core'
 import {requestPath, requestSubject} from './request.ts'
 
 declare module '#core' {
@@ -39,15 +49,20 @@ export const requests = entity('dataRequest', {
   },
 })
 
-/** Those that wait for an answer, or whose copy was not taken. */
-export const requestsUnderWay = (db: Reader, ability: Ability) =>
-  requests
-    .all(db, ability)
+const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('dataRequest')
+    .selectAll()
+    .where(rows)
     .where(({or, and}) =>
       or([and({state: 'waiting'}), and({state: 'granted', kind: 'see'}).and('copiedOn', 'is', null)]),
     )
-    .orderBy('dueOn')
-    .execute()
+    .orderBy('dueOn'),
+)
+
+/** Those that wait for an answer, or whose copy was not taken. */
+export const requestsUnderWay = (db: Reader, ability: Ability) =>
+  underWay(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
 
 export const requestById = (db: Reader, id: string) =>
   db.selectFrom('dataRequest').selectAll().where('id', '=', id).executeTakeFirst()

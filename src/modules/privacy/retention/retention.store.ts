@@ -1,4 +1,15 @@
-import {type Abilities, type Ability, entity, namesFrom, type Reader, translator, withEvents} from '#core'
+import {
+  type Abilities,
+  type Ability,
+  cachedQuery,
+  entity,
+  namesFrom,
+  type Reader,
+  type SqlCondition,
+  translator,
+  visible,
+  withEvents,
+} from '#core'
 import {
   directKinds,
   disposalPath,
@@ -134,5 +145,9 @@ export async function nextNumber(db: Reader, year: number): Promise<number> {
   return Number(last ?? 0) + 1
 }
 
+const approved = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db.selectFrom('disposal').selectAll().where(rows).where('state', '=', 'approved').orderBy('id'),
+)
+
 export const approvedLists = (db: Reader, ability: Ability) =>
-  disposals.all(db, ability).where('state', '=', 'approved').orderBy('id').execute()
+  approved(db, {rows: visible(ability, 'read', disposalSubject, 'disposal')})

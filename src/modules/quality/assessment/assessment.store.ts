@@ -1,4 +1,4 @@
-import {type Ability, entity, type Reader} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible} from '#core'
 import {assessmentPath, assessmentSubject, selfKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -24,9 +24,13 @@ export const assessments = entity('qualityAssessment', {
   unlogged: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
 })
 
+const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db.selectFrom('qualityAssessment').selectAll().where(rows).orderBy('fiscalYear', 'desc').orderBy('id', 'desc'),
+)
+
 /** The latest year comes first. */
 export const visibleAssessments = (db: Reader, ability: Ability): Promise<QualityAssessmentTable[]> =>
-  assessments.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+  latestFirst(db, {rows: visible(ability, 'read', assessmentSubject, 'qualityAssessment')})
 
 /** For drawing its report, whoever asks. */
 export const assessmentById = (db: Reader, id: string): Promise<QualityAssessmentTable | undefined> =>
@@ -59,34 +63,37 @@ export const latestSelfAssessment = (
     .limit(1)
     .executeTakeFirst()
 
-/** How many drafts of assessors wait for an answer from these units. */
-export async function countToAnswer(db: Reader, unitIds: readonly string[]): Promise<number> {
-  if (unitIds.length === 0) return 0
-  const {count} = await db
+const answering = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) =>
+  db
     .selectFrom('qualityAssessment')
     .select(({fn}) => fn.countAll<number>().as('count'))
-    .where('unitId', 'in', [...unitIds])
-    .where('state', '=', 'answering')
-    .executeTakeFirstOrThrow()
-  return Number(count)
-}
+    .where('unitId', 'in', unitIds)
+    .where('state', '=', 'answering'),
+)
+
+/** How many drafts of assessors wait for an answer from these units. */
+export const countToAnswer = async (db: Reader, unitIds: readonly string[]): Promise<number> =>
+  unitIds.length === 0 ? 0 : Number((await answering(db, {unitIds}))[0]?.count)
+
+const forHead = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) => {
+  const unscored = db.selectFrom('practiceScore').select('assessmentId').where('score', 'is', null)
+  return db
+    .selectFrom('qualityAssessment')
+    .select(['id', 'state'])
+    .where('unitId', 'in', unitIds)
+    .where((is) =>
+      is.or([is.and({kind: selfKind, state: 'scoring'}).and('id', 'not in', unscored), is('state', '=', 'concluded')]),
+    )
+    .orderBy('state', 'desc')
+})
 
 /**
  * What the heads of these units have to do next: conclude a self-assessment that is fully scored, or report a result.
  */
-export async function awaitingHead(
+export const awaitingHead = async (
   db: Reader,
   unitIds: readonly string[],
-): Promise<Pick<QualityAssessmentTable, 'id' | 'state'>[]> {
-  if (unitIds.length === 0) return []
-  const of = db
-    .selectFrom('qualityAssessment')
-    .select(['id', 'state'])
-    .where('unitId', 'in', [...unitIds])
-  const unscored = db.selectFrom('practiceScore').select('assessmentId').where('score', 'is', null)
-  const scored = of.where('kind', '=', selfKind).where('state', '=', 'scoring').where('id', 'not in', unscored)
-  return [...(await scored.execute()), ...(await of.where('state', '=', 'concluded').execute())]
-}
+): Promise<Pick<QualityAssessmentTable, 'id' | 'state'>[]> => (unitIds.length === 0 ? [] : forHead(db, {unitIds}))
 
 /** The assessed unit of each assessment, by the assessment's id. */
 export async function unitsAssessed(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {

@@ -1,4 +1,4 @@
-import {type Reader, type Writer, withEvents} from '#core'
+import {cachedQuery, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
 import {eventOptions} from '../assessment/assessment.store.ts'
 import type {CycleStepTable} from './tables.ts'
@@ -29,22 +29,21 @@ export const stepById = (db: Reader, assessmentId: string, id: string): Promise<
     .where('id', '=', id)
     .executeTakeFirst()
 
+const openSteps = cachedQuery((db: Reader, {unitIds, by}: {unitIds: readonly string[]; by: Day}) =>
+  db
+    .selectFrom('cycleStep')
+    .innerJoin('qualityAssessment', 'qualityAssessment.id', 'cycleStep.assessmentId')
+    .selectAll('cycleStep')
+    .where('cycleStep.unitId', 'in', unitIds)
+    .where('cycleStep.doneOn', 'is', null)
+    .where('cycleStep.dueOn', '<=', by)
+    .where((eb) => eb.or([eb('qualityAssessment.completedOn', 'is', null), eb('qualityAssessment.onPaper', '=', 1)]))
+    .orderBy('cycleStep.dueOn'),
+)
+
 /** Open steps of these units that are due by a day, as long as their assessment still needs them. */
 export const stepsDue = async (db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> =>
-  unitIds.length === 0
-    ? []
-    : db
-        .selectFrom('cycleStep')
-        .innerJoin('qualityAssessment', 'qualityAssessment.id', 'cycleStep.assessmentId')
-        .selectAll('cycleStep')
-        .where('cycleStep.unitId', 'in', [...unitIds])
-        .where('cycleStep.doneOn', 'is', null)
-        .where('cycleStep.dueOn', '<=', by)
-        .where((eb) =>
-          eb.or([eb('qualityAssessment.completedOn', 'is', null), eb('qualityAssessment.onPaper', '=', 1)]),
-        )
-        .orderBy('cycleStep.dueOn')
-        .execute()
+  unitIds.length === 0 ? [] : openSteps(db, {unitIds, by})
 
 export const deleteStepsOf = (db: Writer, assessmentId: string) =>
   db.deleteFrom('cycleStep').where('assessmentId', '=', assessmentId).execute()

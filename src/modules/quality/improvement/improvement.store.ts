@@ -1,4 +1,4 @@
-import {type Ability, entity, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
 import {improvementPath, improvementSubject} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
@@ -47,31 +47,31 @@ export const standingActions = (db: Reader, unitId: string): Promise<Improvement
     .orderBy('id')
     .execute()
 
-/** How many improvements of these units are late on `today`. */
-export async function countLateActions(db: Reader, unitIds: readonly string[], today: Day): Promise<number> {
-  if (unitIds.length === 0) return 0
-  const {count} = await db
+const lateActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonly string[]; today: Day}) =>
+  db
     .selectFrom('improvementAction')
     .select(({fn}) => fn.countAll<number>().as('count'))
-    .where('unitId', 'in', [...unitIds])
+    .where('unitId', 'in', unitIds)
     .where('state', '=', 'open')
-    .where('dueOn', '<', today)
-    .executeTakeFirstOrThrow()
-  return Number(count)
-}
+    .where('dueOn', '<', today),
+)
+
+/** How many improvements of these units are late on `today`. */
+export const countLateActions = async (db: Reader, unitIds: readonly string[], today: Day): Promise<number> =>
+  unitIds.length === 0 ? 0 : Number((await lateActions(db, {unitIds, today}))[0]?.count)
+
+const unplannedActions = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) =>
+  db
+    .selectFrom('improvementAction')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('unitId', 'in', unitIds)
+    .where('state', '=', 'open')
+    .where((eb) => eb.or([eb('ownerId', 'is', null), eb('dueOn', 'is', null)])),
+)
 
 /** How many improvements of these units have no owner or no day. */
-export async function countUnplannedActions(db: Reader, unitIds: readonly string[]): Promise<number> {
-  if (unitIds.length === 0) return 0
-  const {count} = await db
-    .selectFrom('improvementAction')
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .where('unitId', 'in', [...unitIds])
-    .where('state', '=', 'open')
-    .where((eb) => eb.or([eb('ownerId', 'is', null), eb('dueOn', 'is', null)]))
-    .executeTakeFirstOrThrow()
-  return Number(count)
-}
+export const countUnplannedActions = async (db: Reader, unitIds: readonly string[]): Promise<number> =>
+  unitIds.length === 0 ? 0 : Number((await unplannedActions(db, {unitIds}))[0]?.count)
 
 /** The ids of an improvement and of the same one in earlier plans. */
 export async function lineageOf(db: Reader, row: ImprovementActionTable): Promise<string[]> {

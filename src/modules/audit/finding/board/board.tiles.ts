@@ -4,7 +4,7 @@ import {type Tile, tilesOf} from '#services/tasks'
 import {agenciesById} from '../../agencies.ts'
 import {agencyCounts} from '../../auditee/notice.store.ts'
 import {noticesPath} from '../../auditee/notice.ts'
-import {countOwed, longestOwed} from '../../request/document-request.store.ts'
+import {countOwed} from '../../request/document-request.store.ts'
 import {requestsPath} from '../../request/document-request.ts'
 import {countReplies} from '../others/others.store.ts'
 import {findingCounts} from './board.counts.store.ts'
@@ -27,14 +27,14 @@ const counted = (
 const agencyTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   if (actor.kind !== 'account' || !canSome(ability, 'read', 'AuditNotice')) return []
   const [owed, counts] = await Promise.all([
-    countOwed(db, ability, 'deliver', null),
+    countOwed(db, ability, 'deliver'),
     agencyCounts(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
   ])
   const findings = `${noticesPath}#findings`
   const tile = (name: string, count: number, href: string, notice: 'none' | 'decide') =>
     counted(`auditee.tile.${name}`, count, href, 'due').map((it) => ({...it, notice}))
   return [
-    ...tile('requests', owed, `${noticesPath}#requests`, 'none'),
+    ...tile('requests', owed.count, `${noticesPath}#requests`, 'none'),
     ...tile('toAnswer', counts.toAnswer, findings, 'none'),
     ...tile('toConfirm', counts.toConfirm, findings, 'decide'),
     ...tile('doneToConfirm', counts.doneToConfirm, findings, 'decide'),
@@ -47,11 +47,10 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   const units = await unitsInspected(db, ability)
   if (units.length === 0) return []
   const today = clock.today()
-  const [counts, replies, late, first] = await Promise.all([
+  const [counts, replies, late] = await Promise.all([
     findingCounts(db, units, today),
     countReplies(db, ability, today),
     countOwed(db, ability, 'ask', today),
-    longestOwed(db, ability, today),
   ])
   const board = (more: Omit<BoardFilter, 'order'>) => boardPath(boardFields({order: 'due', ...more}))
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
@@ -71,7 +70,12 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
       : []),
     ...counted('followUp.tile.closure', counts.closure, board({what: 'closure'}), 'due'),
     ...counted('followUp.tile.answered', counts.answered, board({state: 'responded'}), 'info'),
-    ...counted('followUp.tile.requestsLate', late, first ? requestsPath(first) : boardPath([]), 'due'),
+    ...counted(
+      'followUp.tile.requestsLate',
+      late.count,
+      late.longest ? requestsPath(late.longest.engagementId) : boardPath([]),
+      'due',
+    ),
     ...counted('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), 'due'),
   ]
 }

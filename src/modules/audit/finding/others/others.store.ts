@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'
 
@@ -43,17 +43,19 @@ export const ofSameLetter = (db: Reader, row: FindingTable) =>
     .execute()
 
 /** Findings to which a reply is still owed, whether they are open or closed. */
-export const owingReply = (db: Reader, ability: Ability) =>
-  db
-    .selectFrom('finding')
-    .where(visible(ability, 'inspect', 'Finding', 'finding'))
-    .where('finding.replyDueOn', '>', '')
+export const owingReply = (db: Reader, rows: SqlCondition) =>
+  db.selectFrom('finding').where(rows).where('finding.replyDueOn', '>', '')
+
+const replyCounts = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  owingReply(db, rows).select(({fn}) => [
+    fn.countAll().as('owed'),
+    sql<number>`sum(reply_due_on < ${today})`.as('late'),
+  ]),
+)
 
 export async function countReplies(db: Reader, ability: Ability, today: Day): Promise<{all: number; late: number}> {
-  const {owed, late} = await owingReply(db, ability)
-    .select(({fn}) => [fn.countAll().as('owed'), sql<number>`sum(reply_due_on < ${today})`.as('late')])
-    .executeTakeFirstOrThrow()
-  return {all: Number(owed), late: Number(late)}
+  const [counts] = await replyCounts(db, {rows: visible(ability, 'inspect', 'Finding', 'finding'), today})
+  return {all: Number(counts?.owed), late: Number(counts?.late)}
 }
 
 const subjectColumns = ['id', 'name', 'kind', 'agencyId', 'fiscalYear'] as const

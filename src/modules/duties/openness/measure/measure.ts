@@ -1,5 +1,16 @@
 // The measures of a year against corruption, and those that answer the ITA result of the year before.
-import {type Caller, canSome, type Deps, entity, namesFrom, type Reader, translator} from '#core'
+import {
+  type Caller,
+  cachedQuery,
+  canSome,
+  type Deps,
+  entity,
+  namesFrom,
+  type Reader,
+  type SqlCondition,
+  translator,
+  visible,
+} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, type Day, formatBaht} from '#thai'
 import {insiders} from '../../duty.store.ts'
@@ -99,14 +110,17 @@ export const resultOf = (db: Reader, unitId: string, year: number) =>
 
 const daysAhead = 14
 
+const withoutResult = cachedQuery((db: Reader, {rows, by}: {rows: SqlCondition; by: Day}) =>
+  db.selectFrom('integrityMeasure').selectAll().where(rows).where('result', 'is', null).where('dueOn', '<=', by),
+)
+
 /** A measure whose day is near waits for those who write down its result. */
 export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', measureSubject)) return []
-  const due = await measures
-    .all(db, ability)
-    .where('result', 'is', null)
-    .where('dueOn', '<=', addDays(clock.today(), daysAhead))
-    .execute()
+  const due = await withoutResult(db, {
+    rows: visible(ability, 'read', measureSubject, 'integrityMeasure'),
+    by: addDays(clock.today(), daysAhead),
+  })
   return due.map(({id, title, dueOn}) => ({
     label: {key: 'measure.task'},
     about: {key: 'measure.about', values: {title}},

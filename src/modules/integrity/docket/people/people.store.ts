@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import type {Ability, Reader, Role} from '#core'
+import {type Ability, cachedQuery, type Reader, type Role, type SqlCondition} from '#core'
 import {holders} from '#services/accounts'
 import type {Day} from '#thai'
 import {may} from '../access.store.ts'
@@ -14,7 +14,7 @@ export const accountsHolding = (db: Reader, roles: readonly Role[], day: Day) =>
     .execute()
 
 /** Duties in the dockets that he may assign which open nothing now, with the account that could be admitted to them. */
-const awaitingAdmission = (db: Reader, ability: Ability) =>
+const awaitingAdmission = (db: Reader, assigned: SqlCondition) =>
   db
     .selectFrom('docketDuty')
     .innerJoin('docket', 'docket.id', 'docketDuty.docketId')
@@ -31,10 +31,10 @@ const awaitingAdmission = (db: Reader, ability: Ability) =>
       where.or([where('docketDuty.accountId', 'is', null), where('docketDuty.restedOn', 'is not', null)]),
     )
     .where('account.closedAt', 'is', null)
-    .where(may(ability, 'assign'))
+    .where(assigned)
 
 export const dutiesToAdmit = (db: Reader, ability: Ability, of: {docketId: string} | {accountId: string}) =>
-  awaitingAdmission(db, ability)
+  awaitingAdmission(db, may(ability, 'assign'))
     .select(['docketDuty.id', 'docketDuty.docketId', 'account.id as accountId', 'account.accountName'])
     .where((where) =>
       'docketId' in of ? where('docket.id', '=', of.docketId) : where('account.id', '=', of.accountId),
@@ -42,11 +42,13 @@ export const dutiesToAdmit = (db: Reader, ability: Ability, of: {docketId: strin
     .orderBy('docketDuty.docketId')
     .execute()
 
-export const accountsToAdmit = (db: Reader, ability: Ability) =>
-  awaitingAdmission(db, ability)
+const waitingAccounts = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  awaitingAdmission(db, rows)
     .select(({fn}) => fn.max('docket.id').as('docketId'))
-    .groupBy('account.id')
-    .execute()
+    .groupBy('account.id'),
+)
+
+export const accountsToAdmit = (db: Reader, ability: Ability) => waitingAccounts(db, {rows: may(ability, 'assign')})
 
 /** The open accounts of these officials. */
 export const accountsOf = (db: Reader, officialIds: string[]) =>

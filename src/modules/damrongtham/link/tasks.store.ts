@@ -1,0 +1,44 @@
+// The letters that wait for somebody, and their counts.
+import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible} from '#core'
+import type {Day} from '#thai'
+import {listed} from './link.store.ts'
+import {centreStates, linkSubject, liveStates} from './link.ts'
+
+const firstDue = cachedQuery(
+  (
+    db: Reader,
+    {rows, states, most}: {rows: SqlCondition; states: readonly Database['link']['state'][]; most: number},
+  ) =>
+    db
+      .selectFrom('link')
+      .where(rows)
+      .select(listed)
+      .where('state', 'in', states)
+      .orderBy('dueOn')
+      .orderBy('id')
+      .limit(most),
+)
+
+export const waitingFor = (db: Reader, ability: Ability, action: 'answer' | 'edit', most: number) =>
+  firstDue(db, {
+    rows: visible(ability, action, linkSubject, 'link'),
+    states: action === 'answer' ? ['sent'] : centreStates,
+    most,
+  })
+
+const countLive = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  db
+    .selectFrom('link')
+    .where(rows)
+    .select((eb) => [
+      'state',
+      eb.fn.countAll<number>().as('links'),
+      eb.fn.count<number>(eb.case().when('dueOn', '<', today).then(1).end()).as('overdue'),
+      eb.fn.count<number>(eb.case().when('reminders', '>', 0).then(1).end()).as('reminded'),
+    ])
+    .where('state', 'in', liveStates)
+    .groupBy('state'),
+)
+
+export const liveCounts = (db: Reader, ability: Ability, today: Day) =>
+  countLive(db, {rows: visible(ability, 'open', linkSubject, 'link'), today})
