@@ -67,7 +67,7 @@ test.serial('a villager’s matter is solved after one reminder and one wrong ag
 
   const district = await phoneOf(t, contact)
   await district.page.goto('/')
-  await district.follow('ศูนย์ดำรงธรรมเตือน')
+  await district.follow('รายงานผลตามที่ศูนย์ดำรงธรรมเตือน')
   await district.follow('ส่งคืน ไม่อยู่ในอำนาจหน้าที่')
   await district.page.selectOption('select[name=agencyId]', land, {force: true})
   await district.send({words: 'ต้องรังวัดสอบเขต'})

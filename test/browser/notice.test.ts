@@ -14,7 +14,7 @@ test.serial('an agency learns by mail of a request, signs in and answers it from
   const {soon} = await withNotices(t, deps, contact.client.url)
   await send(t, auditor, `${path}/requests`, {what: 'ทะเบียนคุมเงิน', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   const mail = (await soon()).find(({rcpt}) => rcpt === mailOf(contact.accountId))
-  t.is(mail?.subject, 'มุกดา: ส่งเอกสารที่หน่วยตรวจสอบภายในขอ · วันที่ 29 ม.ค. 2570')
+  t.is(mail?.subject, 'มุกดา: ส่งเอกสารให้ผู้ตรวจสอบภายใน · วันที่ 29 ม.ค. 2570')
   const [link = '', choices = ''] = mail?.links ?? []
 
   const context = await (await browserOfAll()).newContext({locale: 'th-TH', viewport: {width: 375, height: 800}})

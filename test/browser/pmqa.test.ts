@@ -28,8 +28,8 @@ test.serial('a working group takes PMQA from profile to score and plan', async (
   await fillIn(hr, {'category-1': ownerId})
 
   await owner.goto('/')
-  await owner.getByText(/^หลัง .* รายการ/).click()
-  await owner.getByRole('link', {name: /1\.1 ระบบการนำองค์การ/}).click()
+  for (const more of await owner.locator('details.card-more > summary').all()) await more.click()
+  await owner.getByRole('link', {name: /1\.1.*ระบบการนำองค์การ/}).click()
   await follow(owner, '/file')
   await fillIn(owner, {title: 'คำสั่งคณะทำงาน'}, 'คำสั่ง.pdf')
   await follow(owner, '/pmqa/answer')
@@ -56,7 +56,7 @@ test.serial('a working group takes PMQA from profile to score and plan', async (
   t.regex(await hr.locator('.way-current').innerText(), /ทำตามแผน/)
 
   await owner.goto('/')
-  await owner.getByText(/^หลัง .* รายการ/).click()
+  for (const more of await owner.locator('details.card-more > summary').all()) await more.click()
   await owner.getByRole('link', {name: /ทบทวนทิศทางประจำปี/}).click()
   await owner.getByText('ปิดช่องว่างของข้อ 1.1: ผู้บริหารทบทวนผลและปรับทิศทางทุกปี').first().waitFor()
 })

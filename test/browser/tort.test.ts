@@ -39,8 +39,11 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
   await send({...days, ...labels, damage: '100000'}, 'บันทึกข้อตรวจพบแล้ว')
   t.is(await page.locator('#files').getByRole('link', {name: 'สตง.txt'}).count(), 1)
 
-  await follow('งานของฉัน')
-  await page.locator('#overdue').getByRole('link', {name: 'ตอบหนังสือ: ถนนสั้นกว่าแบบ'}).click()
+  await page.goto('/')
+  await page
+    .locator('#overdue')
+    .getByRole('link', {name: /ตอบหนังสือ.*ถนนสั้นกว่าแบบ/})
+    .click()
   await follow('บันทึกหนังสือตอบ')
   await send({letter: 'มห 0017.6/9', sentOn: '8/1/2570'}, 'ตอบแล้วเมื่อ 8 ม.ค. 2570')
 

@@ -126,18 +126,18 @@ export const audit: Module = {
   ],
   nav: [
     {
-      label: 'audit.nav',
+      label: 'audit.entry',
       href: auditPath,
       group: 'audit',
       order: 1,
       shows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
     },
     {
-      label: 'engagement.nav',
+      label: 'engagement.entry',
       href: engagementsPath,
       group: 'audit',
       order: 3,
-      under: ['/audit/procedures', '/audit/matrix-library', '/audit/annual-reports'],
+      under: ['/audit/papers', '/audit/ledgers', '/audit/procedures', '/audit/matrix-library', '/audit/annual-reports'],
       shows: (ability) => canSome(ability, 'read', 'Engagement'),
     },
     {

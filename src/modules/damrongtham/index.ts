@@ -31,13 +31,13 @@ export const damrongtham: Module = {
   },
   nav: [
     {
-      label: 'desk.title',
+      label: 'desk.nav',
       href: deskPath,
       group: 'complaints',
       order: 3,
       shows: (ability) => canSome(ability, 'know', matterSubject),
     },
-    ...link.linkNav,
+    link.linkNav,
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
   portal: {...tellPortal, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},

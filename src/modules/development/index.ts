@@ -18,7 +18,7 @@ export const development: Module = {
   records: {...years.record, ...courses.record, ...participants.record, ...plans.record, ...proposals.record},
   nav: [
     {
-      label: 'development.nav',
+      label: 'development.entry',
       href: developmentPath,
       group: 'people',
       order: 5,

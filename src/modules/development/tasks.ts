@@ -22,7 +22,7 @@ export async function developmentTasks({db, clock}: Deps, {ability, actor}: Call
       ...(plan.state !== 'agreed' && {notice: 'decide' as const}),
     })),
     ...courses.map(({id, title, endsOn}) => ({
-      label: {key: 'course.form.results.title'},
+      label: {key: 'course.task'},
       about: {key: 'course.about', values: {title}},
       href: `${coursePath(id)}/results`,
       dueOn: null,

@@ -43,7 +43,7 @@ export const duties: Module = {
       shows: (ability) => canSome(ability, 'read', dutySubject),
     },
     {
-      label: 'ethics.way.advice',
+      label: 'ethics.nav',
       href: ethicsPath,
       group: 'complaints',
       order: 6,
@@ -58,10 +58,11 @@ export const duties: Module = {
   },
   portal: openness.portal,
   calendar: {
-    deadline: (task) =>
-      task.label.key === 'dutyItem.task'
-        ? {label: {key: 'calendar.duty', values: {...task.about.values, code: task.label.values?.code ?? ''}}}
-        : plainDeadline(task),
+    deadline(task) {
+      if (task.label.key !== 'dutyItem.task') return plainDeadline(task)
+      const {kind = '', year = ''} = task.about.values ?? {}
+      return {label: {key: 'calendar.duty', values: {kind, year, ...task.label.values}}}
+    },
   },
   tiles: lazy(async () => (await import('./tasks.ts')).laggingTiles),
   briefing: lazy(async () => (await import('./tasks.ts')).briefingNews),

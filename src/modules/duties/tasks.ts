@@ -9,8 +9,8 @@ import {latePath} from './tabs.ts'
 export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
   return (actor.accountId ? await openItemsOf(db, {accountId: actor.accountId}) : []).map(
     ({id, code, title, kind, fiscalYear, dueOn}) => ({
-      label: {key: 'dutyItem.task', values: {code, title}},
-      about: {key: 'dutyItem.taskOf', values: {kind, year: fiscalYear}},
+      label: {key: 'dutyItem.task', values: {code}},
+      about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},
       href: itemPath(id),
       dueOn,
     }),
@@ -19,8 +19,20 @@ export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
 
 export async function laggingTiles({db, clock}: Deps, {ability}: Caller): Promise<Tile[]> {
   if (!canSome(ability, 'edit', itemSubject)) return []
-  const {length: count} = await lagging(db, ability, 'edit', clock.today())
-  return count > 0 ? [{label: {key: 'duty.tile'}, count, href: latePath, tone: 'due'}] : []
+  const today = clock.today()
+  const items = await lagging(db, ability, 'edit', today)
+  if (items.length === 0) return []
+  const dueOn = items.find((item) => item.dueOn !== null && item.dueOn < today)?.dueOn ?? null
+  return [
+    {
+      label: {key: 'duty.tile'},
+      about: {key: 'duty.tileAbout'},
+      count: items.length,
+      href: latePath,
+      tone: 'due',
+      dueOn,
+    },
+  ]
 }
 
 export async function briefingNews({db, clock}: Deps, {ability}: Caller): Promise<BriefingNews[]> {

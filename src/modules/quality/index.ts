@@ -29,7 +29,7 @@ export const quality: Module = {
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [
     {
-      label: 'quality.nav',
+      label: 'quality.entry',
       href: qualityPath,
       group: 'audit',
       order: 6,

@@ -3,7 +3,7 @@
 import {can, type Module} from '#core'
 import {ownAuditUnits} from '#modules/audit'
 import type {Tile} from '#services/tasks'
-import {addMonths, daysBetween} from '#thai'
+import {addMonths, type Day} from '#thai'
 import {awaitingHead, countToAnswer} from './assessment/assessment.store.ts'
 import {assessmentPath, assessmentsPath} from './assessment/assessment.ts'
 import {stepsDue} from './cycle/cycle-step.store.ts'
@@ -13,8 +13,8 @@ import {improvementsPath} from './improvement/improvement.ts'
 
 type Tiles = NonNullable<Module['tiles']>
 
-const counted = (key: string, count: number, href: string): Tile[] =>
-  count > 0 ? [{label: {key: `quality.tile.${key}`}, count, href, tone: 'due'}] : []
+const counted = (key: string, count: number, href: string, dueOn: Day | null = null): Tile[] =>
+  count > 0 ? [{label: {key: `quality.tile.${key}`}, count, href, tone: 'due', dueOn}] : []
 
 export const qualityTiles: Tiles = async (deps, {ability, actor}) => {
   if (actor.kind !== 'account') return []
@@ -44,17 +44,21 @@ export const qualityTiles: Tiles = async (deps, {ability, actor}) => {
       tone: 'due' as const,
     })),
     ...counted('unplanned', unplanned, improvementsPath),
-    ...counted('steps', steps.length, steps[0] ? assessmentPath(steps[0].assessmentId) : assessmentsPath),
-    ...counted('late', late, improvementsPath),
+    ...counted(
+      'steps',
+      steps.length,
+      steps[0] ? assessmentPath(steps[0].assessmentId) : assessmentsPath,
+      steps[0]?.dueOn,
+    ),
+    ...counted('late', late.count, improvementsPath, late.dueOn),
   ]
 }
 
-/** Begins a year before the assessment is due: how many days are left, or since when it is overdue. */
+/** Begins a year before the assessment is due. */
 async function warningOf(deps: Parameters<Tiles>[0], unitId: string, today: string): Promise<Tile[]> {
   const {dueOn, warnOn} = await unitCycle(deps, unitId)
   if (dueOn === null || warnOn === null || today < warnOn) return []
   const over = dueOn < today
-  const values = {day: dueOn, days: Math.abs(daysBetween(today, dueOn))}
-  const label = {key: `quality.tile.${over ? 'over' : 'due'}`, values}
-  return [{label, count: null, href: assessmentsPath, tone: over ? 'breached' : 'due'}]
+  const label = {key: `quality.tile.${over ? 'over' : 'due'}`}
+  return [{label, count: null, href: assessmentsPath, tone: over ? 'breached' : 'due', dueOn}]
 }

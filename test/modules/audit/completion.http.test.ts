@@ -20,7 +20,7 @@ async function reported(t: ExecutionContext) {
   return {...office, finding, agency, audit: `/audit/findings/${finding}`, row, version}
 }
 
-const tile = 'ผลการแก้ไขรอท่านยืนยัน'
+const tile = 'ยืนยันผลการแก้ไขข้อตรวจพบ'
 
 test('what a contact reports as put right waits for the head, and the auditors are asked once he confirms it', async (t) => {
   const {auditor, contact, head, stranger, agency, audit, row, version} = await reported(t)
@@ -76,7 +76,7 @@ test('the head returns a completion with a reason that his own people see and th
 test('a finding that waits for the head is still overdue', async (t) => {
   const {contact, deps, finding} = await reported(t)
   await past(deps, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
-  t.true((await contact.client.get('/')).text.includes('การแก้ไขข้อตรวจพบที่เกินกำหนด'))
+  t.true((await contact.client.getJson('/')).text.includes('การแก้ไขข้อตรวจพบที่เกินกำหนด'))
   t.true((await read(contact, '/audits')).findings[0].late)
 })
 

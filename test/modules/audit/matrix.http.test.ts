@@ -84,7 +84,7 @@ test('the signatures of the programme cover the matrix, but not its results and 
   await bring({state: 'response'})
   t.true(await blocked())
   await send(t, aide, `${base}/submission`)
-  t.regex((await head.client.get('/')).text, /แนวการตรวจสอบรอท่านสอบทาน/)
+  t.regex((await head.client.get('/')).text, /สอบทานแนวการตรวจสอบ/)
   await fill(t, head, `${base}/review`, {note: ''})
   t.false(await blocked(), 'who recorded a result has written no word of it')
 })

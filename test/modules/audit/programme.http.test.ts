@@ -158,7 +158,7 @@ test('a reviewer sends a programme back with words, which stand until its prepar
   t.is((await aide.client.get(`${base}/return`)).status, 403, 'his own')
   const isTold = async (who: typeof head) =>
     (await read(who, '/')).awaits.some(
-      ({label, href}: {label: string; href: string}) => /^แนวการตรวจสอบรอท่านสอบทาน/.test(label) && href === base,
+      ({label, href}: {label: string; href: string}) => /^สอบทานแนวการตรวจสอบ/.test(label) && href === base,
     )
   t.deepEqual([await isTold(head), await isTold(aide)], [true, false])
   t.is((await aide.client.post(`${base}/return`, {content: '', note: 'ก'})).status, 403)

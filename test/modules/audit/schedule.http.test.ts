@@ -206,8 +206,8 @@ test('my work: what begins within fourteen days, and what should have begun', as
     const {awaits, tiles} = await read(chief, '/')
     return [...awaits, ...tiles].map(({label}: {label: string}) => label)
   }
-  const soon = 'งานตรวจสอบของท่านที่จะเริ่มใน 14 วัน'
-  const late = 'งานตรวจสอบที่ถึงกำหนดแล้วแต่ยังไม่เริ่ม'
+  const soon = 'งานที่จะเริ่มใน 14 วัน'
+  const late = 'เริ่มงานตรวจสอบตามตาราง'
   t.false((await day('2027-10-10')).includes(soon))
   t.true((await day('2027-10-25')).includes(soon))
   t.true((await day('2027-11-02')).includes(late))

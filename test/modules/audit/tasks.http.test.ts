@@ -12,12 +12,12 @@ import {answer, auditedAgency} from '../../support/follow-up.ts'
 import {officialIn} from '../../support/officials.ts'
 import {letter, step, versionAt} from '../../support/others.ts'
 
-type Group = {id: string; items: {label: string}[]}
+type Group = {id: string; items: {label: string; note: string | null}[]}
 
-/** The tasks whose label matches, each with the group it stands in. */
+/** The tasks that match, each with the group it stands in and the name of its record. */
 const listed = async (who: Staff, what: RegExp): Promise<string[]> =>
   (await read(who, '/')).days.flatMap(({id, items}: Group) =>
-    items.filter(({label}) => what.test(label)).map(({label}) => `${id} ${label}`),
+    items.map(({label, note}) => `${id} ${label}: ${note?.split(' · ')[0]}`).filter((line) => what.test(line)),
   )
 
 test("an auditor's procedures stand by day, today's first, until their papers are signed", async (t) => {
@@ -46,18 +46,18 @@ test("an auditor's procedures stand by day, today's first, until their papers ar
     state: 'prepared',
   })
   t.deepEqual(
-    (await listed(auditor, /^วิธีการ/)).map((line) => line.replace('วิธีการตรวจสอบ: ', '')),
+    (await listed(auditor, /วิธีการ/)).map((line) => line.replace('ตรวจตามวิธีการตรวจสอบ: ', '')),
     ['today วันนี้', 'overdue ปีก่อน', 'overdue ร่างอยู่', 'on-2027-01-18 วันจันทร์', 'later เดือนหน้า', 'undated ไม่มีวัน'],
   )
-  t.regex((await auditor.client.get('/')).text, /href="#overdue">เกินกำหนด 2 รายการ/)
+  t.regex((await auditor.client.get('/')).text, /id="overdue".*ปีก่อน.*ร่างอยู่.*วันนี้ · /s)
   t.is((await auditor.client.get('/?lang=en')).status, 200)
   t.deepEqual((await read(governor, '/')).days, [])
 })
 
 test('an engagement stands with whoever leads it, until it is over', async (t) => {
   const {auditor, chief, bring} = await auditedAgency(t)
-  const led = (who: Staff) => listed(who, /หัวหน้าคณะ/)
-  t.deepEqual([await led(chief), await led(auditor)], [['undated งานที่ท่านเป็นหัวหน้าคณะ: ตรวจสอบการเบิกจ่าย'], []])
+  const led = (who: Staff) => listed(who, /นำคณะ/)
+  t.deepEqual([await led(chief), await led(auditor)], [['undated นำคณะตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
   await bring({state: 'response', responseDueOn: '2027-01-20'})
   t.regex((await led(chief)).join(), /^on-2027-01-20/)
   await bring({state: 'cancelled'})
@@ -90,7 +90,7 @@ test("an agency's answer comes to the team once its head has confirmed it, until
   await send(t, contact, `/audits/findings/${id}/response`, answer({stance: 'disagree', reasons: 'มีใบสำคัญครบ'}))
   t.deepEqual(await came(auditor), [])
   await send(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
-  t.regex((await came(auditor)).join(), /^today หน่วยรับตรวจโต้แย้ง/)
+  t.regex((await came(auditor)).join(), /^today ตอบข้อโต้แย้ง/)
   t.deepEqual(await came(outside), [])
   const reply = `/audit/findings/${id}/reply`
   const input = await deps.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
@@ -106,13 +106,13 @@ test('a reply is owed by all auditors, a tort case by the one in charge, and by 
     '/audit/findings/others',
     letter(agency, {title: 'ถนน', replyDueOn: '15/1/2570'}),
   )
-  const untaken = ['today ตอบหนังสือ: ถนน', 'overdue ความรับผิดทางละเมิด: ถนน']
+  const untaken = ['today ตอบหนังสือ: ถนน', 'overdue ติดตามความรับผิดทางละเมิด: ถนน']
   for (const who of [auditor, chief]) t.deepEqual(await listed(who, /ถนน/), untaken)
   await send(t, chief, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})
   await step(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '100,000'})
   t.deepEqual(await listed(chief, /ถนน/), untaken.slice(1))
   await step(t, auditor, finding, 'committee', {onDay: '14/1/2570'})
-  t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ความรับผิดทางละเมิด: ถนน'], []])
+  t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ติดตามความรับผิดทางละเมิด: ถนน'], []])
 })
 
 onceOf(test)('every task stands in the list exactly once, whatever its day', (t) => {

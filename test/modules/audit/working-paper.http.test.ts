@@ -10,7 +10,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
   t.is((await sign(chief, path)).status, 403, 'not by who wrote nothing of it')
   t.is((await sign(auditor, path)).status, 303)
   t.is((await review(auditor, path)).status, 403, 'nobody reviews what he prepared')
-  const tile = {label: /^กระดาษทำการรอท่านสอบทาน: /, href: `${papers}?state=prepared`}
+  const tile = {label: /^สอบทานกระดาษทำการ$/, href: `${papers}?state=prepared`}
   const isTold = async (who: typeof chief) =>
     (await read(who, '/')).awaits.some(
       ({label, href}: {label: string; href: string}) => tile.label.test(label) && href === tile.href,

@@ -15,11 +15,7 @@ const result = {progress: 'done', progressWords: 'หมุนเวียนแ
 test('a risk plan is approved, reported on and revised, and only what the governor saw is published', async (t) => {
   const {secretary, auditor, send, decide, live, deps} = await controlOffice(t, await auditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
-  t.regex(
-    (await secretary.client.get('/')).text,
-    /30 ธ\.ค\. 2569|30 ธันวาคม/,
-    'the day of the plan is the office’s setting',
-  )
+  t.regex((await secretary.client.get('/')).text, /เกินกำหนด 16 วัน/, 'the day of the plan is the office’s setting')
   t.is((await fill(secretary, `${plan}/proposal`)).status, 409)
   t.is((await fill(auditor, `${plan}/risks/new`, risk)).status, 403)
   t.is((await fill(secretary, `${plan}/risks/new`, {...risk, dueOn: ''})).status, 422)

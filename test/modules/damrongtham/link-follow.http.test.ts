@@ -34,7 +34,7 @@ test('an unconfirmed letter counts as received after 7 days; only a paper proves
   t.is(await overdue(), 0)
   on('2027-02-07')
   t.is(await overdue(), 2)
-  t.regex((await officer.get('/')).text, /เกินกำหนดรายงานผล/)
+  t.regex((await officer.get('/')).text, /id="overdue".*ติดตามเรื่องส่งต่อที่เกินกำหนด/s)
   await one.act(contact, 'receipt')
   await other.act(officer, 'receipt', {onDay: '1/2/2570'})
   t.deepEqual([(await one.row()).dueOn, (await other.row()).dueOn], ['2027-02-06', '2027-02-16'])

@@ -235,7 +235,7 @@ test('my work has the clocks that are mine, by reference and step', async (t) =>
   await inquiry.inquired(true, '2027-01-11')
   t.deepEqual(await work(investigator), [`ประชุมคณะกรรมการครั้งแรก ${inquiry.address}`])
   const owed = [`กลั่นกรองเรื่อง ${fresh.address}`, `ตอบผู้ร้องหรือแจ้งความคืบหน้า ${fresh.address}`]
-  t.deepEqual(await work(head), ['เรื่องร้องเรียนใหม่รอกลั่นกรอง /integrity/complaints', ...owed])
+  t.deepEqual(await work(head), ['กลั่นกรองเรื่องร้องเรียนใหม่ /integrity/complaints', ...owed])
   t.deepEqual((await work(officer)).slice(0, 2), owed)
   t.deepEqual([...(await work(governor)), ...(await work(accused))], [])
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)

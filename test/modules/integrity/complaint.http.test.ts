@@ -104,7 +104,7 @@ test('only the named custodian opens the seal, with a reason, and the head is to
   pass(16 * 60)
   t.is((await officer.get(href)).status, 403)
 
-  const isTold = async () => (await head.get('/')).text.includes('มีการเปิดผนึกข้อมูลผู้ร้อง')
+  const isTold = async () => (await head.get('/')).text.includes('รับทราบการเปิดผนึกข้อมูลผู้ร้อง')
   t.true(await isTold())
   const {openings, note} = await sectionOf(head, path)
   t.like(openings, [{by: officer.name, reason}])

@@ -57,5 +57,5 @@ test('an officer who is on no docket has the lists, empty; others have none', as
   t.is((await other.get('/integrity/complaints')).text, before)
   t.regex((await other.get('/')).text, /rail-link" href="\/integrity\/complaints"/)
   t.is((await accused.get('/integrity/complaints')).status, 404)
-  t.notRegex((await accused.get('/')).text, /integrity(?!\/gifts")/)
+  t.notRegex((await accused.get('/')).text, /integrity(?!\/(gifts|own)")/)
 })

@@ -47,7 +47,7 @@ test('before service the accused has the page of somebody without a case', async
   const stranger = await colleague('ไม่มี เรื่อง')
   t.is((await accused.getJson(own)).text, (await stranger.getJson(own)).text)
   t.deepEqual(await readBy(accused), [])
-  t.notRegex((await accused.get('/')).text, /integrity(?!\/gifts")/)
+  t.notRegex((await accused.get('/')).text, /integrity(?!\/(gifts|own)")|id="notes".*integrity/s)
 })
 
 test('afterwards he reads what was served on him and what he said, and of the report only its result', async (t) => {
@@ -60,7 +60,7 @@ test('afterwards he reads what was served on him and what he said, and of the re
     await paper(`${name} answer`, 'heard', {answer: 'denies'}, id)
   }
   t.deepEqual(await readBy(accused), ['early', 'order', 'change', 'his answer'])
-  t.regex((await accused.get('/')).text, /href="\/integrity\/own"/)
+  t.regex((await accused.get('/')).text, /id="notes".*href="\/integrity\/own"/s)
   for (const id of [his, hers]) await put('charge-served', byHand, undefined, id)
   const opinion = (accusedId: string, guilt: 'none' | 'serious') => ({accusedId, guilt, section: null, penalty: null})
   await paper('report', 'inquiry-reported', {

@@ -140,8 +140,12 @@ test('whoever sets a new password by a link finds no docket and no paper, until 
   t.deepEqual([await statusOf(taker, address), await statusOf(taker, paper)], [404, 404])
   for (const path of ['/', '/decisions/proposed', '/trail'])
     for (const who of [taker, admin])
-      t.notRegex((await who.get(path)).text, /integrity\/(?!gifts")|\(ลับ\)|2570-[A-Z0-9]{7}|decisions\/\w{26}/, path)
-  t.regex((await head.get('/')).text, /บัญชีที่รอยืนยันก่อนเปิดแฟ้ม/)
+      t.notRegex(
+        (await who.get(path)).text,
+        /integrity\/(?!(gifts|own)")|\(ลับ\)|2570-[A-Z0-9]{7}|decisions\/\w{26}/,
+        path,
+      )
+  t.regex((await head.get('/')).text, /ยืนยันบัญชีก่อนให้เปิดแฟ้ม/)
   await head.postJson(wayTo(await page(), 'admission'), reason)
   t.deepEqual(await Promise.all([address, other.address, paper].map((each) => statusOf(taker, each))), [200, 200, 200])
 })

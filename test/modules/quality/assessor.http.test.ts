@@ -83,7 +83,7 @@ test('an assessor who turns out to be related in mid-course is shown to the chie
   const page = await read(chief, `${assessment}/assessors`)
   t.regex(page.notices[0].title, /พิมพ์ใจ.*กระทบความเป็นอิสระ/)
   t.regex(page.notices[0].text, /ให้ผู้นี้พ้นจากการประเมิน/)
-  t.true((await read(chief, '/')).awaits.some(({label}: {label: string}) => /ผู้ประเมินจากภายนอก/.test(label)))
+  t.true((await read(chief, '/')).awaits.some(({label}: {label: string}) => /ความเป็นอิสระของผู้ประเมิน/.test(label)))
   const [{href}] = page.notices[0].items
   t.is((await chief.client.post(href, {reason: '', version: '1'})).status, 422)
   await send(t, chief, href, {reason: 'เป็นบุคลากรของจังหวัด', version: '1'})

@@ -41,14 +41,14 @@ test('an assessment from outside is drafted, answered and concluded, and goes to
   t.regex((await read(assessor, assessment)).remarks.items[0].text, /เผยแพร่แล้วเมื่อเดือนตุลาคม/)
   await practice(t, assessor, assessment, first, {score: '3'})
   t.regex((await read(assessor, `${assessment}/practices/${first}`)).draft, /2/)
-  const preparing = /^ขั้นตอนเตรียมรับการประเมิน/
+  const preparing = /^เตรียมรับการประเมิน/
   t.true((await awaits(chief)).some((label) => preparing.test(label)))
   await conclude(t, assessor, assessment)
   t.false(
     (await awaits(chief)).some((label) => preparing.test(label)),
     'nothing is left to prepare',
   )
-  t.true((await awaits(chief)).includes('ผลการประเมินคุณภาพรอเสนอผู้ว่าราชการจังหวัด'))
+  t.true((await awaits(chief)).includes('เสนอผลประเมินคุณภาพต่อผู้ว่าฯ'))
   const paper = await send(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
   t.is((await chief.client.get(`${assessment}/letter`)).status, 404, 'the governor comes first')
   await send(t, governor, `${paper}/signature`, takenNote)
@@ -236,8 +236,11 @@ test('a unit never assessed counts from its establishment, and is warned a year 
   const {deps, chief, governor, unit} = await auditOffice(t)
   const established = (day: string | null) =>
     past(deps, (db) => db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute())
-  const tile = async () =>
-    (await governor.client.get('/')).text.match(/(ต้อง|เกินกำหนด)ประเมินคุณภาพจากภายนอก/)?.[0] ?? null
+  async function tile() {
+    const page = await read(governor, '/')
+    const isAbout = ({label}: {label: string}) => label === 'จัดให้มีการประเมินคุณภาพจากภายนอก'
+    return ['first', 'coming'].find((card) => page[card].rows.some(isAbout)) ?? null
+  }
   await established(null)
   t.is((await read(chief, '/audit/quality/assessments')).cycle.dueOn, null)
   t.is(await tile(), null)
@@ -246,7 +249,7 @@ test('a unit never assessed counts from its establishment, and is warned a year 
   t.is(await tile(), null)
   await established('2023-01-15')
   t.is((await read(chief, '/audit/quality/assessments')).cycle.tone, 'attention')
-  t.is(await tile(), 'ต้องประเมินคุณภาพจากภายนอก')
+  t.is(await tile(), 'coming')
   await established('2022-01-14')
-  t.is(await tile(), 'เกินกำหนดประเมินคุณภาพจากภายนอก')
+  t.is(await tile(), 'first')
 })

@@ -22,7 +22,7 @@ test('the unit assesses itself, concludes by the scale’s rule, plans what lack
   await practice(t, auditor, own, first, {gap: 'กฎบัตรไม่ได้ทบทวน', remedy: 'ทบทวนกฎบัตรในเดือนกันยายน'})
   t.is((await auditor.client.get(`${own}/conclusion`)).status, 403, 'its head concludes')
   t.regex((await read(auditor, own)).lead, /รอหัวหน้าหน่วยตรวจสอบภายในสรุปผล/)
-  const toConclude = {label: 'ประเมินตนเองครบทุกข้อแล้ว รอท่านสรุปผล', href: own}
+  const toConclude = {label: 'สรุปผลการประเมินตนเอง', href: own}
   t.true((await read(chief, '/')).awaits.some(isLike(toConclude)))
   t.false((await read(auditor, '/')).awaits.some(isLike(toConclude)))
   await conclude(t, chief, own)
@@ -44,7 +44,7 @@ test('the unit assesses itself, concludes by the scale’s rule, plans what lack
   await send(t, governor, `${again}/signature`, takenNote)
   t.is((await read(governor, again)).badge.label, 'รับทราบแล้ว')
   t.is((await read(governor, own)).badge.label, 'รายงานแล้ว')
-  const unplanned = {label: 'ข้อปรับปรุงคุณภาพที่ยังไม่มีผู้รับผิดชอบ', href: '/audit/quality/improvements'}
+  const unplanned = {label: 'มอบหมายข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
   t.true((await read(chief, '/')).awaits.some(isLike(unplanned)))
   t.like(await read(chief, own), {actions: [{badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}]})
   t.regex((await read(chief, own)).lead, /กำหนดผู้รับผิดชอบ/)

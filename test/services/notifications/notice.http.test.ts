@@ -175,7 +175,7 @@ test('an agency is told of a request with its day and address, and no other agen
   const mails = await soon()
   const [{href}] = (await read(contact, '/audits')).requests
   const [mail] = to(mails, contact)
-  t.true(mail?.text?.includes(`ส่งเอกสารที่หน่วยตรวจสอบภายในขอ · วันที่ 29 ม.ค. 2570\n${site}${href}`))
+  t.true(mail?.text?.includes(`ส่งเอกสารให้ผู้ตรวจสอบภายใน · วันที่ 29 ม.ค. 2570\n${site}${href}`))
   t.deepEqual(to(mails, stranger), [])
   t.false(mails.some(({text}) => text?.includes('คำลับ')))
   t.true((await contact.client.get('/')).text.includes(href))

@@ -20,7 +20,8 @@ export async function reviewTiles({db}: Deps, {actor, ability}: Caller): Promise
       each.signOffs.findLast(({role}) => role === 'preparer')?.accountId === accountId,
   )
   const programmeTile = ({id, title}: (typeof signed)[number], what: string, notice: 'decide' | 'returned'): Tile => ({
-    label: {key: `programme.tile.${what}`, values: {title}},
+    label: {key: `programme.tile.${what}`},
+    about: {key: 'myWork.within', values: {title}},
     count: null,
     href: programmePath(id),
     tone: 'due',
@@ -31,7 +32,9 @@ export async function reviewTiles({db}: Deps, {actor, ability}: Caller): Promise
     ...programmes.map((each) => programmeTile(each, 'review', 'decide')),
     ...returned.map((each) => programmeTile(each, 'returned', 'returned')),
     ...[...Map.groupBy(papers, ({engagementId}) => engagementId)].map(([id, some]) => ({
+      // notifications tell counts apart by their values
       label: {key: 'paper.tile.review', values: {title: some[0]?.title ?? ''}},
+      about: {key: 'myWork.within', values: {title: some[0]?.title ?? ''}},
       count: some.length,
       href: `${papersPath(id)}?state=prepared`,
       tone: 'due' as const,

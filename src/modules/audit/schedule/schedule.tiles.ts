@@ -2,6 +2,7 @@ import {type Caller, canSome, type Deps} from '#core'
 import type {Tile} from '#services/tasks'
 import {addDays, fiscalYearOf} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
+import {engagementsLed} from '../tasks/tasks.store.ts'
 import {ownSlots} from './schedule.store.ts'
 import {scheduleOf} from './slot.ts'
 
@@ -14,11 +15,11 @@ export async function scheduleTiles({db, clock}: Deps, {actor, ability}: Caller)
   const today = clock.today()
   const slots = await ownSlots(db, ability, actor.officialId, addDays(today, daysAhead))
   const soon = slots.filter(({fromDay}) => fromDay > today)
-  const late = [
-    ...new Set(
-      slots.filter(({fromDay, startedOn}) => fromDay <= today && startedOn === null).map((row) => row.engagementId),
-    ),
-  ]
+  const begun = slots.filter(({fromDay, startedOn}) => fromDay <= today && startedOn === null)
+  const late = [...new Set(begun.map((row) => row.engagementId))]
+  // an engagement that he leads is among his tasks already
+  const led = late.length > 0 ? await engagementsLed({db, ability, officialId: actor.officialId, today}) : []
+  const isNamed = late.every((id) => led.some((engagement) => engagement.id === id))
   const year = scheduleOf(fiscalYearOf(today))
   return [
     ...(late.length > 0
@@ -28,6 +29,8 @@ export async function scheduleTiles({db, clock}: Deps, {actor, ability}: Caller)
             count: late.length,
             href: late.length === 1 && late[0] ? engagementPath(late[0]) : year,
             tone: 'due' as const,
+            dueOn: begun[0]?.fromDay ?? null,
+            ...(isNamed && {notice: 'none' as const}),
           },
         ]
       : []),

@@ -43,7 +43,7 @@ const led = cachedQuery((db: Reader, {rows, ...member}: Member & {rows: SqlCondi
 })
 
 /** With the first and the last day that the schedule gives each. */
-export const engagementsLed = ({db, ability, officialId, today}: Me) =>
+export const engagementsLed = ({db, ability, officialId, today}: Omit<Me, 'accountId'>) =>
   led(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId, today})
 
 const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>

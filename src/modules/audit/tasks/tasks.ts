@@ -38,8 +38,8 @@ async function engagements(me: Me): Promise<Task[]> {
     const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
     const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
     return {
-      label: message('leads', {title}),
-      about: message(`stage.${dueOn === null ? 'plain' : stage}`, {state}),
+      label: message('leads'),
+      about: message(`stage.${dueOn === null ? 'plain' : stage}`, {title, state}),
       href: engagementPath(id),
       dueOn,
     }
@@ -48,8 +48,8 @@ async function engagements(me: Me): Promise<Task[]> {
 
 async function procedures(me: Me): Promise<Task[]> {
   return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn}) => ({
-    label: message('procedure', {subject}),
-    about: message('within', {title}),
+    label: message('procedure'),
+    about: message('partOf', {title: subject, of: title}),
     href: `${programmePath(engagementId)}#procedure-${id}`,
     dueOn,
   }))
@@ -62,8 +62,8 @@ async function notes(me: Me): Promise<Task[]> {
     const wrote = note.notedBy === me.accountId
     if (answeredAt === null ? wrote || !handsOf(note).includes(me.accountId) : !wrote) return []
     return {
-      label: message(answeredAt === null ? 'note' : 'noteAnswered', {reference, title}),
-      about: message('within', {title: note.engagementTitle}),
+      label: message(answeredAt === null ? 'note' : 'noteAnswered'),
+      about: message('partOf', {title: `${reference} ${title}`, of: note.engagementTitle}),
       href: `${paperPath({engagementId, id: paperId})}#note-${id}`,
       dueOn: null,
       cameOn: bangkokDay(answeredAt ?? notedAt),
@@ -83,9 +83,11 @@ async function answers(me: Me): Promise<Task[]> {
   return came
     .filter(({engagementId}) => onTeam(engagementId))
     .map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
-      label: message(stance === 'agree' ? 'answer' : 'objection', {title}),
+      label: message(stance === 'agree' ? 'answer' : 'objection'),
       about:
-        engagementTitle === null ? {key: `followUp.source.${source}`} : message('within', {title: engagementTitle}),
+        engagementTitle === null
+          ? message('fromSource', {title, source})
+          : message('partOf', {title, of: engagementTitle}),
       href: `${findingPath(id)}#follow-up`,
       dueOn: null,
       cameOn: confirmedOn ?? me.today,
@@ -94,8 +96,8 @@ async function answers(me: Me): Promise<Task[]> {
 
 async function editions(me: Me): Promise<Task[]> {
   return (await editionsProposed(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
-    label: message(kind, {title}),
-    about: message('within', {title: engagementTitle}),
+    label: message(kind),
+    about: message('partOf', {title, of: engagementTitle}),
     href: editionPath(id),
     dueOn: null,
     cameOn: proposedOn,
@@ -106,8 +108,8 @@ async function editions(me: Me): Promise<Task[]> {
 /** The whole unit owes them. */
 async function replies(me: Me): Promise<Task[]> {
   return (await repliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
-    label: message('reply', {title}),
-    about: message('letter', {source, letter: sourceLetter ?? ''}),
+    label: message('reply'),
+    about: message('letter', {title, source, letter: sourceLetter ?? ''}),
     href: `${findingPath(id)}#letter`,
     dueOn: replyDueOn,
   }))
@@ -126,8 +128,8 @@ async function torts(me: Me): Promise<Task[]> {
     const reassigns = can(me.ability, 'reassign', 'TortCase', {unitId: tort.unitId, findingId: tort.id})
     if (!his && !watches && !reassigns) return []
     return {
-      label: message('tort', {title: tort.title}),
-      about: reassigns ? {key: 'tort.impairedTodo'} : message('tortNext', {next: tort.next ?? 'closing'}),
+      label: message('tort'),
+      about: message(reassigns ? 'tortReassign' : 'tortNext', {title: tort.title, next: tort.next ?? 'closing'}),
       href: tortPath(tort.id),
       dueOn: due?.on ?? null,
       secret: true,

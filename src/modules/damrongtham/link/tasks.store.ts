@@ -35,6 +35,7 @@ const countLive = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; t
       eb.fn.countAll<number>().as('links'),
       eb.fn.count<number>(eb.case().when('dueOn', '<', today).then(1).end()).as('overdue'),
       eb.fn.count<number>(eb.case().when('reminders', '>', 0).then(1).end()).as('reminded'),
+      eb.fn.min('dueOn').as('firstDueOn'),
     ])
     .where('state', 'in', liveStates)
     .groupBy('state'),

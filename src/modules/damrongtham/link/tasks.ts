@@ -44,26 +44,19 @@ export const linkTiles: NonNullable<Module['tiles']> = async ({db, clock}, {abil
       ? [{label: {key: `link.tile.${bucket}`}, count: Number(count), href: `${linksPath}?show=${bucket}`, tone}]
       : []
   const canEdit = canSome(ability, 'edit', linkSubject)
+  const toChase = {label: {key: 'link.tile.chase'}, tone: 'breached', dueOn: sent?.firstDueOn ?? null} as const
   return [
-    ...tile('overdue', sent?.overdue, canEdit ? 'breached' : 'info'),
+    ...tile('overdue', sent?.overdue, 'info').map((it) => (canEdit ? {...it, ...toChase} : it)),
     ...(canEdit ? [...tile('reminded', sent?.reminded, 'due'), ...tile('proposed', proposed?.links, 'info')] : []),
     ...tile('sent', sent?.links, 'info'),
   ]
 }
 
-export const linkNav: NavEntry[] = [
-  {
-    label: 'link.many',
-    href: linksPath,
-    group: 'complaints',
-    order: 4,
-    shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'edit', linkSubject),
-  },
-  {
-    label: 'link.navAgency',
-    href: linksPath,
-    group: 'complaints',
-    order: 4,
-    shows: (ability) => canSome(ability, 'answer', linkSubject) && !canSome(ability, 'edit', linkSubject),
-  },
-]
+export const linkNav: NavEntry = {
+  label: 'link.nav',
+  href: linksPath,
+  group: 'complaints',
+  order: 4,
+  shows: (ability, actor) =>
+    canSome(ability, 'edit', linkSubject) ? actor.kind === 'account' : canSome(ability, 'answer', linkSubject),
+}

@@ -62,7 +62,7 @@ export const proposals = entity('decorationProposal', {
 })
 
 export const decorationsNav: NavEntry = {
-  label: 'decoration.title',
+  label: 'decoration.nav',
   href: decorationsPath,
   group: 'people',
   order: 6,

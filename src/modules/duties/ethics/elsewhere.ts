@@ -28,8 +28,8 @@ export async function adviceTasks({db}: Deps, {ability}: Caller): Promise<Task[]
   return (await unanswered(db, ability))
     .filter((row) => can(ability, 'answer', questionSubject, row))
     .map(({id, askedOn}) => ({
-      label: {key: 'advice.reply'},
-      about: {key: 'advice.one'},
+      label: {key: 'advice.task'},
+      about: {key: 'ethics.nav'},
       href: `${questionPath(id)}/answer`,
       dueOn: null,
       cameOn: askedOn,

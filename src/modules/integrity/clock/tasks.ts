@@ -27,18 +27,20 @@ const isOwed = (clock: Clock, today: Day) =>
 
 const isHis = ({edit, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : edit) === 1
 
-export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
-  const today = deps.clock.today()
-  const dockets = await watched(deps, caller)
+/** Whoever keeps a docket has to chase its committee once that is late. */
+const isHisToDo = (docket: UnderWay, clock: Clock, today: Day) =>
+  isOwed(clock, today) && (isHis(docket, clock) || (docket.edit === 1 && clock.dueOn < today))
+
+function tasksOf(dockets: Watched[], today: Day): Task[] {
   const tasks = dockets.flatMap(({docket, clocks}): Task[] => {
-    const about = {key: 'deadline.about', values: {reference: docket.reference}}
+    const {reference, state} = docket
     const href = docketPath(docket.id)
-    const own = clocks.filter(({clock}) => isOwed(clock, today) && isHis(docket, clock))
+    const own = clocks.filter(({clock}) => isHisToDo(docket, clock, today))
     const once = new Map(own.map(({clock}) => [`${clock.name} ${clock.dueOn}`, clock]))
-    if (once.size > 0)
-      return [...once.values()].map(({name, dueOn}) => ({label: {key: `deadline.${name}.name`}, about, href, dueOn}))
+    if (once.size > 0) return [...once.values()].map((clock) => ({...wordsOf(docket, clock), href, dueOn: clock.dueOn}))
     const hasDuty = docket.closedOn === null && (docket.officer === 1 || docket.investigator === 1)
-    return hasDuty ? [{label: {key: 'deadline.duty', values: {state: docket.state}}, about, href, dueOn: null}] : []
+    const about = {key: 'deadline.aboutState', values: {reference, state}}
+    return hasDuty ? [{label: {key: 'deadline.duty'}, about, href, dueOn: null}] : []
   })
   const dated = tasks
     .filter(({dueOn}) => dueOn !== null)
@@ -47,9 +49,19 @@ export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   return [...dated.slice(0, mostTasks), ...undated.slice(0, mostTasks)]
 }
 
+function wordsOf(docket: UnderWay, clock: Clock): Pick<Task, 'label' | 'about'> {
+  const {reference} = docket
+  return isHis(docket, clock)
+    ? {label: {key: `deadline.${clock.name}.name`}, about: {key: 'deadline.about', values: {reference}}}
+    : {label: {key: 'deadline.chase'}, about: {key: 'deadline.aboutClock', values: {reference, name: clock.name}}}
+}
+
+export const clockTasks = async (deps: Deps, caller: Caller): Promise<Task[]> =>
+  tasksOf(await watched(deps, caller), deps.clock.today())
+
 const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
   (docket.edit === 1 ? payerUntold : []).map((accusedId) => ({
-    label: {key: 'docket.step.payer-told'},
+    label: {key: 'deadline.tellPayer'},
     about: {key: 'deadline.about', values: {reference: docket.reference}},
     href: newStepPath(docket.id, 'payer-told', accusedId),
     dueOn: null,
@@ -61,14 +73,27 @@ export async function clockTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
   const today = deps.clock.today()
   // whoever only inquires does not answer for the office's days
   const owed = all.flatMap(({docket, clocks}) =>
-    clocks.filter(({clock}) => isOwed(clock, today) && (docket.edit === docket.inquire || isHis(docket, clock))),
+    clocks
+      .filter(({clock}) => isOwed(clock, today) && (docket.edit === docket.inquire || isHis(docket, clock)))
+      .map(({clock}) => ({docket, clock})),
   )
-  const overdue = owed.filter(({clock}) => clock.dueOn < today).length
-  const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received').length
+  const overdue = owed.filter(({clock}) => clock.dueOn < today)
+  const own = overdue.filter(({docket, clock}) => isHisToDo(docket, clock, today))
+  const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received')
+  const named = new Set(tasksOf(all, today).map(({href}) => href))
+  // a count waits only as long as the tasks do not name all that it counts
+  const waiting = (name: string, some: {docket: UnderWay}[], href: string, tone: Tile['tone']): Tile => ({
+    label: {key: `deadline.tile.${name}`},
+    count: some.length,
+    href,
+    tone,
+    ...(some.every(({docket}) => named.has(docketPath(docket.id))) && {notice: 'none'}),
+  })
   const tiles: Tile[] = [
-    {label: {key: 'deadline.tile.overdue'}, count: overdue, href: clocksPath, tone: 'breached'},
-    {label: {key: 'deadline.tile.fresh'}, count: fresh, href: complaintsPath, tone: 'due'},
-    {label: {key: 'deadline.tile.running'}, count: owed.length - overdue, href: clocksPath, tone: 'neutral'},
+    waiting('overdue', own, clocksPath, 'breached'),
+    waiting('fresh', fresh, complaintsPath, 'due'),
+    {label: {key: 'deadline.tile.passed'}, count: overdue.length - own.length, href: clocksPath, tone: 'info'},
+    {label: {key: 'deadline.tile.running'}, count: owed.length - overdue.length, href: clocksPath, tone: 'neutral'},
   ]
   return tiles.filter(({count}) => count !== 0)
 }

@@ -76,7 +76,9 @@ export async function unsealingTiles({db}: Deps, {ability}: Caller): Promise<Til
   if (!canSome(ability, 'assign', docketSubject)) return []
   const rows = await unnoted(db, {rows: may(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
+    // notifications tell counts apart by their values
     label: {key: 'complainant.tile', values: {reference}},
+    about: {key: 'deadline.about', values: {reference}},
     count: Number(times),
     href: `${docketPath(id)}#complainant`,
     tone: 'due',

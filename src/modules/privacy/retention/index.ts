@@ -20,7 +20,7 @@ export const retention: Module = {
   jobs: {[destroyJob]: lazy(async () => (await import('./disposal.actions.ts')).destroyListed)},
   nav: [
     {
-      label: 'retention.many',
+      label: 'retention.nav',
       href: retentionPath,
       group: 'governance',
       order: 5,

@@ -48,7 +48,7 @@ export const traffic: Module = {
   jobs: {[forgetJob]: lazy(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
   nav: [
     {
-      label: 'traffic.one',
+      label: 'traffic.nav',
       href: trafficPath,
       group: 'office',
       order: 11,

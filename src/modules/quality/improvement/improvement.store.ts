@@ -50,15 +50,17 @@ export const standingActions = (db: Reader, unitId: string): Promise<Improvement
 const lateActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonly string[]; today: Day}) =>
   db
     .selectFrom('improvementAction')
-    .select(({fn}) => fn.countAll<number>().as('count'))
+    .select(({fn}) => [fn.countAll<number>().as('count'), fn.min('dueOn').as('dueOn')])
     .where('unitId', 'in', unitIds)
     .where('state', '=', 'open')
     .where('dueOn', '<', today),
 )
 
-/** How many improvements of these units are late on `today`. */
-export const countLateActions = async (db: Reader, unitIds: readonly string[], today: Day): Promise<number> =>
-  unitIds.length === 0 ? 0 : Number((await lateActions(db, {unitIds, today}))[0]?.count)
+/** How many improvements of these units are late on `today`, and the earliest of their days. */
+export async function countLateActions(db: Reader, unitIds: readonly string[], today: Day) {
+  const [late] = unitIds.length === 0 ? [] : await lateActions(db, {unitIds, today})
+  return {count: Number(late?.count ?? 0), dueOn: late?.dueOn ?? null}
+}
 
 const unplannedActions = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) =>
   db

@@ -19,7 +19,7 @@ test('a letter stands on the board with its number, its money and the reply that
     money: 'เสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท',
   })
   t.like(board.tiles.at(-2), {value: '1', note: 'เกินกำหนด 1 ข้อ'})
-  t.true((await read(governor, '/')).awaits.some(({href}: {href: string}) => href === '/audit/findings?what=reply'))
+  t.true((await read(governor, '/')).tiles.some(({href}: {href: string}) => href === '/audit/findings?what=reply'))
   for (const page of ['/audit/findings?lang=en', '/audit/findings?lang=th', finding])
     t.is((await governor.client.get(page)).status, 200)
   t.regex((await head.client.get(`/audits/findings/${idIn(finding)}`)).text, /กำหนดตอบหนังสือ<\/dt><dd>4 มกราคม/)

@@ -6,7 +6,7 @@ import {addDays, type Day} from '#thai'
 import {openStates} from '../follow-up/follow-up.ts'
 import {soonDays, type What} from './board.ts'
 
-type Cell = {unitId: string; agencyId: string; state: string; total: number} & Record<
+type Cell = {unitId: string; agencyId: string; state: string; total: number; firstDueOn: Day | null} & Record<
   Exclude<What, 'response' | 'reply'>,
   number
 >
@@ -23,7 +23,7 @@ const cellsOn = kept(async (db: Reader, today: Day): Promise<Cell[]> => {
   const rows = await rawQuery<Cell>(
     db,
     `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum('due_on < ?', 'overdue')},
-    ${sum('due_on >= ? and due_on <= ?', 'soon')},
+    min(due_on) as firstDueOn, ${sum('due_on >= ? and due_on <= ?', 'soon')},
     ${sum('done_reported_on is not null and verified_on is null', 'verification')},
     ${sum('extension_asked_on is not null', 'extension')}, ${sum('verified_on is not null', 'closure')}
     from finding where state in (${states}) group by unit_id, state, agency_id`,
@@ -64,4 +64,10 @@ export async function findingCounts(db: Reader, units: readonly string[], today:
   }
   const overdueOf = [...overdue].map(([agencyId, count]) => ({agencyId, count})).sort((a, b) => b.count - a.count)
   return {...counts, overdueOf}
+}
+
+/** The earliest day by which one of these open findings had to be put right. */
+export async function firstDueOn(db: Reader, units: readonly string[], today: Day): Promise<Day | null> {
+  const days = (await cellsOn(db, today)).flatMap((cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [])
+  return days.sort()[0] ?? null
 }

@@ -1,4 +1,4 @@
-// Tiles about findings and document requests: for the agency, for the auditors, and for the governor by agency.
+// Tiles about findings and document requests: for the agency, for the auditors, and as figures for the governor.
 import {can, canSome, type Module} from '#core'
 import {type Tile, tilesOf} from '#services/tasks'
 import {agenciesById} from '../../agencies.ts'
@@ -7,7 +7,7 @@ import {noticesPath} from '../../auditee/notice.ts'
 import {countOwed} from '../../request/document-request.store.ts'
 import {requestsPath} from '../../request/document-request.ts'
 import {countReplies} from '../others/others.store.ts'
-import {findingCounts} from './board.counts.store.ts'
+import {findingCounts, firstDueOn} from './board.counts.store.ts'
 import {unitsInspected} from './board.store.ts'
 import {type BoardFilter, boardFields, boardPath} from './board.ts'
 
@@ -16,13 +16,8 @@ type Tiles = NonNullable<Module['tiles']>
 /** How many agencies are named. */
 const mostAgencies = 5
 
-const counted = (
-  key: string,
-  count: number,
-  href: string,
-  tone: Tile['tone'],
-  values?: Record<string, string>,
-): Tile[] => (count > 0 ? [{label: values ? {key, values} : {key}, count, href, tone}] : [])
+const counted = (key: string, count: number, href: string, tone: Tile['tone'], more?: Partial<Tile>): Tile[] =>
+  count > 0 ? [{label: {key}, count, href, tone, ...more}] : []
 
 const agencyTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   if (actor.kind !== 'account' || !canSome(ability, 'read', 'AuditNotice')) return []
@@ -32,7 +27,7 @@ const agencyTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   ])
   const findings = `${noticesPath}#findings`
   const tile = (name: string, count: number, href: string, notice: 'none' | 'decide') =>
-    counted(`auditee.tile.${name}`, count, href, 'due').map((it) => ({...it, notice}))
+    counted(`auditee.tile.${name}`, count, href, 'due', {notice})
   return [
     ...tile('requests', owed.count, `${noticesPath}#requests`, 'none'),
     ...tile('toAnswer', counts.toAnswer, findings, 'none'),
@@ -47,8 +42,9 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   const units = await unitsInspected(db, ability)
   if (units.length === 0) return []
   const today = clock.today()
-  const [counts, replies, late] = await Promise.all([
+  const [counts, dueOn, replies, late] = await Promise.all([
     findingCounts(db, units, today),
+    firstDueOn(db, units, today),
     countReplies(db, ability, today),
     countOwed(db, ability, 'ask', today),
   ])
@@ -56,12 +52,18 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
   if (!works) {
     const agencies = await agenciesById(db, ability)
+    // only the JSON of the page names the agencies
     const overdue = counts.overdueOf.slice(0, mostAgencies).flatMap(({agencyId, count}) =>
       counted('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), 'due', {
-        agency: agencies.get(agencyId)?.name ?? '',
+        label: {key: 'followUp.tile.overdueOf', values: {agency: agencies.get(agencyId)?.name ?? ''}},
+        notice: 'none',
       }),
     )
-    return [...counted('others.tile.late', replies.late, board({what: 'reply'}), 'due'), ...overdue]
+    return [
+      ...counted('followUp.tile.overdueAll', counts.overdue, board({what: 'overdue'}), 'info'),
+      ...counted('others.tile.late', replies.late, board({what: 'reply'}), 'info'),
+      ...overdue,
+    ]
   }
   return [
     ...counted('followUp.tile.verification', counts.verification, board({what: 'verification'}), 'due'),
@@ -75,8 +77,9 @@ const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
       late.count,
       late.longest ? requestsPath(late.longest.engagementId) : boardPath([]),
       'due',
+      {dueOn: late.longest?.firstDueOn ?? null},
     ),
-    ...counted('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), 'due'),
+    ...counted('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), 'due', {dueOn}),
   ]
 }
 

@@ -9,6 +9,6 @@ export const findingTiles: NonNullable<Module['tiles']> = async (deps, {ability}
   if (since === null) return []
   const today = deps.clock.today()
   const clock = await urgentClock(deps, deps.db, today)
-  const late = urgentStanding({seriousNotedOn: since, seriousReportedOn: null}, clock, today)?.late ?? false
-  return [{label: {key: 'finding.urgent.tile'}, count, href: urgentPath, tone: late ? 'breached' : 'due'}]
+  const {late, dueOn = null} = urgentStanding({seriousNotedOn: since, seriousReportedOn: null}, clock, today) ?? {}
+  return [{label: {key: 'finding.urgent.tile'}, count, href: urgentPath, tone: late ? 'breached' : 'due', dueOn}]
 }

@@ -1,0 +1,23 @@
+import test from 'ava'
+import {serve} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+
+type Row = {label: string; note: string; href: string; when?: string}
+
+test('a late committee is a task for who keeps the docket, and a figure for who only watches', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  async function cardsOf(account: string) {
+    const page = (await (await signedIn(deps, nobody, account)).getJson('/')).json()
+    return (card: string, path: string): Row[] =>
+      [...page[card].rows, ...page[card].more].filter(({href}) => href.startsWith(path))
+  }
+  const head = await cardsOf('hr-head')
+  const [late] = head('first', '/integrity/dockets')
+  t.like(late, {label: 'ติดตามงานของคณะกรรมการ', when: 'เกินกำหนด 18 วัน'})
+  t.deepEqual([head('queues', '/integrity/clocks'), head('queues', '/integrity/complaints')], [[], []])
+  const governor = await cardsOf('governor')
+  t.deepEqual([governor('first', '/integrity'), governor('queues', '/integrity/clocks')], [[], []])
+  t.is(governor('figures', '/integrity/clocks')[0]?.label, 'กำหนดเวลาที่พ้นแล้ว')
+})
