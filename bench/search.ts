@@ -51,7 +51,16 @@ process.stdout.write(`${count} records were indexed in ${Math.round((performance
 const year = {from: addDays(clock.today(), -2000), to: addDays(clock.today(), -1635)}
 const questions = [['ฟาร์ม'], ['นอกระบบ 4324'], [String(count - 4000)], ['ถน'], ['ทับซ้อน', year], ['ไม่มีคำนี้']] as const
 for (const [q, days] of questions) {
-  const question = {...parseQuery(q).readings[0], number: '', from: null, to: null, ...days, after: null, limit: 31, lang: 'th'} as const
+  const question = {
+    ...parseQuery(q).readings[0],
+    number: '',
+    from: null,
+    to: null,
+    ...days,
+    after: null,
+    limit: 31,
+    lang: 'th',
+  } as const
   const ask = async () => {
     for (const kind of ['findings', 'matters'] as const) await hitsOf(deps, governor.caller.ability, kind, [question])
   }

@@ -24,10 +24,12 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
     agencyOf(deps, caller),
   ])
   const textOf = ({label}: Tile) => t(label.key, label.values)
-  const aboutOf = ({about}: Tile) => (about ? t(about.key, about.values) : null)
+  const noteOf = ({about, dueOn}: Tile) =>
+    [about && t(about.key, about.values), dueOn && formatDay(dueOn, lang, 'long')].filter(Boolean).join(' · ') || null
   const awaits = tiles.filter(waits).map((tile) => ({
     label: textOf(tile),
-    note: tile.count === null ? aboutOf(tile) : t('home.count', {count: tile.count}),
+    note: tile.count === null ? noteOf(tile) : t('home.count', {count: tile.count}),
+    about: noteOf(tile),
     href: tile.href,
     tone: tones[tile.tone],
   }))
@@ -56,7 +58,7 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
         .filter(({count}) => count === null)
         .map((tile) => ({
           label: textOf(tile),
-          note: aboutOf(tile),
+          note: noteOf(tile),
           href: tile.href,
           icon: tile.icon ?? 'chevron-right',
         })),

@@ -28,7 +28,7 @@ test('what awaits somebody stands first, numbers after it, and what leads on las
   const page = (await client.getJson('/')).json()
   const hrefs = (list: {href: string}[]) => list.map(({href}) => href)
   t.deepEqual(hrefs(page.awaits), ['/d', '/b'])
-  t.deepEqual(page.awaits[1], {label: 'งานของฉัน', note: '1,234 รายการ', href: '/b', tone: 'danger'})
+  t.deepEqual(page.awaits[1], {label: 'งานของฉัน', note: '1,234 รายการ', about: null, href: '/b', tone: 'danger'})
   t.deepEqual(hrefs(page.tiles), ['/n', '/nothing'])
   t.deepEqual(hrefs(page.links), ['/way', '/jobs', '/line', '/account'])
   t.is(page.greeting, 'สวัสดี นางสาวมุกดา ใจดี')
