@@ -67,10 +67,10 @@ export async function timelineFor(
 const longest = 4
 
 /** Fields that only prove something: shown in the trail, but not in a record's history. */
-const proofs = new Set(['contentHash'])
+const proof = /(hash|sha256)$/i
 
 function noteOf(all: Change[], reason: string | null, t: Translate): string | null {
-  const changes = all.filter(({field}) => !proofs.has(field))
+  const changes = all.filter(({field}) => !proof.test(field))
   const texts = changes
     .slice(0, longest)
     .map(

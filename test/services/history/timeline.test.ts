@@ -16,6 +16,15 @@ test('a record’s timeline tells its newest events in words, and leads to the r
   t.is(all, `/trail?subject=Paper&id=${id}`)
 })
 
+test('a history leaves out checksums, and keeps what was changed with them', async (t) => {
+  const deps = await testDeps(t, {modules: [papers({messages: 'ledger'})]})
+  const reader = await person(deps)
+  const [id = ''] = await makePapers(deps, reader)
+  await happen(deps, reader, [id], {after: {value: 1, fileHash: 'ab'.repeat(32)}})
+  const {events} = await timelineFor(deps, reader.caller, 'Paper', id, 'th')
+  t.is(events[0]?.note, 'ค่า: 1')
+})
+
 test('the timeline of a record one may not read is empty', async (t) => {
   const deps = await testDeps(t, {modules: [papers()]})
   const reader = await person(deps)
