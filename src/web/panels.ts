@@ -4,9 +4,10 @@ import type {Lang} from '#thai'
 
 /**
  * What a higher module adds to the page of a lower one's record: `view` is the partial that shows `model`. Programs tell
- * panels apart by `view`, so a partial that was released keeps its name.
+ * panels apart by `view`, so a partial that was released keeps its name. `tab` is for a page with tabs, and must be one
+ * that this page has; every such page has a place for panels without it.
  */
-export type Panel = {view: string; model: object}
+export type Panel = {view: string; model: object; tab?: string}
 
 /**
  * Panels for one record (`subject` is its name in abilities), for this caller; none where he may see nothing of them.

@@ -43,3 +43,9 @@ export const menuOf = (page: Page): Promise<string[]> => page.locator('.rail-lin
 
 /** The box one types in under this label. */
 export const box = (page: Page, label: string) => page.getByRole('textbox', {name: label})
+
+/** Chooses a tab of a record by the name of its panel, such as `history`. */
+export const openTab = (page: Page, name: string) => page.locator(`.record-tabs [href="#tab-${name}"]`).click()
+
+/** Opens the menu beside the page's main action. */
+export const openMenu = (page: Page) => page.locator('.page-actions .menu > summary').click()

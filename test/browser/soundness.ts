@@ -17,9 +17,10 @@ const bring = (html: string) => `{
 
 const menus = 'details.menu, details.list-filters, details.confirm'
 
-/** Opens everything that opens; on a desk menus would lie over the page. */
+/** Opens everything that opens, and all tabs of a record at once; on a desk menus would lie over the page. */
 const openAll = (which?: 'but menus') =>
-  `for (const each of document.querySelectorAll('details')) each.open = ${which ? `!each.matches('${menus}')` : true}`
+  `for (const each of document.querySelectorAll('details')) each.open = ${which ? `!each.matches('${menus}')` : true};
+  for (const each of document.querySelectorAll('.tab-panel')) each.style.display = 'grid';`
 
 /**
  * Leaves of a page its content, and of what is alike in it the first few rows, options and other elements: the rest would

@@ -7,9 +7,12 @@ const main = (page: Page): Locator => page.locator('main')
 export async function follow(page: Page, ending: string): Promise<void> {
   const opened = page.locator('details:not([open])', {has: page.locator(`a[href$="${ending}"]`)}).first()
   const way = main(page).locator(`a[href$="${ending}"]`).first()
+  const panel = page.locator('.tab-panel', {has: page.locator(`a[href$="${ending}"]`)}).first()
+  if (!(await way.isVisible()) && (await panel.count()) > 0)
+    await page.locator(`.record-tabs [href="#${await panel.getAttribute('id')}"]`).click()
   if (!(await way.isVisible()) && (await opened.count()) > 0) await opened.locator('summary').first().click()
   await way.click()
-  await page.waitForURL((url) => `${url.pathname}${url.search}`.endsWith(ending) || url.hash !== '')
+  await page.waitForURL((url) => `${url.pathname}${url.search}`.endsWith(ending) || /^#(?!tab-)/.test(url.hash))
 }
 
 /** Types, chooses or ticks under each name, and sends the form by its own button, or the one of these words; it must be taken. */

@@ -38,6 +38,7 @@ export const own = [
   'audit',
   'scoring',
   'way',
+  'record-tabs',
   'engagement',
   'matrix',
   'schedule',

@@ -58,6 +58,8 @@ export function viewLabels(lang: Lang) {
     number: one<number>('number', formatNumber),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
     partial: (folder: string, name: string | undefined) => `${folder}${present(name, 'partial')}`,
+    /** The panels that name this tab; with null, those that name none. */
+    ofTab: (panels: {tab?: string}[], tab: string | null) => panels.filter((panel) => (panel.tab ?? null) === tab),
     asset: (name: string) => assetUrl(name),
   }
 }

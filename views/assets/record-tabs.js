@@ -1,0 +1,37 @@
+// The stylesheet chooses the panel of a record. This marks its tab, and keeps the page still when another is chosen.
+const lastTab = 'last tab'
+const seenPanel = () => [...document.querySelectorAll('.tab-panel')].find((panel) => panel.offsetParent)
+
+function markTab() {
+  const panel = seenPanel()
+  for (const tab of document.querySelectorAll('.record-tabs [href^="#"]'))
+    tab.ariaCurrent = tab.hash === `#${panel?.id}` ? 'page' : null
+  const current = document.querySelector('.record-tabs [aria-current]')
+  const bar = current?.closest('ul')
+  if (bar) bar.scrollLeft = current.offsetLeft - bar.offsetLeft - (bar.clientWidth - current.offsetWidth) / 2
+  if (panel?.previousElementSibling) sessionStorage.setItem(lastTab, `${location.pathname}#${panel.id}`)
+  else if (panel) sessionStorage.removeItem(lastTab)
+}
+
+function withoutJump(go) {
+  const top = scrollY
+  go()
+  scrollTo({top, behavior: 'instant'})
+  markTab()
+}
+
+document.addEventListener('click', (event) => {
+  const tab = event.target.closest('.record-tabs [href^="#"]')
+  if (!tab || event.ctrlKey || event.metaKey || event.shiftKey) return
+  event.preventDefault()
+  withoutJump(() => location.assign(tab.hash))
+})
+
+// A saved form leads back to the record, and so to the tab from which it was opened.
+const [path, id] = sessionStorage.getItem(lastTab)?.split('#') ?? []
+if ('saved' in pageData && path === location.pathname && !location.hash) withoutJump(() => location.replace(`#${id}`))
+
+markTab()
+// The target of an address may be known only when the page has loaded.
+for (const type of ['load', 'hashchange']) addEventListener(type, markTab)
+document.addEventListener('htmx:after:swap', markTab)
