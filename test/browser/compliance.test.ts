@@ -28,6 +28,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
   await runJobs(deps)
   await page.reload()
+  await page.locator('.law-folded > summary').click()
   const panel = page.locator('.law', {hasText: 'พ้นจากราชการวันที่'})
   t.regex(await panel.innerText(), /เป็นไปตามเกณฑ์/)
   t.notRegex(await panel.innerText(), /ไม่เป็นไปตามเกณฑ์/)

@@ -48,13 +48,14 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const more = rows.length === mostOfRecords
   const model = {
     lines: listed,
+    folded: listed.filter(({isMet}) => isMet).length,
     met: more ? 0 : concerned.length - listed.length,
     open: concerned.filter(({outcome}) => pressing.includes(outcome)).length,
     others: items.filter(({outcome, of: whom}) => whom === null && outcome === 'not-applicable').length,
     more,
     awaited,
   }
-  return [{view: 'compliance/result/_panel', model}]
+  return [{view: 'compliance/result/_panel', model, tab: 'overview'}]
 }
 
 /**
@@ -73,6 +74,7 @@ function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
   return {
     ...item,
     of: own.includes(row.subject) ? null : row.label,
+    isMet: row.outcome === 'met',
     said: item.sentence ?? item.rule.title,
     citation: clause === null ? instrument : `${instrument} ${clause}`,
     mend: leadsToThisPage ? null : mend,

@@ -21,7 +21,10 @@ test('a record shows on its page what the rules say of it, what is to be done fi
   )
   t.like(model, {open: 1, others: 1})
   t.regex(model.lines[0]?.said ?? '', /เกิน 15 วัน/)
-  t.true(deps.render(panel?.view ?? '', model, 'th').includes('ไม่เป็นไปตามเกณฑ์'))
+  const [open = '', folded = ''] = deps.render(panel?.view ?? '', model, 'th').split('<details')
+  t.true(open.includes('ไม่เป็นไปตามเกณฑ์'))
+  t.false(open.includes('law-met'))
+  t.regex(folded, /เป็นไปตามเกณฑ์ 2 รายการ.*law-met.*law-met/s)
 })
 
 test('who may see nothing of a record sees no panel', async (t) => {
