@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {parseSheet} from '../support/sheet.ts'
-import {box, heading, openFile, seek} from './deeds.ts'
+import {box, heading, openFile, openTab, seek} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -63,11 +63,13 @@ test.serial('a salary changes from a day, with its reason, and the former one st
   await box(page, 'เงินเดือนมีผลตั้งแต่วันที่').fill('1 ม.ค. 2570')
   await save(page)
   await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
+  await openTab(page, 'career')
   await page.locator('details.dated-all > summary').click()
   const rows = await rowsOf(page, 'ประวัติเงินเดือน').allInnerTexts()
   t.true(rows.length >= 2)
   t.regex(rows[0] ?? '', /1 ม.ค. 2570[\s\S]*68,900/)
   t.regex(rows[1] ?? '', /67,760/)
+  await openTab(page, 'history')
   await page.locator('.timeline-list').getByText('คำสั่งจังหวัดมุกดาหารที่ 1/2570').first().waitFor()
 })
 
@@ -109,6 +111,7 @@ test.serial('a number is shown once, and that it was stands in the file', async 
   t.regex(await page.locator('#person').innerText(), /9-\d{4}-\d{5}-\d\d-\d/)
   await openFile(page, 'สุวรรณสาคง')
   t.notRegex(await page.locator('#person').innerText(), /9-\d{4}-\d{5}-\d\d-\d/)
+  await openTab(page, 'history')
   await page.locator('.timeline-list').getByText('เปิดดูเลขประจำตัวประชาชน').first().waitFor()
 })
 

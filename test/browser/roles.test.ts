@@ -107,7 +107,8 @@ for (const {account, menu, people, whose, sees, hidden} of walks)
     await page.getByRole('link', {name: officials, exact: true}).first().click()
     await page.getByText(`บุคลากร ${people} คน`).waitFor()
     await openFile(page, whose)
-    const file = await page.locator('main').innerText()
+    // the text of all tabs, seen or not
+    const file = (await page.locator('main').textContent()) ?? ''
     t.regex(file, sees)
     t.notRegex(file, hidden)
     t.is(await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).count(), 0)

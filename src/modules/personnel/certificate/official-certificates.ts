@@ -28,7 +28,7 @@ export function certificatesPanel(
     items: rows.slice(0, shown).map((each) => certificateItem(each, ability, t)),
     ask: {label, href: `${officialPath(row.id)}/certificates/new`},
   }
-  return [{view: 'personnel/certificate/_of-official', model}]
+  return [{view: 'personnel/certificate/_of-official', model, tab: 'documents'}]
 }
 
 /** The events for his timeline: each certificate with its purpose. */

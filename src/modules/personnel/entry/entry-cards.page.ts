@@ -14,6 +14,8 @@ type Cards = {
   mayRead(kind: EntryKind): boolean
 }
 
+const learning = new Set(['education', 'training', 'licence'])
+
 export function entryCards({row, entries, moment, past}: Cards, locale: Locale) {
   return entryKinds.flatMap((kind) => {
     const shown = entriesOn(
@@ -26,6 +28,7 @@ export function entryCards({row, entries, moment, past}: Cards, locale: Locale) 
     return [
       {
         kind: kind.name,
+        tab: learning.has(kind.name) ? 'learning' : 'entries',
         title: locale.t(`entry.kind.${kind.name}.title`),
         href: past ? null : entriesPath(row.id, kind),
         rows: shown.map(({entry, state}) => ({

@@ -45,7 +45,7 @@ export async function officialPost(
     ground: t(`position.ground.${governorGround(params)}`),
     acts,
   }
-  return [{view: 'personnel/position/_of-official', model}]
+  return [{view: 'personnel/position/_of-official', model, tab: 'orders'}]
 }
 
 /** What the official's own file says takes precedence over what the post says. */

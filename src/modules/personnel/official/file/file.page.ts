@@ -17,6 +17,7 @@ import {atWork, leftService} from '../official-status.ts'
 import {datedTablesOf} from './dated.page.ts'
 import {daysOf, type Fact, followedUp} from './days.page.ts'
 import {documentsOf} from './documents.page.ts'
+import {frameOf} from './frame.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
 import {storyOf, timelineOf} from './timeline.page.ts'
 
@@ -29,14 +30,16 @@ export type Shown = {revealed?: string; upload?: FormState}
 
 /** `GET /personnel/officials/:id`. It never holds a value that this reader may not see. */
 export function officialPage(file: OfficialFile, reader: FileReader, params: MomentParams, shown: Shown = {}) {
-  return {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
+  const page = {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
+  return {...page, ...frameOf(page, translator(reader.lang))}
 }
 
 /** The same page as of a past day, with only what is known of that day and no actions. */
 export function officialPageThen(file: OfficialSummary, moment: Moment, reader: FileReader, params: MomentParams) {
   const then = officialThen(file, moment, reader.today)
   const at = {...file, row: then, rows: datedThen(file.rows, moment)}
-  return {...sharedOf(file, at, moment, reader, params), ...pastOf(then, at.rows.status, file.may, reader.lang)}
+  const page = {...sharedOf(file, at, moment, reader, params), ...pastOf(then, at.rows.status, file.may, reader.lang)}
+  return {...page, ...frameOf(page, translator(reader.lang))}
 }
 
 /** `at` is the file that is shown, of today or of a past moment. Permissions always follow from today's. */

@@ -38,7 +38,7 @@ export async function actingPanel(
   const title = t(`order.standIn.${'unitId' in of ? 'ofUnit' : 'ofOfficial'}`)
   const none = now.length === 0 ? t(`order.standIn.${'unitId' in of ? 'nobody' : 'noneNow'}`) : null
   const past = before.length > 0 ? {label: t('order.standIn.before', {count: before.length}), items: before} : null
-  return [{view: 'personnel/order/_acting', model: {title, none, now, coming, before: past}}]
+  return [{view: 'personnel/order/_acting', model: {title, none, now, coming, before: past}, tab: 'orders'}]
 }
 
 type Known = {row: MandateRow; readable: boolean; state: MandateState}

@@ -29,7 +29,7 @@ export function ordersPanel(orders: readonly OrderKnown[], t: Translate): Panel[
     issuer: order.issuer,
     badge: stateBadge(order.state, t),
   }))
-  return items.length === 0 ? [] : [{view: 'personnel/order/_of-official', model: modelOf(items, t)}]
+  return items.length === 0 ? [] : [{view: 'personnel/order/_of-official', model: modelOf(items, t), tab: 'orders'}]
 }
 
 const shownAtOnce = 6
