@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {checkSecrets} from '#modules/compliance'
 import type {StepName} from '#modules/integrity/docket/details.ts'
+import {openMenu, openTab} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -74,7 +75,7 @@ async function office(t: ExecutionContext) {
   /** Takes a step that the page offers as the next, or among the others. */
   async function take(kind: StepName, typed: Typed = {}, {by = officer, among = '#next'} = {}): Promise<void> {
     await by.goto(docket)
-    if (among === '#steps') await by.locator('#steps summary').first().click()
+    if (among === '.page-actions .menu') await openMenu(by)
     await by.locator(`${among} a[href*="/new/${kind}"]`).first().click()
     await by.waitForURL(/\/new\//)
     await submit(by, typed)
@@ -84,7 +85,7 @@ async function office(t: ExecutionContext) {
   return {
     officer,
     take,
-    takeOther: (kind: StepName, typed: Typed = {}) => take(kind, typed, {among: '#steps'}),
+    takeOther: (kind: StepName, typed: Typed = {}) => take(kind, typed, {among: '.page-actions .menu'}),
     opened(page: Page) {
       docket = pathOf(page)
     },
@@ -227,6 +228,7 @@ test.serial('an anonymous letter leads to dismissal; the appeal is won, and he i
   await link(head, /^เพิ่มผู้ถูกกล่าวหา$/)
   await head.waitForURL(/accused/)
   await submit(head, {official: accused})
+  await openTab(head, 'people')
   await link(head, 'มอบหมายเจ้าหน้าที่')
   await head.waitForURL(/duties/)
   await submit(head, {official: 'ธนกร อินทร์โคศรี'})

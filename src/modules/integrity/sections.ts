@@ -12,13 +12,31 @@ import {coverSection} from './resolution/cover.ts'
 import {beforeCommittee} from './resolution/resolution.panel.ts'
 import {joinedSection, similarSection} from './screening/joined.page.ts'
 
-/** Above what is next. */
+const inTab =
+  (tab: string, section: Section): Section =>
+  async (reading) => {
+    const panel = await section(reading)
+    return panel && {...panel, tab}
+  }
+
+/** Above the tabs. */
 const top: Section[] = [governorSection, registerSection, fileSection]
 
-/** Between what is next and the complaint. */
-const main: Section[] = [clockSection, committeeSection, similarSection, joinedSection, beforeCommittee]
+/** Those without a tab stand in the first, under the complaint. */
+const main: Section[] = [
+  inTab('deadlines', clockSection),
+  inTab('inquiry', committeeSection),
+  similarSection,
+  joinedSection,
+  beforeCommittee,
+]
 
-const aside: Section[] = [powerSection, complainantSection, peopleSection, coverSection]
+const aside: Section[] = [
+  inTab('people', powerSection),
+  inTab('complainant', complainantSection),
+  inTab('people', peopleSection),
+  coverSection,
+]
 
 export async function sectionsOf(reading: Reading): Promise<Sections> {
   const shown = async (sections: Section[]) =>

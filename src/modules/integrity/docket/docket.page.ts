@@ -7,6 +7,7 @@ import {formatDay, type Lang} from '#thai'
 import type {Panel} from '#web'
 import {casesPath, complaintsPath, type DocketState, docketPath, isEnd} from './docket.ts'
 import type {Opened} from './lock.ts'
+import {docketStages} from './stages.page.ts'
 import {stateOf} from './standing.ts'
 import type {DocketTable} from './tables.ts'
 
@@ -63,8 +64,9 @@ export function docketPage(
     crumbs: [listCrumb(docket, t), {label: docket.reference, href: null}],
     lead: docket.title,
     badge: stateBadge(docket.state, t),
+    stages: docketStages(opened, lang, t),
     next: links.filter(({next}) => next),
-    otherWays: links.filter(({next}) => !next),
+    otherWays: links.filter(({next}) => !next).map((link) => ({...link, icon: 'plus'})),
     texts: texts.flatMap((name) => fact(name, docket[name])),
     facts: [
       ...fact('receivedOn', formatDay(docket.receivedOn, lang, 'long')),

@@ -63,7 +63,7 @@ export function all<K extends StepName>(whose: Whose, ...kinds: K[]): Step<K>[] 
 export const last = <K extends StepName>(whose: Whose, ...kinds: K[]): Step<K> | undefined =>
   all(whose, ...kinds).at(-1)
 
-function stateAfter({kind, details}: Step): DocketState | null {
+export function stateAfter({kind, details}: Step): DocketState | null {
   const to = leadsTo[kind] as DocketState | ((details: unknown) => DocketState | null) | undefined
   return typeof to === 'function' ? to(details) : (to ?? null)
 }

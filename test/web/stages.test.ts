@@ -1,0 +1,37 @@
+import test from 'ava'
+import {translator} from '#core'
+import type {Dossier} from '#modules/integrity/docket/dossier.ts'
+import {docketStages} from '#modules/integrity/docket/stages.page.ts'
+import {stagesOf} from '#web'
+
+const line = (reached: string) =>
+  stagesOf(['a', 'b', 'c'], reached, (label) => ({label, on: 'day'})).map(({done, current, on}) => [done, current, on])
+
+test('stages before the present one are done, and those ahead have no day', (t) => {
+  t.deepEqual(line('b'), [
+    [true, false, 'day'],
+    [false, true, 'day'],
+    [false, false, null],
+  ])
+  t.deepEqual(line('c').at(-1), [true, false, 'day'])
+})
+
+test('a record that has left its path has no stages', (t) => {
+  t.deepEqual(line('cancelled'), [])
+})
+
+test('a docket shows no stage as done that it skipped', (t) => {
+  const dossier = {
+    docket: {kind: 'complaint', state: 'report', receivedOn: '2027-01-04', closedOn: null},
+    steps: [{kind: 'finding-received', onDay: '2027-01-05', details: {}}],
+  } as unknown as Dossier
+  t.deepEqual(
+    docketStages(dossier, 'en', translator('en')).map(({label, done}) => [label, done]),
+    [
+      ['Receipt, screening', true],
+      ['Consideration', false],
+      ['Decision', false],
+      ['End', false],
+    ],
+  )
+})
