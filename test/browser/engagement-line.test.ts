@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {approvedItem} from '../support/engagements.ts'
+import {openTab} from './deeds.ts'
 import {houseFor} from './support.ts'
 import {fillIn, follow, press} from './typing.ts'
 
@@ -189,6 +190,7 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await auditor.goto(engagement)
   for (const at of [0, 1]) {
     await auditor.goto(engagement)
+    await openTab(auditor, 'plan')
     await auditor.locator('#objectives a[href*="/objectives/"][href$="/conclusion"]').nth(at).click()
     await fillIn(auditor, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
   }

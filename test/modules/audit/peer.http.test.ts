@@ -59,6 +59,10 @@ test('a peer signs in and sees the engagement he was asked for, and no other', a
   )
   const page = await read(peer, engagement)
   t.deepEqual(
+    page.tabs.map(({href}: {href: string}) => href.replace(engagement, '')),
+    ['#tab-overview', '#tab-plan', '/programme', '/papers', '/team', '#tab-history'],
+  )
+  t.deepEqual(
     page.rooms.map(({href}: {href: string}) => href.slice(engagement.length)),
     ['/matrix', '/programme', '/papers', '/ledgers', '/team'],
   )

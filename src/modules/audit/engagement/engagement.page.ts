@@ -8,6 +8,7 @@ import type {ApprovalRef} from '../paper-refs.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
 import {sectionLinksOf} from './engagement-rooms.page.ts'
+import {engagementTabs} from './engagement-tabs.page.ts'
 import {blocksBefore} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
@@ -69,6 +70,16 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
   const path = engagementPath(engagement.id)
   const may = (action: Action<'Engagement'>) => !isOver(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
+  const prints = [
+    ...(engagement.noticeLetter === null
+      ? []
+      : [{label: t('engagement.print.notice'), href: `${path}/notice/print`, icon: 'printer'}]),
+    {label: t('engagement.print.plan'), href: `${path}/plan/print`, icon: 'printer'},
+    ...(followedUp.has(engagement.state) && can(ability, 'inspect', 'Finding', {unitId: engagement.unitId})
+      ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
+      : []),
+  ]
+  const cancel = may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null
   return {
     title: engagement.title,
     crumbs: [
@@ -90,19 +101,19 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
     conclusion: engagement.conclusion,
     conclude: works && !isConsulting(engagement) ? `${path}/conclusion` : null,
     advice: isConsulting(engagement) ? adviceOf(engagement, path, works, lang, t) : null,
+    tabs: engagementTabs(engagement, reader, null, {
+      papers: file.papers.length,
+      findings: file.findings.filter(({state}) => state !== 'withdrawn').length,
+    }),
     rooms: sectionLinksOf(file, reader),
     facts: factsOf(engagement, file, lang, t),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
-    prints: [
-      ...(engagement.noticeLetter === null
-        ? []
-        : [{label: t('engagement.print.notice'), href: `${path}/notice/print`, icon: 'printer'}]),
-      {label: t('engagement.print.plan'), href: `${path}/plan/print`, icon: 'printer'},
-      ...(followedUp.has(engagement.state) && can(ability, 'inspect', 'Finding', {unitId: engagement.unitId})
-        ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
-        : []),
+    prints,
+    cancel,
+    menu: [
+      ...prints,
+      ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],
-    cancel: may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null,
     panels,
     history: history.events,
     allHistory: history.all,

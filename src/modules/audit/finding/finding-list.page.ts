@@ -2,6 +2,7 @@ import {can, type Translate} from '#core'
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
+import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementTable, FindingTable} from '../tables.ts'
 import {awaitsReply, editionOf, type Heard} from './answer/answer.ts'
 import type {FindingRow} from './finding.store.ts'
@@ -65,6 +66,7 @@ export function engagementFindingsPage({engagement, rows, severities}: Listed, r
   const incomplete = items.filter(({missing}) => missing !== null).length
   return {
     title: t('finding.many'),
+    tabs: engagementTabs(engagement, reader, 'findings'),
     crumbs: [
       {label: t('finding.engagements'), href: engagementsPath},
       {label: engagement.title, href: engagementPath(engagement.id)},

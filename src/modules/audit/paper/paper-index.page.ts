@@ -4,6 +4,7 @@ import type {PageReader} from '#web'
 import {formModel, pagerOf, withQuery} from '#web'
 import type {EngagementHead} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
+import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {type ListedWorkingPaper, papersPageSize} from './paper-list.store.ts'
 import {paperPath, paperStates, papersPath, whyNotWritten} from './working-paper.ts'
@@ -35,7 +36,8 @@ export const crumbsTo = ({id, title}: Pick<EngagementTable, 'id' | 'title'>, t: 
 ]
 
 /** The working papers of an engagement, ordered by reference. */
-export function papersPage({engagement, writes, rows, counts, filter, onFirst}: IndexRead, {t}: PageReader) {
+export function papersPage({engagement, writes, rows, counts, filter, onFirst}: IndexRead, reader: PageReader) {
+  const {t} = reader
   const path = papersPath(engagement.id)
   const fields = Object.entries(filter)
   const shown = rows.slice(0, papersPageSize)
@@ -45,6 +47,7 @@ export function papersPage({engagement, writes, rows, counts, filter, onFirst}: 
   const total = paperStates.reduce((sum, state) => sum + counts[state], 0)
   return {
     title: t('paper.title'),
+    tabs: engagementTabs(engagement, reader, 'papers'),
     crumbs: crumbsTo(engagement, t).map((crumb, at) => (at === 2 ? {...crumb, href: null} : crumb)),
     lead: t('paper.lead', {total, ...counts}),
     why: why ? t(why.key) : null,

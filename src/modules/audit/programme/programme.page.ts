@@ -5,6 +5,7 @@ import {newId} from '#lib'
 import {confirmButton, formModel, type PersonalReader} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import {engagementPath, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
+import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
@@ -67,6 +68,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
   const canEditTemplates = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
     title,
+    tabs: engagementTabs(engagement, reader, 'programme'),
     crumbs: [...above(engagement, t), {label: title, href: null}],
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     state: stateBadgeOf(state, t),

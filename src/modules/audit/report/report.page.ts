@@ -6,6 +6,7 @@ import {confirmButton} from '#web'
 import {reportTones} from '../approval.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
+import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {findingsOfPath} from '../finding/finding.ts'
 import {findingsOfEngagement} from '../finding/finding-list.page.ts'
@@ -46,6 +47,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
   const proposes = report?.state === 'draft' && may('propose') && read.blocks.length === 0
   return {
     title: t(isConsulting(engagement) ? 'report.advice' : 'report.one'),
+    tabs: engagementTabs(engagement, reader, 'report'),
     crumbs: [...crumbsTo(engagement, t), {label: t('report.one'), href: null}],
     badge: report ? {tone: reportTones[report.state], label: t(`report.state.${report.state}`)} : null,
     summary: report?.summary ?? null,

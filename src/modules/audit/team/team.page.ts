@@ -6,6 +6,7 @@ import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {SmallRecord} from '../engagement/engagement-file.store.ts'
+import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import {type ImpairmentPlace, impairmentRows, privateTieRow} from './impairment.page.ts'
 import type {Impairment} from './impairment.ts'
 import {type LeftOpen, leftOpenBy, type TeamRead} from './read-team.ts'
@@ -23,6 +24,7 @@ export function teamPage(read: TeamRead, tied: ReadonlySet<string>, ownId: strin
   const place: ImpairmentPlace = {engagement, address: path, open, ownId}
   return {
     title: t('team.title'),
+    tabs: engagementTabs(engagement, reader, 'team'),
     crumbs: [
       {label: t('engagement.many'), href: engagementsPath},
       {label: nameOf(engagement, t), href: engagementPath(engagement.id)},

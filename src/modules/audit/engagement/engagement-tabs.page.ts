@@ -1,0 +1,31 @@
+// The tabs of an engagement. Three are panels of its own page; the others are pages, which show the same bar.
+import type {PageReader} from '#web'
+import {inspects} from '../team/inspected.ts'
+import {engagementPath, isConsulting} from './engagement.ts'
+import type {EngagementTable} from './tables.ts'
+
+const tabs = ['overview', 'plan', 'programme', 'papers', 'findings', 'report', 'team', 'history'] as const
+type Tab = (typeof tabs)[number]
+
+const panels = new Set<Tab>(['overview', 'plan', 'history'])
+
+/** @param current null on the engagement's own page, where the address says which panel is seen */
+export function engagementTabs(
+  engagement: Pick<EngagementTable, 'id' | 'unitId' | 'kind'>,
+  {ability, t}: PageReader,
+  current: Tab | null,
+  counts: Partial<Record<Tab, number>> = {},
+) {
+  const path = engagementPath(engagement.id)
+  const isAudit = !isConsulting(engagement)
+  const seesResults = isAudit && inspects(ability, engagement)
+  const offered: Partial<Record<Tab, boolean>> = {programme: isAudit, findings: seesResults, report: seesResults}
+  return tabs
+    .filter((tab) => tab === current || (offered[tab] ?? true))
+    .map((tab) => ({
+      label: t(`engagement.part.${tab}`),
+      href: panels.has(tab) ? `${current ? path : ''}#tab-${tab}` : `${path}/${tab}`,
+      current: tab === current,
+      count: counts[tab] ?? null,
+    }))
+}
