@@ -14,6 +14,7 @@ import {meetingBadge} from './meetings.page.ts'
 import {nowOf} from './now.page.ts'
 import {press} from './press.ts'
 import type {Seat} from './seat.store.ts'
+import {meetingStages} from './stages.page.ts'
 
 type MeetingPageData = {
   file: MeetingFile
@@ -51,6 +52,7 @@ export function meetingPage(
     crumbs: crumbs.map((crumb, at) => (at === crumbs.length - 1 ? {...crumb, href: null} : crumb)),
     badge: meetingBadge(row, t),
     lead: t('meeting.when', {day: row.heldOn, hour: row.startsAt, place: row.place ?? t('meeting.online')}),
+    stages: meetingStages(row, minutes, reader),
     notices: [
       ...noticesOf(file, canEdit, reader),
       ...(begins ? [{tone: 'info', title: t('minutes.begin.what'), text: null, items: []}] : []),
