@@ -8,7 +8,7 @@ import {unitNamed} from '#modules/personnel'
 import {villager} from '../support/centre.ts'
 import {consoleCaller} from '../support/console.ts'
 import {axe, tooWide} from './checks.ts'
-import {goOnBy} from './deeds.ts'
+import {goOnBy, openTab} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: seedProvince})
@@ -50,6 +50,7 @@ test.serial('a consumer’s case goes from the sheet to the sub-committee, on a 
   const send = async (name: string) => {
     t.deepEqual(await tooWide(page), [])
     await goOnBy(page.getByRole('button', {name}))
+    await openTab(page, 'consumer')
     await page.locator('#consumer').waitFor()
   }
   await page.goto(matterPath(id))

@@ -4,6 +4,7 @@ import {centreOffice} from '../support/centre.ts'
 import {samples} from '../support/files.ts'
 import {browserOfAll} from './browser.ts'
 import {tooWide} from './checks.ts'
+import {openMenu, openTab} from './deeds.ts'
 
 test('on a phone an officer records a site visit with its position, and the result of an outing', async (t) => {
   const {officer, matter} = await centreOffice(t)
@@ -21,6 +22,7 @@ test('on a phone an officer records a site visit with its position, and the resu
   const press = (name: string) => page.getByRole('button', {name, exact: true}).click()
 
   await page.goto((await matter()).address)
+  await openMenu(page)
   await follow('บันทึกการลงพื้นที่')
   await press('ใช้ตำแหน่งปัจจุบันของเครื่อง')
   await page.getByText('ประมาณ 12 เมตร').waitFor()
@@ -29,6 +31,7 @@ test('on a phone an officer records a site visit with its position, and the resu
     .locator('#f-files')
     .setInputFiles({name: 'bridge.png', mimeType: 'image/png', buffer: Buffer.from(samples.png)})
   await press('บันทึก')
+  await openTab(page, 'visits')
   await page.getByText('ภาพประกอบ (1)').click()
   await page.locator('.pictures img').scrollIntoViewIfNeeded()
   await page.waitForFunction(`document.querySelector('.pictures img').naturalWidth === 1`)

@@ -5,6 +5,7 @@ import type {Client} from '../support/app.ts'
 import {samples} from '../support/files.ts'
 import {linkOffice} from '../support/links.ts'
 import {browserOfAll} from './browser.ts'
+import {openTab} from './deeds.ts'
 
 const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
 
@@ -53,6 +54,7 @@ test.serial('on phones, a reminded district gives a matter back and the right ag
   t.false(await agency.evaluate('document.documentElement.scrollWidth > innerWidth'))
 
   await centre.goto(matter.address)
+  await openTab(centre, 'links')
   t.true(await centre.getByRole('link', {name: 'ผลรังวัด.pdf'}).isVisible())
   await follow(centre, 'รับคำตอบ')
   await send(centre, /matters\/\w{26}$/)

@@ -7,6 +7,7 @@ import {linkOffice} from '../support/links.ts'
 import {pagesOf, pagesWith} from '../support/traces.ts'
 import {browserOfAll} from './browser.ts'
 import {tooWide} from './checks.ts'
+import {openMenu} from './deeds.ts'
 
 async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
   const viewport = {width: 375, height: 800}
@@ -108,6 +109,7 @@ test.serial(
     await linkAt(link).act(officer, 'accepted')
     await checkAll(deps, {full: true})
     await centre.page.goto(path)
+    await openMenu(centre.page)
     await centre.follow('ส่งมอบ')
     await centre.send({against: 'ช่างรังวัดอำเภอ'}, 'ทุจริต')
     const secrets = ['จนเสียนา', 'ค่าน้ำชา', 'ช่างรังวัดอำเภอ', 'บัวลา']

@@ -2,6 +2,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {seedProvince} from '#example/province.ts'
 import {axe, tooWide} from './checks.ts'
+import {openMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: seedProvince})
@@ -47,6 +48,7 @@ test.serial('a villager tells the centre, gets a letter, reads the result and sa
   await press(head, 'เปิดดูและพิมพ์')
   t.regex(await head.locator('header.letter').innerText(), /นางบัวลา[\s\S]*12 หมู่ 3/)
   await head.goto(head.url().replace(/\/telling\/.*/, ''))
+  await openMenu(head)
   await go(head, 'ยุติเรื่อง')
   await head.getByRole('radio', {name: 'แก้ไขแล้ว'}).check()
   await head.getByLabel('ผลและเหตุผล').fill('ซ่อมฝายเสร็จแล้ว')

@@ -32,7 +32,11 @@ export const consumerSection: Section = async (reading) => {
     panels,
     history: history.events,
   }
-  return {...top, main: {view: 'damrongtham/consumer/_section', model}, ways: links.filter(({next}) => next)}
+  return {
+    ...top,
+    main: {view: 'damrongtham/consumer/_section', model, tab: 'consumer'},
+    ways: links.filter(({next}) => next),
+  }
 }
 
 const factsFrom = (values: Record<string, string | null>, {t}: Reading) =>

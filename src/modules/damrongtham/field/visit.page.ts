@@ -43,5 +43,5 @@ export const visitSection: Section = async ({deps, matter, may, t}) => {
     print: `${visitPath(matter.id, id)}/print`,
     edit: may.keep ? `${visitPath(matter.id, id)}/edit` : null,
   }))
-  return {ways: links, main: {view: 'damrongtham/field/_visits', model: {visits}}}
+  return {ways: links, main: {view: 'damrongtham/field/_visits', model: {visits}, tab: 'visits'}}
 }

@@ -51,7 +51,7 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
       .map((link) => (rows.filter(isLive).length > 1 ? {...link, label: `${link.label} · ${agencyName}`} : link)),
   )
   const model = {links: rows.map((row) => ({...row, ways: row.ways.filter((link) => !link.next)}))}
-  return {main: {view: 'damrongtham/link/_links', model}, ways: [...awaited, ...first]}
+  return {main: {view: 'damrongtham/link/_links', model, tab: 'links'}, ways: [...awaited, ...first]}
 }
 
 export const letterPanel: PanelsFor = async ({db}, {ability}, of, lang) => {

@@ -1,6 +1,8 @@
+import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
-import {formatDay} from '#thai'
-import {matterCrumbs, matterNumber, stateBadge} from './matter.ts'
+import {formatDay, type Lang} from '#thai'
+import {stagesOf} from '#web'
+import {type MatterState, matterCrumbs, matterNumber, stateBadge} from './matter.ts'
 import type {Reading, Section} from './section.ts'
 import type {MatterTable, NoteTable} from './tables.ts'
 
@@ -17,6 +19,18 @@ type Beside = {
   notes: (NoteTable & {from?: string})[]
   files: ShownFile[]
   noteFiles: Map<string, ShownFile[]>
+}
+
+const throughAgency: MatterState[] = ['new', 'sent', 'answered', 'checked', 'closed']
+const atCentre: MatterState[] = ['new', 'ours', 'closed']
+
+/** The stages of an agency show only while the matter is in one of them, because many matters never go there. */
+function matterStages({state, receivedOn, closedOn}: MatterTable, lang: Lang, t: Translate) {
+  const days: Partial<Record<MatterState, string | null>> = {new: receivedOn, closed: closedOn}
+  return stagesOf(atCentre.includes(state) ? atCentre : throughAgency, state, (stage) => {
+    const day = days[stage]
+    return {label: t(`matter.stage.${stage}`), on: day ? formatDay(day, lang, 'short') : null}
+  })
 }
 
 export function matterPage({matter, lang, t}: Reading, {added, notes, files, noteFiles}: Beside) {
@@ -41,8 +55,9 @@ export function matterPage({matter, lang, t}: Reading, {added, notes, files, not
     urgent: matter.urgent === 1,
     what,
     files,
+    stages: matterStages(matter, lang, t),
     next: links.filter(({next}) => next),
-    otherWays: links.filter(({next}) => !next),
+    otherWays: links.filter(({next}) => !next).map((link) => ({...link, icon: 'pencil'})),
     sections: {top: panels('top'), main: panels('main'), aside: panels('aside')},
     notes: notes
       .toSorted((one, other) => (one.id < other.id ? 1 : -1))
