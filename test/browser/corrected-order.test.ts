@@ -34,5 +34,5 @@ test.serial('HR records a transfer as she types, and corrects it after it took e
   await fillIn(page, {number: '254', reason: 'พิมพ์เลขสลับกัน'})
   await follow(page, '/change')
   await fillIn(page, {toSalary: '26000', reason: 'พิมพ์เงินเดือนผิด'})
-  t.regex(await page.locator('main').innerText(), /\(254\/2570\).*กรมการจัดหางาน.*26,000.*พิมพ์เงินเดือนผิด/s)
+  t.regex((await page.locator('main').textContent()) ?? '', /\(254\/2570\).*กรมการจัดหางาน.*26,000.*พิมพ์เงินเดือนผิด/s)
 })

@@ -8,7 +8,7 @@ import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
 import {documentOf} from '../support/word.ts'
-import {heading, workbookType} from './deeds.ts'
+import {heading, openTab, workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'
 import {fillIn, follow, press} from './typing.ts'
 
@@ -160,6 +160,7 @@ test.serial('an order of a ministry is recorded as its paper says, with its scan
   await hr.goto(`/personnel/officials/${ids.ปิติ}`)
   await hr.locator('main').getByText('ชำนาญการพิเศษ').first().waitFor()
   await hr.goto(order)
+  await openTab(hr, 'scans')
   t.is(await hr.getByRole('link', {name: /คำสั่งกรม\.pdf/}).count(), 1)
 })
 

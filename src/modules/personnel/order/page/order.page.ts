@@ -10,6 +10,7 @@ import {mayDraft} from '../order.actions.ts'
 import {isDiscipline, type LineProblem, linesShown, orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
+import {orderStages} from './stages.page.ts'
 
 export const problemsShown = 20
 
@@ -39,6 +40,9 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
   const isDraft = drafts && order.state === 'draft'
   const number = writtenOrder(order)
   const title = number ? `${order.subject} (${number})` : order.subject
+  const print = order.origin === 'own' && !isDiscipline(order.kind) ? `${path}/print` : null
+  const scan = drafts && !isDiscipline(order.kind) ? `${path}/scans/new` : null
+  const menu = drafts ? menuOf(read, t) : []
   return {
     title,
     crumbs: [
@@ -47,6 +51,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     ],
     badge: stateBadge(order.state, t),
     lead: `${t(`order.kind.${order.kind}`)} · ${order.issuer}`,
+    stages: orderStages(order, lang, t),
     addLine: isDraft && order.kind !== 'cancel' ? `${path}/lines/new` : null,
     addMany: isDraft && read.listed ? annexesPath(order.id) : null,
     propose: isDraft && order.origin === 'own' ? `${path}/proposal` : null,
@@ -64,8 +69,9 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
             t,
           )
         : null,
-    print: order.origin === 'own' && !isDiscipline(order.kind) ? `${path}/print` : null,
-    menu: drafts ? menuOf(read, t) : [],
+    print,
+    menu,
+    more: [...(print ? [{label: t('order.print'), href: print, icon: 'printer'}] : []), ...menu],
     notice: noticeOf(read, t),
     payNotice: payNoticeOf(read, ability, t),
     facts: factsOf(order, original, lang, t),
@@ -75,7 +81,8 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
       return lineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
     }),
     files,
-    scan: drafts && !isDiscipline(order.kind) ? `${path}/scans/new` : null,
+    scan,
+    hasScans: files.length > 0 || scan !== null,
     panels,
     history: history.events,
     allHistory: history.all,
