@@ -58,3 +58,9 @@ export async function goByMenu(page: Page, path: string): Promise<void> {
 
 /** The box one types in under this label. */
 export const box = (page: Page, label: string) => page.getByRole('textbox', {name: label})
+
+/** Chooses a tab of a record by the name of its panel, such as `history`. */
+export const openTab = (page: Page, name: string) => page.locator(`.record-tabs [href="#tab-${name}"]`).click()
+
+/** Opens the menu beside the page's main action. */
+export const openMenu = (page: Page) => page.locator('.page-actions .menu > summary').click()

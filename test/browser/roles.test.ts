@@ -121,7 +121,8 @@ for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
     await goByMenu(page, '/personnel/officials')
     await page.getByText(`บุคลากร ${people} คน`).waitFor()
     await openFile(page, whose)
-    const file = await page.locator('main').innerText()
+    // the text of all tabs, seen or not
+    const file = (await page.locator('main').textContent()) ?? ''
     t.regex(file, sees)
     t.notRegex(file, hidden)
     t.is(await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).count(), 0)

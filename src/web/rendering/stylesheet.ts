@@ -41,6 +41,7 @@ export const own = [
   'audit',
   'scoring',
   'way',
+  'record-tabs',
   'engagement',
   'matrix',
   'schedule',

@@ -64,6 +64,8 @@ export function viewLabels(lang: Lang) {
     /** Without a year, Handlebars' own options are the second argument. */
     yearChoice: (links: Parameters<typeof yearChoice>[0] | undefined, year: unknown) =>
       yearChoice(present(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
+    /** The panels that name this tab; with null, those that name none. */
+    ofTab: (panels: {tab?: string}[], tab: string | null) => panels.filter((panel) => (panel.tab ?? null) === tab),
     asset: (name: string) => assetUrl(name),
   }
 }
