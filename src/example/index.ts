@@ -18,11 +18,10 @@ import {demo as settings} from './settings.ts'
 export {giveAddresses} from './mail.ts'
 
 /** Later modules build on the records of earlier ones. */
-const steps = [
-  seedProvince,
+const steps = {
+  province: seedProvince,
   settings,
   personnel,
-  compliance,
   audit,
   quality,
   committee,
@@ -33,8 +32,14 @@ const steps = [
   development,
   control,
   privacy,
-]
+  compliance,
+}
 
-export async function writeExample(deps: Deps): Promise<void> {
-  for (const step of steps) await step(deps)
+/** @param onStep is called as each module begins, with its place among all */
+export async function writeExample(deps: Deps, onStep?: (name: string, at: number, of: number) => void): Promise<void> {
+  const all = Object.entries(steps)
+  for (const [at, [name, step]] of all.entries()) {
+    onStep?.(name, at + 1, all.length)
+    await step(deps)
+  }
 }

@@ -171,9 +171,13 @@ async function subCommission(house: House, today: Day): Promise<void> {
     ],
     'มห 0017/ว 3402',
   )
+}
+
+/** The coming meeting of the sub-commission, whose agenda also has the matters that were `offered` to it. */
+export async function callNextMeeting(house: House, offered: readonly Matter[]): Promise<void> {
   const next = await called(
     house,
-    addDays(today, 10),
+    addDays(house.deps.clock.today(), 10),
     [
       {
         title: 'กรอบการประเมินผลการปฏิบัติราชการ รอบที่ 1',
@@ -181,6 +185,7 @@ async function subCommission(house: House, today: Day): Promise<void> {
         background: 'รอบการประเมินสิ้นสุดวันที่ 31 มีนาคม',
         proposal: 'เห็นชอบกรอบการประเมินตามที่เสนอ',
       },
+      ...offered,
     ],
     'มห 0017/ว 88',
   )

@@ -1,10 +1,10 @@
 // In the example two long overdue findings wait for the committee of good governance.
 
 import {type Deps, transact} from '#core'
-import {offerRecords, placeOffer} from '#modules/committee/offer/offer.actions.ts'
+import {offerRecords} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
 import {actorNamed} from '#services/accounts'
-import {holdMeeting} from './meeting.ts'
+import {callNextMeeting, holdMeeting} from './meeting.ts'
 import {minuted} from './minutes.ts'
 
 const subject = 'Finding'
@@ -26,20 +26,27 @@ export async function offerDemo(deps: Deps): Promise<void> {
   )
 }
 
-/** The secretary deals with the secret matter that waits: it is resolved today, or goes on the next agenda. */
-export async function secretMatterDemo(deps: Deps, resolution: string | null): Promise<void> {
+/** The latest secret matter, and the secretary of the committee it was offered to. */
+async function secretMatter(deps: Deps) {
   const actor = await actorNamed(deps, 'secretary')
-  const today = deps.clock.today()
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   const waiting = deps.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
   const offer = await waiting.executeTakeFirstOrThrow()
-  const {id, committeeId, title, version} = offer
-  const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', committeeId).orderBy('heldOn')
-  const next = await meetings.where('heldOn', '>', today).executeTakeFirstOrThrow()
-  if (resolution === null) {
-    await transact(deps, caller, (tx) => placeOffer(tx, id, {meetingId: next.id, part: '4', version}))
-    return
-  }
-  await holdMeeting({deps, caller, committeeId}, today, [{title, offer, vote: {text: resolution}}], 'มห 0017/ว 2874')
-  await minuted(deps, caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
+  return {house: {deps, caller, committeeId: offer.committeeId}, matter: {title: offer.title, offer}}
+}
+
+/** The secret matter that waits is resolved today. */
+export async function secretMatterDemo(deps: Deps, resolution: string): Promise<void> {
+  const {house, matter} = await secretMatter(deps)
+  const today = deps.clock.today()
+  const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', house.committeeId)
+  const next = await meetings.where('heldOn', '>', today).orderBy('heldOn').executeTakeFirstOrThrow()
+  await holdMeeting(house, today, [{...matter, vote: {text: resolution}}], 'มห 0017/ว 2874')
+  await minuted(deps, house.caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
+}
+
+/** It is called after the dockets are written, or what they did earlier would count as changes since its notice. */
+export async function nextMeetingDemo(deps: Deps): Promise<void> {
+  const {house, matter} = await secretMatter(deps)
+  await callNextMeeting(house, [matter])
 }

@@ -2,9 +2,9 @@
 
 import {console as consoleActor, type Deps, transact} from '#core'
 import {clockAt} from '#lib'
-import {checkSecrets} from '#modules/compliance'
 import {changeSetting, holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
+import {nextMeetingDemo} from '../committee/offer.ts'
 import {complaints} from './complaints.ts'
 import {giftsDemo} from './gift.ts'
 import {minorCases} from './minor-cases.ts'
@@ -39,8 +39,8 @@ export async function demo(deps: Deps): Promise<void> {
       await deed(scene)
     }
   }
+  await nextMeetingDemo(deps)
   await giftsDemo(deps, province.id)
-  await checkSecrets(deps, {})
 }
 
 async function openReport(deps: Deps): Promise<void> {

@@ -7,7 +7,7 @@ const place = 'ห้องประชุมชั้น 3 ศาลากล�
 const meeting = (purpose: string, text: string, by?: string) => step('meeting', {purpose, place, words: text}, by)
 const toSubcommittee = (text: string) => signed('sent-to-committee', {to: 'province', words: text})
 const beforeSubcommittee =
-  (resolution: string | null): Deed =>
+  (resolution: string): Deed =>
   ({deps}) =>
     secretMatterDemo(deps, resolution)
 
@@ -186,7 +186,6 @@ const onTheAgenda: Story = [
     }),
   ],
   [8, toSubcommittee('เป็นความผิดวินัยอย่างร้ายแรงตามมาตรา 85 (6) เห็นควรลงโทษไล่ออกจากราชการ')],
-  [3, beforeSubcommittee(null)],
 ]
 
 export const seriousCases = [appealWon, anonymous, fromNacc, onTheAgenda]
