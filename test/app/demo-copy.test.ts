@@ -1,0 +1,54 @@
+import {mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import {fingerprintOf, startAfresh} from '#app/demo-copy.ts'
+
+function folderFor(t: ExecutionContext): string {
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-demo-'))
+  t.teardown(() => rmSync(folder, {recursive: true}))
+  return folder
+}
+
+const writing = (text: string) => async (folder: string) => {
+  for (const file of ['mukda.db', 'secret']) writeFileSync(join(folder, file), text)
+}
+
+const contentOf = (folder: string) => ['mukda.db', 'secret'].map((file) => readFileSync(join(folder, file), 'utf8'))
+
+test('a second start prepares nothing, and forgets what was done in the first', async (t) => {
+  const folder = folderFor(t)
+  await startAfresh(folder, 'one', writing('first'))
+  await writing('used')(folder)
+  writeFileSync(join(folder, 'mukda.db-wal'), 'used')
+  await startAfresh(folder, 'one', writing('second'))
+  t.deepEqual(contentOf(folder), ['first', 'first'])
+  t.deepEqual(readdirSync(folder).sort(), ['mukda.db', 'prepared', 'secret'])
+})
+
+test('a copy of another program, or a half-written one, is neither used nor kept', async (t) => {
+  const folder = folderFor(t)
+  await startAfresh(folder, 'one', writing('first'))
+  const interrupted = async (into: string) => {
+    await writing('half')(into)
+    throw new Error('interrupted')
+  }
+  await t.throwsAsync(startAfresh(folder, 'two', interrupted))
+  await startAfresh(folder, 'two', writing('whole'))
+  t.deepEqual(contentOf(folder), ['whole', 'whole'])
+  t.deepEqual(readdirSync(join(folder, 'prepared')), ['two'])
+})
+
+test('the fingerprint changes with the day and with every part of the program', (t) => {
+  const root = folderFor(t)
+  const folders = ['src', 'migrations', 'rules', 'views']
+  for (const folder of folders) mkdirSync(join(root, folder, 'inner'), {recursive: true})
+  const files = ['package.json', ...folders.map((folder) => join(folder, 'inner', 'file'))]
+  for (const file of files) writeFileSync(join(root, file), 'a')
+  const seen = new Set(['2027-01-15', '2027-01-15', '2027-01-16'].map((day) => fingerprintOf(root, day)))
+  for (const file of files) {
+    writeFileSync(join(root, file), 'b')
+    seen.add(fingerprintOf(root, '2027-01-15'))
+  }
+  t.is(seen.size, 2 + files.length)
+})
