@@ -32,6 +32,7 @@ import {registers} from '#services/registers'
 import {search} from '#services/search'
 import {settings} from '#services/settings'
 import {home} from './home.ts'
+import {tours} from './tours.ts'
 
 /** All modules, lower ones first: a department may use only those before it. */
 export const modules: Module[] = [
@@ -72,4 +73,5 @@ export const modules: Module[] = [
   retention,
   traffic,
   search,
+  tours,
 ]

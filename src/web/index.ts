@@ -61,3 +61,4 @@ export {entriesFor, entryAt, type NavCounts, type NavEntry} from './rendering/na
 export {type Crumb, done, type Page, show, translatorFor, wantsJson} from './rendering/page.ts'
 export {type PageReader, type PersonalReader, readerOf} from './rendering/reader.ts'
 export {createRenderer} from './rendering/render.ts'
+export {setTourStep, type Tour, tourStepPath, toursOf} from './rendering/tour.ts'

@@ -39,7 +39,7 @@ test.serial('pages of nobody are sound', async (t) => {
     problems.push(...(await problemsAfter(page, 200, at('/sign-in'), lang)))
     problems.push(...(await problemsAfter(page, 404, at('/links/0000000000000000000000'), lang)))
     await page.goto(`/sign-in?lang=${lang}`)
-    await page.locator('main summary').click()
+    await page.locator('.demo-password summary').click()
     const button = lang === 'th' ? 'เข้าสู่ระบบ' : 'Sign in'
     problems.push(...(await problemsAfter(page, 422, () => send(page, button), lang)))
   }

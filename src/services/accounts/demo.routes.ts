@@ -1,6 +1,6 @@
 import {type Deps, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, formGroup, type Routes} from '#web'
+import {type Ctx, chosenLang, formGroup, type Routes, setLangCookie, tourStepPath, toursOf} from '#web'
 import {accountToSignIn} from './account.store.ts'
 import {demoAccounts} from './demo.store.ts'
 import {browserOf, giveSession} from './session-cookie.ts'
@@ -44,8 +44,31 @@ async function people(deps: Deps): Promise<Person[]> {
     .sort((a, b) => rank(a.role) - rank(b.role))
 }
 
-/** The same people for the buttons of the sign-in page, grouped by role. */
-export async function demoPeople(deps: Deps, t: Translate) {
-  const groups = Map.groupBy(await people(deps), (person) => person.role)
-  return [...groups].map(([role, members]) => ({role: t(`role.${role}`), people: members}))
+const byRole = (some: Person[], t: Translate) =>
+  [...Map.groupBy(some, ({role}) => role)].map(([role, members]) => ({role: t(`role.${role}`), people: members}))
+
+/** For the demo's start page: everybody by role, the tours, and the people who have none. */
+export async function demoChoices(deps: Deps, t: Translate) {
+  const everybody = await people(deps)
+  const tours = toursOf(deps).filter((tour) => everybody.some(({account}) => account === tour.account))
+  const others = everybody.filter((person) => !tours.some(({account}) => account === person.account))
+  return {
+    demo: byRole(everybody, t),
+    others: {count: others.length, roles: byRole(others, t)},
+    tours: tours.map(({account, steps}, at) => ({
+      account,
+      title: t(`tour.${account}.title`),
+      lead: t(`tour.${account}.lead`),
+      steps: steps.map(({name}) => t(`tour.${account}.${name}.title`)),
+      start: tourStepPath(account, 1),
+      isFirst: at === 0,
+    })),
+  }
+}
+
+/** The example's accounts are Thai, so the browser's wish for English is kept as if the visitor had switched to it. */
+export function followBrowserLanguage(ctx: Ctx): void {
+  if (chosenLang(ctx) || ctx.acceptsLanguages('th', 'en') !== 'en') return
+  ctx.state.lang = 'en'
+  setLangCookie(ctx, 'en')
 }

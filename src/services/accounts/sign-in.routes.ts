@@ -13,7 +13,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {demoPeople} from './demo.routes.ts'
+import {demoChoices, followBrowserLanguage} from './demo.routes.ts'
 import {inLanguage, refusedNotice} from './form-page.ts'
 import {leadingTo, paths} from './mfa/mfa.ts'
 import {signOut} from './session.actions.ts'
@@ -30,7 +30,9 @@ export function signInRoutes(router: Routes, deps: Deps): void {
       if (ctx.state.account && formState.status === 200) return ctx.redirect(localPath(ctx.query.to))
       if (ctx.state.sessionAtGate && formState.status === 200)
         return ctx.redirect(leadingTo(paths.proof, localPath(ctx.query.to)))
-      show(ctx, deps, 'accounts/sign-in/form', await signInPage(ctx, deps, formState), formState.status)
+      if (deps.config.demo) followBrowserLanguage(ctx)
+      const view = deps.config.demo && formState.values === null ? 'accounts/sign-in/demo' : 'accounts/sign-in/form'
+      show(ctx, deps, view, await signInPage(ctx, deps, formState), formState.status)
     },
     submit: (ctx) => withRetryAfter(ctx, () => submitSignIn(ctx, deps)),
   })
@@ -91,6 +93,6 @@ async function signInPage(ctx: Ctx, deps: Deps, formState: FormState) {
     refused: refusedNotice(formState, t),
     why: formState.values ? null : signInReason(ctx),
     folded: (deps.config.demo || signOn?.only === true) && formState.values === null,
-    demo: deps.config.demo ? await demoPeople(deps, t) : null,
+    ...(deps.config.demo ? await demoChoices(deps, t) : {demo: null}),
   }
 }

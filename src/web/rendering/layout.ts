@@ -3,6 +3,7 @@ import {type Deps, translator} from '#core'
 import type {Ctx} from '../http/context.ts'
 import {takeFlash, takeSaved} from './flash.ts'
 import {entriesFor, navigation} from './navigation.ts'
+import {tourBar} from './tour.ts'
 
 export function layoutModel(ctx: Ctx, deps: Deps) {
   const {lang, account, caller} = ctx.state
@@ -14,6 +15,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     otherLang: {label: t(`layout.language.${other}`), href: withLang(ctx, other)},
     product: t('layout.product'),
     banner: deps.config.demo ? t('layout.demoBanner', {today: deps.clock.today()}) : null,
+    tour: deps.config.demo ? tourBar(ctx, deps) : null,
     nav: account ? navigation(entriesFor(deps, caller), ctx.path, ctx.state.navCounts, lang) : [],
     user: account
       ? {

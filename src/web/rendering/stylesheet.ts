@@ -28,6 +28,7 @@ export const own = [
   'search',
   'plain',
   'identity',
+  'demo',
   'compliance',
   'personnel',
   'official',

@@ -32,3 +32,26 @@ test('outside the demo neither its people nor its way in exist', async (t) => {
   t.deepEqual(answer.headers.getSetCookie(), [])
   t.notRegex((await client.get('/sign-in')).text, /demo/)
 })
+
+const english = {'accept-language': 'en-GB,en;q=0.9,th;q=0.5'}
+
+test('a browser that asks for English gets it in the demo, also as a Thai person', async (t) => {
+  const {deps, client} = await office(t, {demo: true})
+  await account(deps, 'official')
+  const first = await client.get('/sign-in', english)
+  t.regex(first.text, /<html lang="en"/)
+  const session = cookiesOf(await client.post('/demo/sign-in', {account: 'official'}))
+  t.regex((await client.as(`${cookiesOf(first)}; ${session}`).get('/account')).text, /<html lang="en"/)
+})
+
+test('Thai stays for who asks for it or has chosen it, and outside the demo', async (t) => {
+  const {deps, client} = await office(t, {demo: true})
+  const real = await office(t)
+  for (const each of [deps, real.deps]) await account(each, 'malee')
+  for (const page of [
+    await client.get('/sign-in', {'accept-language': 'th,en;q=0.9'}),
+    await client.as('mukda_lang=th').get('/sign-in', english),
+    await real.client.get('/sign-in', english),
+  ])
+    t.regex(page.text, /<html lang="th"/)
+})
