@@ -3,6 +3,7 @@ import {type Deps, translator} from '#core'
 import type {Ctx} from '../http/context.ts'
 import {takeFlash, takeSaved} from './flash.ts'
 import {entriesFor, navigation} from './navigation.ts'
+import {tourBar} from './tour.ts'
 
 export function layoutModel(ctx: Ctx, deps: Deps) {
   const {lang, account, caller} = ctx.state
@@ -17,6 +18,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     product: t('layout.product'),
     banner: deps.config.demo ? t('layout.demoBanner', {today: deps.clock.today()}) : null,
     nav: account ? navigation(entriesFor(deps, caller), navPath, ctx.state.navCounts, lang) : [],
+    tour: deps.config.demo ? tourBar(ctx, deps) : null,
     user: account
       ? {
           name: account.name,

@@ -31,6 +31,7 @@ export const own = [
   'settings',
   'plain',
   'identity',
+  'demo',
   'compliance',
   'personnel',
   'official',
