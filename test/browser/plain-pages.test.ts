@@ -28,7 +28,7 @@ test.serial('the first page comes with its letters, and they are ours', async (t
   await page.goto('/')
   t.is(new URL(page.url()).pathname, '/sign-in')
   const faces = await facesLoaded(page)
-  for (const face of ['Sarabun 400', 'Sarabun 700']) t.true(faces.includes(face), face)
+  for (const face of ['Sarabun 400', 'Sarabun 600']) t.true(faces.includes(face), face)
 })
 
 test.serial('pages of nobody are sound', async (t) => {
