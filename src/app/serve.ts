@@ -23,7 +23,7 @@ const firstPageMs = 300
  * Opens everything and starts to listen; returns the address. SIGTERM and SIGINT close it cleanly.
  * @throws Error also after it has begun to listen, if a shipped rule file is invalid
  */
-export async function serve(config: Config, furnish?: (deps: Deps) => Promise<void>): Promise<string> {
+export async function serve(config: Config): Promise<string> {
   // files created from here on are readable by this user alone
   process.umask(0o077)
   const deps = createDeps(config, modules)
@@ -32,7 +32,6 @@ export async function serve(config: Config, furnish?: (deps: Deps) => Promise<vo
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
   await prepare(deps)
-  await furnish?.(deps)
   const server = serverOf(config, deps)
   for (const module of deps.modules) await module.start?.(deps)
   await listen(server, config)

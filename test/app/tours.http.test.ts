@@ -21,7 +21,6 @@ async function open(client: Client, step: string) {
   const cookie = answer.headers.getSetCookie()[0]?.split(';')[0] ?? ''
   const path = answer.location ?? ''
   const touring = client.as(`${client.cookie}; ${cookie}; mukda_lang=en`)
-  if (path === '/overview') return {path, cookie, page: await touring.get('/')}
   return {path, cookie, page: await touring.get(path)}
 }
 

@@ -16,7 +16,7 @@ export async function signIn(page: Page, accountName: string, password: string):
 }
 
 export async function signOut(page: Page): Promise<void> {
-  await openMenu(page)
+  await openDrawer(page)
   await page.locator('.account-menu > summary').click()
   await page.getByRole('button', {name: 'ออกจากระบบ'}).click()
   await page.getByText('ท่านออกจากระบบแล้ว').waitFor()
@@ -40,7 +40,7 @@ export async function openFile(page: Page, text: string): Promise<void> {
 export const heading = (page: Page, text: string) => page.getByRole('heading', {level: 1}).getByText(text)
 
 /** On a phone the menu is a drawer. */
-async function openMenu(page: Page): Promise<void> {
+async function openDrawer(page: Page): Promise<void> {
   if (!(await page.locator('#rail').isVisible())) await page.locator('.topbar-menu').click()
 }
 
@@ -50,7 +50,7 @@ export const menuOf = (page: Page): Promise<(string | null)[]> =>
 
 /** Follows the entry of the menu with this path, and opens its group first if that is closed. */
 export async function goByMenu(page: Page, path: string): Promise<void> {
-  await openMenu(page)
+  await openDrawer(page)
   const link = `.rail-link[href="${path}"]`
   if (!(await page.locator(link).isVisible())) await page.locator(`#rail details:has(${link}) > summary`).click()
   await goOnBy(page.locator(link))

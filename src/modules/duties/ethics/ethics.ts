@@ -52,7 +52,7 @@ type QuestionTable = Own & {
   forAll: string | null
 }
 
-export type BreachTable = Own & {
+type BreachTable = Own & {
   officialId: string
   /** In the words of its day. */
   standard: string
