@@ -34,8 +34,10 @@ export async function work(origin: string, person: Person, seed: number, until: 
   const agent = new Agent({keepAlive: true, timeout: patienceMs})
   const clicks: Click[] = []
 
-  function send(path: string, body?: string): Promise<IncomingMessage> {
-    const headers = {cookie: person.cookie, origin, accept: 'text/html', 'accept-encoding': 'gzip'}
+  /** `flash`: the cookies that a redirect has set for the page it leads to. */
+  function send(path: string, body?: string, flash: string[] = []): Promise<IncomingMessage> {
+    const cookie = [person.cookie, ...flash.map((each) => each.split(';')[0])].join('; ')
+    const headers = {cookie, origin, accept: 'text/html', 'accept-encoding': 'gzip'}
     const form = {method: 'POST', headers: {...headers, 'content-type': 'application/x-www-form-urlencoded'}}
     const options = {agent, headers, signal: AbortSignal.timeout(patienceMs), ...(body && form)}
     return new Promise((resolve, reject) =>
@@ -50,7 +52,10 @@ export async function work(origin: string, person: Person, seed: number, until: 
       clicks.push({like: person.like, method: body ? 'POST' : 'GET', path, status, ms: performance.now() - at, at})
     try {
       let answer = await send(path, body)
-      while (answer.headers.location) answer = await buffer(answer).then(() => send(answer.headers.location ?? ''))
+      while (answer.headers.location) {
+        await buffer(answer)
+        answer = await send(answer.headers.location, undefined, answer.headers['set-cookie'])
+      }
       const bytes = await buffer(answer)
       note(answer.statusCode ?? 0)
       return String(answer.headers['content-encoding'] ? gunzipSync(bytes) : bytes)
