@@ -10,12 +10,12 @@ const overloadLimits = {
   /** Requests that begin together; between two batches the program looks for new requests. */
   batch: 4,
   /** More than this only wait for the database. */
-  underWay: 40,
+  underWay: 24,
   waitMs: 1200,
 }
 
-/** A steady stream of new requests holds up those that wait no longer than this. */
-const mostListeningMs = 20
+/** So that a steady stream of new requests does not hold up those that wait. */
+const mostRounds = 50
 
 type Waiting = PromiseWithResolvers<void> & {since: number}
 
@@ -27,8 +27,7 @@ export function shedLoad(limits = overloadLimits): Middleware {
 
   /** Node accepts one connection in a turn of its loop. Those it has not accepted would wait where no clock sees them. */
   async function takeInArrivals(): Promise<void> {
-    const until = performance.now() + mostListeningMs
-    for (let before = -1; before !== arrived && performance.now() < until; ) {
+    for (let round = 0, before = -1; before !== arrived && round < mostRounds; round++) {
       before = arrived
       await nextTurn()
       await nextTurn()

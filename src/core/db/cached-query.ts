@@ -49,11 +49,11 @@ export function cachedQuery<V extends Values, R>(
 ): (db: Reader, values: V) => Promise<R[]> {
   const cache = new Map<string, Built<R>>()
   return async (db, values) => {
-    let shape = String(isServer(db))
+    let shape = `${isServer(db)} ${isGathered(db)}`
     for (const name in values) shape += ` ${name}=${shapeOf(values[name])}`
     let found = cache.get(shape)
     if (!found) {
-      found = built(build(db, placeholders(values) as V))
+      found = built(build(db, placeholders(values) as V), isGathered(db))
       if (cache.size >= mostShapes) cache.clear()
       cache.set(shape, found)
     }
@@ -71,8 +71,10 @@ export function cachedQuery<V extends Values, R>(
   }
 }
 
-function built<R>(compilable: Compilable<R>): Built<R> {
-  const query = compilable.compile()
+/** A query's tree is many times as large as its text, and only gathering reads it. */
+function built<R>(compilable: Compilable<R>, needsTree: boolean): Built<R> {
+  const whole = compilable.compile()
+  const query = needsTree ? whole : CompiledQuery.raw(whole.sql, [...whole.parameters])
   const at = query.parameters.flatMap((value, index): Built<R>['at'] =>
     typeof value === 'string' && value.startsWith(mark) ? [[index, Number(value.slice(1))]] : [],
   )

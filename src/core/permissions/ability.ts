@@ -71,6 +71,7 @@ export const provinceOfGrant = (grantId: string): string => `province of ${grant
 export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach: Reach, ties: Ties = {}): Ability {
   const {can, cannot, rules} = new AbilityBuilder<Untyped>(createMongoAbility)
   const granted = (wanted: Role[]) => actor.grants.filter((grant) => wanted.includes(grant.role))
+  const unitLists = new Map<string, string[]>()
   const define: Abilities = {
     actor,
     allow: (action, subject, ...more) => {
@@ -78,7 +79,14 @@ export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach
     },
     forbid: cannot as Define,
     has: (...wanted) => granted(wanted).length > 0,
-    units: (...wanted) => [...new Set(granted(wanted).flatMap((grant) => reach.get(grant.id) ?? []))],
+    // the same list for the same grants, because a hundred rules would each keep their own
+    units: (...wanted) =>
+      unitLists.getOrInsertComputed(
+        granted(wanted)
+          .map(({id}) => id)
+          .join(),
+        () => [...new Set(granted(wanted).flatMap((grant) => reach.get(grant.id) ?? []))],
+      ),
     provinces: (...wanted) => [
       ...new Set(granted(wanted).flatMap((grant) => reach.get(provinceOfGrant(grant.id)) ?? [])),
     ],

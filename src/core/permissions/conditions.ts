@@ -72,8 +72,11 @@ type Plain = string | number | null
 const plain = (value: unknown): Plain =>
   typeof value === 'boolean' ? Number(value) : typeof value === 'string' || typeof value === 'number' ? value : null
 
-const list = (value: Value | Value[]): Plain[] =>
-  (Array.isArray(value) ? value : [value]).map(plain).filter((each) => each !== null)
+/** Most are lists of ids, which are used as they are. */
+function list(value: Value | Value[]): Plain[] {
+  const all = Array.isArray(value) ? value : [value]
+  return all.every((each) => typeof each === 'string') ? all : all.map(plain).filter((each) => each !== null)
+}
 
 const symbols = {eq: '=', lt: '<', lte: '<=', gt: '>', gte: '>='}
 

@@ -1,3 +1,4 @@
+import {hash} from 'node:crypto'
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import type {Ability, Module, Reader, RecordKind, Subject} from '#core'
@@ -72,5 +73,13 @@ const oncePerReach = (ability: Ability, record: Subject, fields: readonly string
   ...new Map(fields.map((field) => [reachOf(ability, record, field), field])).values(),
 ]
 
+/** A condition may name hundreds of units, and is compared once for every fact of every rule. */
+const digests = new WeakMap<object, string>()
+
 const reachOf = (ability: Ability, record: Subject, field: string): string =>
-  JSON.stringify(ability.rulesFor('read', record, field).map(({inverted, conditions}) => [inverted, conditions]))
+  ability
+    .rulesFor('read', record, field)
+    .map((rule) =>
+      digests.getOrInsertComputed(rule, () => hash('sha1', JSON.stringify([rule.inverted, rule.conditions]))),
+    )
+    .join()

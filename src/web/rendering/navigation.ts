@@ -86,6 +86,7 @@ export function navigation(entries: readonly NavEntry[], path: string, counts: N
     entries: own.map((entry) => ({
       label: t(entry.label),
       href: entry.href,
+      icon: groupIcons[group],
       current: entry === current,
       count: counts?.get(entry.href) ?? 0,
     })),

@@ -29,7 +29,7 @@ export const layout = (lang: Lang) => ({
     count: 2,
     isLink,
     isOpen: true,
-    entries: [{label: 'ทะเบียนประวัติ', href: '/personnel/officials', current: isLink, count: 2}],
+    entries: [{label: 'ทะเบียนประวัติ', href: '/personnel/officials', icon: 'people', current: isLink, count: 2}],
   })),
   user: {name: 'สมชาย <ใจดี>', roles: 'ผู้ตรวจสอบภายใน', hasMail: true},
   path: '/sample',

@@ -1,3 +1,4 @@
+import {sql} from 'kysely'
 import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {gapsIn, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService} from '#modules/personnel'
@@ -61,6 +62,8 @@ const waitingPlans = cachedQuery(
   (db: Reader, {accept, approve, today}: {accept: SqlCondition; approve: SqlCondition; today: Day}) => {
     const overdue = db
       .selectFrom('planActivity')
+      .select('planActivity.id')
+      .where('planId', '=', sql.ref<string>('individualPlan.id'))
       .where('progress', 'in', ['open', 'running'])
       .where('endsOn', '<=', today)
     return withNames(db)
@@ -76,7 +79,7 @@ const waitingPlans = cachedQuery(
         is.or([
           is.and([accept, is('officialAgreedOn', 'is', null)]),
           is.and([approve, is('state', '=', 'proposed'), is('superiorAgreedOn', 'is', null)]),
-          is.and([approve, is('state', '=', 'agreed'), is('individualPlan.id', 'in', overdue.select('planId'))]),
+          is.and([approve, is('state', '=', 'agreed'), is.exists(overdue)]),
         ]),
       )
       .orderBy('individualPlan.id')
