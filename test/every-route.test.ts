@@ -61,7 +61,8 @@ test.serial('every address is known to this test, with who may open it', async (
 })
 
 test.serial('a page is found by the first word of its address', async (t) => {
-  const {deps} = house
+  // the tours have their pages only in the demo
+  const deps = {...house.deps, config: {...house.deps.config, demo: true}}
   for (const module of deps.modules) {
     const words = (await routesOf(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
     t.deepEqual(new Set(words), new Set(module.pages?.under), module.name)

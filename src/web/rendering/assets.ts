@@ -30,11 +30,11 @@ type Asset = {
   body: Buffer
 }
 
-/** Runs in zlib's own threads. The highest quality would save 4 KB more, but cost a second and more memory. */
+/** Runs in zlib's own threads. The highest quality would save little more, and take several times as long. */
 const encode = (body: Buffer): Asset['encodings'] => ({
   br: once(() =>
     promisify(brotliCompress)(body, {
-      params: {[constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_SIZE_HINT]: body.length},
+      params: {[constants.BROTLI_PARAM_QUALITY]: 10, [constants.BROTLI_PARAM_SIZE_HINT]: body.length},
     }),
   ),
   gzip: once(() => promisify(gzip)(body, {level: 9})),

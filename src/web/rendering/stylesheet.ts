@@ -122,6 +122,14 @@ export function subset(css: string, words: Set<string>): string {
 
 const comments = /\/\*[\s\S]*?\*\//g
 
+/** Leaves out comments, and the white space of our own formatting: a declaration or a brace to a line. */
+const compact = (css: string): string =>
+  css
+    .replace(comments, '')
+    .replace(/^ +([\w-]+): /gm, '$1:')
+    .replace(/ ?([{};,])\n\s*/g, '$1')
+    .replaceAll(';}', '}')
+
 /**
  * The whole stylesheet. `pages`: the texts of the views and their scripts; `ownDir`: the folder of our own rules;
  * `urlOf` gives the address of a font by its name.
@@ -134,6 +142,6 @@ export function stylesheet(pages: readonly string[], ownDir: URL, urlOf: (name: 
   const css = readFileSync(tabler, 'utf8')
   const make = () => subset(css.replace(comments, ''), wordsOf(pages))
   const theirs = cachedText('tabler.css', import.meta.url, [css, ...pages], make)
-  const ours = own.map((name) => readFileSync(new URL(`${name}.css`, ownDir), 'utf8').replace(comments, ''))
+  const ours = own.map((name) => compact(readFileSync(new URL(`${name}.css`, ownDir), 'utf8')))
   return [...faces, theirs, ...ours].join('')
 }

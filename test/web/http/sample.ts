@@ -23,6 +23,7 @@ export const layout = (lang: Lang) => ({
   otherLang: {label: 'English', href: '?lang=en'},
   product: 'มุกดา',
   banner: 'ระบบสาธิต',
+  tour: null,
   nav: [true, false].map((isLink) => ({
     label: 'บุคลากร',
     icon: 'people',
