@@ -51,7 +51,8 @@ export function todayPage(found: Found, reader: Reader) {
   const isQueued = ({dueOn, count}: ToDo) => !dueOn || (dueOn > today && count !== null)
   const queues = all.filter(isQueued).map((each) => {
     const row = rowOf(each)
-    const since = each.cameOn ? t('home.waited', {count: daysBetween(each.cameOn, today)}) : null
+    const waited = each.cameOn ? daysBetween(each.cameOn, today) : 0
+    const since = waited > 0 ? t('home.waited', {count: waited}) : null
     const due = each.dueOn ? t('home.dueOn', {day: formatDay(each.dueOn, lang, 'short')}) : null
     const note = [row.note, since ?? due].filter(Boolean).join(' · ')
     return {...row, note, count: row.count ?? '1', tone: each.tone === 'breached' ? 'danger' : 'neutral'}

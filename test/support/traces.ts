@@ -64,7 +64,8 @@ export type Pages = Map<string, Answer>
 /** Every address without an id, and `more`, as JSON; the first page and those of dockets as pages too. */
 export async function pagesOf(outsiders: Outsiders, more: string[], earlier?: Pages): Promise<Pages> {
   const pages: Pages = new Map()
-  const paths = [...withoutIds, ...more]
+  // Today comes first, because it renews the counts that the navigation shows on the other pages
+  const paths = [...new Set(['/', ...withoutIds, ...more])]
   // reading is on the trail too: so that it is as it was left, it is read last before and first afterwards
   const [trails = [], others = []] = [true, false].map((is) => paths.filter((path) => path.startsWith('/trail') === is))
   for (const some of earlier ? [trails, others] : [others, trails]) {

@@ -47,6 +47,8 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const listed = inOrder.length > fewOthers ? concerned.filter((row) => !inOrder.includes(row)) : concerned
   const more = rows.length === mostOfRecords
   const model = {
+    // a matter's page has a second panel, for its consumer's dispute
+    anchor: `law-${record.subject}`,
     lines: listed,
     folded: listed.filter(({isMet}) => isMet).length,
     met: more ? 0 : concerned.length - listed.length,

@@ -92,5 +92,5 @@ test('the pages where a charter and a long-term plan are proposed say that they 
     t.true((await chief.client.get(`${path}/proposal`)).text.includes(`href="${paper}"`), path)
   }
   await runJobs(deps)
-  t.regex((await chief.client.get(`${charter}/proposal`)).text, /id="law"/)
+  t.regex((await chief.client.get(`${charter}/proposal`)).text, /id="law-/)
 })
