@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {box, heading} from './deeds.ts'
+import {box, goByMenu, heading} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -10,7 +10,7 @@ test.serial('the head of the audit unit finds a duty that must not be, and ends 
   await runJobs(deps)
   const page = await as('chief-auditor')
   await page.goto('/')
-  await page.getByRole('link', {name: 'แผนการตรวจสอบ', exact: true}).first().click()
+  await goByMenu(page, '/audit')
   await page.getByRole('link', {name: 'ความเป็นอิสระ', exact: true}).click()
   await page.locator('tr', {hasText: 'การพัสดุ'}).getByRole('link').first().click()
   const law = page.locator('.law', {hasText: 'ควบคู่กับ'})

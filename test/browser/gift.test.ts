@@ -1,6 +1,7 @@
 import test from 'ava'
 import {seedProvince} from '#example/province.ts'
 import {axe, tooWide} from './checks.ts'
+import {goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: seedProvince})
@@ -13,7 +14,7 @@ test.serial('an official reports a gift on his phone, and returns it when the go
     for (const [name, value] of Object.entries(fields)) await page.locator(`#f-${name}`).fill(value)
   }
   await page.goto('/')
-  await page.getByRole('link', {name: 'ของขวัญและผลประโยชน์'}).click()
+  await goByMenu(page, '/integrity/gifts')
   await page.getByRole('link', {name: 'รายงานของขวัญ', exact: true}).click()
   await fill({what1: 'ผ้าไหม', value1: '4500', giver: 'ร้านโขงทอง', occasion: 'ปีใหม่'})
   await page.getByLabel('ผู้เกี่ยวข้องกับการปฏิบัติหน้าที่').check()

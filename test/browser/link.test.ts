@@ -38,7 +38,7 @@ test.serial('on phones, a reminded district gives a matter back and the right ag
   await send(district)
 
   const centre = await phoneOf(officer)
-  await follow(centre, 'ส่งเรื่องที่ถูกส่งคืน')
+  await follow(centre, 'ส่งต่อเรื่องที่ถูกส่งคืน')
   await follow(centre, 'ส่งต่อหน่วยงานที่ถูกต้อง')
   await send(centre)
   await linkAt(new URL(centre.url()).pathname).sign()

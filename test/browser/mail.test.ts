@@ -3,6 +3,7 @@ import {seedProvince} from '#example/province.ts'
 import {accountIdOf} from '#services/accounts'
 import {withMail} from '../support/smtp.ts'
 import {axe, tooWide} from './checks.ts'
+import {goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: seedProvince})
@@ -35,7 +36,7 @@ test.serial('the administrator sends a test mail and sees it arrive', async (t) 
   const smtp = await withMail(t, deps, url)
   const page = await house().as('admin', {viewport})
   await page.goto('/')
-  await page.getByRole('link', {name: 'การส่งอีเมล'}).click()
+  await goByMenu(page, '/health/mail')
   await page.locator('#f-email').fill('it@example.go.th')
   await page.getByRole('button', {name: 'ส่งอีเมลทดสอบ'}).click()
   await page.getByText('กำลังส่งถึง it@example.go.th').waitFor()

@@ -150,6 +150,7 @@ test.serial(
     await decide(governor, 'อนุมัติ')
     await runJobs(deps)
     await chief.goto(plan)
+    await chief.locator('.law-folded > summary').click()
     await chief.locator('.law', {hasText: 'ผู้มีอำนาจเมื่อ 15 มกราคม'}).waitFor()
     t.is(await chief.locator('.law-breached').count(), 0)
     t.is(await chief.locator('#items tbody th').count(), 2)

@@ -3,7 +3,7 @@ import type {Page} from 'playwright-core'
 import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
-import {box} from './deeds.ts'
+import {box, goByMenu, openTab} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 let cookies = {owner: '', officer: ''}
@@ -26,13 +26,14 @@ test.serial('an official asks for his data, the officer grants it, and he downlo
   const own = await house().holding(cookies.owner)
   await own.goto('/')
   await follow(own, 'ประวัติของฉัน')
+  await openTab(own, 'other')
   await follow(own, 'ขอสำเนาข้อมูลทั้งหมด')
   await press(own, 'ส่งคำขอ')
   await own.getByText('รับคำขอแล้ว').waitFor()
 
   const officer = await house().holding(cookies.officer)
   await officer.goto('/')
-  await follow(officer, 'ข้อมูลส่วนบุคคล')
+  await goByMenu(officer, '/duties/privacy')
   await follow(officer, 'ขอดูและรับสำเนา')
   await officer.getByRole('link', {name: 'ตอบคำขอ', exact: true}).click()
   await officer.getByRole('radio', {name: 'ดำเนินการตามคำขอ'}).check()

@@ -43,6 +43,7 @@ test.serial('the administrator sees accounts and settings, and nothing of offici
     '/accounts',
     '/settings',
     '/health',
+    '/health/mail',
     '/traffic',
   ])
   await page.goto('/personnel/officials?q=ปาริชาติ')
@@ -66,7 +67,7 @@ type Walk = {
   hidden: RegExp
 }
 
-const money = /^เงินเดือน\n/m
+const money = /เงินเดือน\s*[\d,]+ บาท/
 const number = /เลขประจำตัวประชาชน/
 const birth = /วันเกิด/
 

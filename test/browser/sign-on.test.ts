@@ -5,6 +5,7 @@ import {idOf} from '../support/personnel-file.ts'
 import {withProvider} from '../support/provider.ts'
 import {seededUnits} from '../support/units.ts'
 import {axe, tooWide} from './checks.ts'
+import {goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({
@@ -58,7 +59,7 @@ test.serial(
     await atProvider(again)
     await again.getByText('เชื่อมแล้วด้วยเลขประจำตัวประชาชน').waitFor()
     await again.goto('/')
-    await follow(again, 'การเข้าสู่ระบบผ่านผู้ให้บริการยืนยันตัวตน')
+    await goByMenu(again, '/sign-on/provider')
     await follow(again, 'ทดลองยืนยันตัวตน')
     await isSound(again, 'เชื่อมกับบัญชี admin อยู่แล้ว')
 

@@ -1,5 +1,6 @@
 import test from 'ava'
 import {auditOffice} from '../support/audit-office.ts'
+import {goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})
@@ -39,7 +40,7 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
   await send({...days, ...labels, damage: '100000'}, 'บันทึกข้อตรวจพบแล้ว')
   t.is(await page.locator('#files').getByRole('link', {name: 'สตง.txt'}).count(), 1)
 
-  await page.goto('/')
+  await goByMenu(page, '/')
   await page
     .locator('#overdue')
     .getByRole('link', {name: /ตอบหนังสือ.*ถนนสั้นกว่าแบบ/})
@@ -60,5 +61,8 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
   await step('ยุติเรื่อง', {onDay: '15/1/2570', words: 'ชดใช้ครบแล้ว'})
 
   await page.goto(`${auditor.client.url}/audit/findings`)
-  t.regex(await page.locator('tbody tr').innerText(), /ได้คืนแล้ว 80,000 บาท.*ตอบแล้วเมื่อ 8 ม.ค. 2570.*ยุติเรื่องแล้ว/s)
+  t.regex(
+    await page.locator('table.list tbody tr').innerText(),
+    /ได้คืนแล้ว 80,000 บาท.*ตอบแล้วเมื่อ 8 ม.ค. 2570.*ยุติเรื่องแล้ว/s,
+  )
 })

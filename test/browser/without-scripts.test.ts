@@ -11,6 +11,7 @@ const withoutScripts = {javaScriptEnabled: false}
 test.serial('without scripts one signs in, seeks, filters and corrects', async (t) => {
   const page = await house().visitor(withoutScripts)
   await page.goto('/personnel/officials')
+  await page.locator('.demo-others > summary').click()
   await page.getByRole('button', {name: 'นายธนกร อินทร์โคศรี'}).click()
   t.is(new URL(page.url()).pathname, '/personnel/officials', 'signing in leads to where one was going')
   await page.getByRole('searchbox', {name: 'ค้นหาบุคลากร'}).fill('ปาริชา')

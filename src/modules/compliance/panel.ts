@@ -48,7 +48,7 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const more = rows.length === mostOfRecords
   const model = {
     // a matter's page has a second panel, for its consumer's dispute
-    anchor: `law-${record.subject}`,
+    anchor: `law-${of.subject}`,
     lines: listed,
     folded: listed.filter(({isMet}) => isMet).length,
     met: more ? 0 : concerned.length - listed.length,
