@@ -1,11 +1,12 @@
 // Fields that the JSON of the home page has had since its release, and that Today itself does not show.
 
 import type {Actor, Deps, Grant, Translate} from '#core'
+import {recordKinds} from '#core'
 import {agencyOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {type Collected, type Task, type Tile, waits} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang} from '#thai'
-import {type Ctx, entriesFor, translatorFor} from '#web'
+import {type Ctx, entriesFor, groupIcons, translatorFor} from '#web'
 import {dayText} from './today.page.ts'
 
 /** How many days ahead have a heading each. What is due later is folded. */
@@ -53,7 +54,7 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
     links: [
       ...entriesFor(deps, caller)
         .filter(({href}) => href !== '/')
-        .map(({label, href, icon}) => ({label: t(label), href, icon})),
+        .map(({label, href, group}) => ({label: t(label), href, icon: groupIcons[group]})),
       ...others
         .filter(({count}) => count === null)
         .map((tile) => ({
@@ -81,7 +82,7 @@ async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHel
   const places = new Map<string, string>()
   for (const kind of new Set(grants.map((grant) => grant.scopeKind))) {
     const ids = grants.flatMap((grant) => (grant.scopeKind === kind && grant.scopeId ? [grant.scopeId] : []))
-    const named = deps.modules.map((module) => module.records?.[subjectOf(kind)]).find((record) => record?.names)
+    const named = recordKinds(deps).get(subjectOf(kind))
     if (ids.length === 0 || !named?.names) continue
     for (const [id, name] of await named.names(deps.db, [...new Set(ids)], lang)) places.set(id, name)
   }

@@ -1,26 +1,35 @@
-// Loads and exercises the program after a start, so that people do not queue while each page's code is loaded.
+// Loads and exercises the program after a start, so that people do not queue while each page's code is loaded and
+// their permissions are worked out.
+import {flushCompileCache} from 'node:module'
 import {batched, type Deps} from '#core'
-import {actorOfAccount, recentlySeenAccounts} from '#services/accounts'
+import {cachedCaller, mostCachedCallers, recentlySeenAccounts} from '#services/accounts'
 import {collectTasks} from '#services/tasks'
-import {pagesFirst, preloadPages} from '#web'
+import {entriesFor, pagesFirst, preloadPages} from '#web'
 
 /** Enough to meet most roles, and for the engine to optimise what the first page runs. */
 const accountsToTry = 60
 
+/** So many abilities are built between two looks for requests. */
+const atOnce = 10
+
 /** Each step waits so long at most for the requests that are under way. */
 const patienceMs = 50
 
-export async function warmUp(all: Deps): Promise<void> {
-  const deps = {...all, db: batched(all.db)}
+export async function warmUp(deps: Deps): Promise<void> {
   const stepAside = () => pagesFirst(patienceMs)()
-  const accountIds = await recentlySeenAccounts(deps.db, accountsToTry)
+  const accounts = await recentlySeenAccounts(deps.db, mostCachedCallers)
   // a new installation may still be restoring a backup, and nobody is waiting for it
-  if (accountIds.length === 0) return
-  for (const id of accountIds) {
-    const actor = await actorOfAccount(deps.db, id, deps.clock.today())
-    if (!actor) continue
-    await collectTasks(deps, {actor, ability: await deps.abilityOf(actor, deps.db), address: null, requestId: null})
+  if (accounts.length === 0) return
+  const callerOf = (account: (typeof accounts)[number]) => cachedCaller(deps, account, deps.clock.today())
+  for (const account of accounts.slice(0, accountsToTry)) {
+    await collectTasks({...deps, db: batched(deps.db)}, {...(await callerOf(account)), address: null, requestId: null})
     await stepAside()
   }
-  await preloadPages(all, stepAside)
+  await preloadPages(deps, stepAside)
+  // until it is written, Node keeps a copy of all compiled code: 30 MB
+  flushCompileCache()
+  for (let at = accountsToTry; at < accounts.length; at += atOnce) {
+    for (const caller of await Promise.all(accounts.slice(at, at + atOnce).map(callerOf))) entriesFor(deps, caller)
+    await stepAside()
+  }
 }

@@ -3,6 +3,7 @@
 
 import type {Logger} from 'pino'
 import type {Keys} from '#lib'
+import {cacheFor} from '#lib'
 import type {Day} from '#thai'
 import type {Config} from './config/config.ts'
 import type {Reader} from './db/database.ts'
@@ -48,3 +49,9 @@ export interface Module {
   /** Called when the program closes, before the database does. */
   stop?(deps: Deps): Promise<void>
 }
+
+const cachedKinds = cacheFor<readonly Module[], Map<string, RecordKind>>(1)
+
+/** All kinds of record, by their subject's name. */
+export const recordKinds = ({modules}: {modules: readonly Module[]}): Map<string, RecordKind> =>
+  cachedKinds(modules, '', () => new Map(modules.flatMap((module) => Object.entries(module.records ?? {}))))

@@ -1,68 +1,50 @@
 // Connects Kysely to node:sqlite, with one connection for writing, guarded by a queue, and one for reading committed
 // data.
-import {DatabaseSync, type StatementSync} from 'node:sqlite'
+
+import {DatabaseSync} from 'node:sqlite'
 import {
   type CompiledQuery,
   type DatabaseConnection,
   type Dialect,
   type Driver,
   type Kysely,
+  type LimitNode,
   type QueryResult,
   SqliteAdapter,
   SqliteIntrospector,
   SqliteQueryCompiler,
+  ValueNode,
 } from 'kysely'
 import {camelCase} from './camel-case.ts'
 import {growingCache, usualCacheKb} from './dialect-growing-cache.ts'
 import {largeCommits} from './dialect-large-commits.ts'
 import {sharedCommits} from './dialect-shared-commits.ts'
 import {sharedView} from './dialect-shared-view.ts'
+import {rowMaker, type Statement, statementCache} from './dialect-statements.ts'
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
 
-/** Prepared statements are cached by their SQL, because preparing one costs ten times as much as running it. */
-const maxCachedStatements = 1500
-
-type RowOf = (values: unknown[]) => unknown
-/** `rowOf` is null for a statement that returns no rows. `inCamelCase` is made when it is first asked for. */
-type Statement = {prepared: StatementSync; rowOf: RowOf | null; inCamelCase?: RowOf | null}
-type Handle = {db: DatabaseSync; statements: Map<string, Statement>}
+type Handle = {db: DatabaseSync; statement: (text: string) => Statement}
 
 const open = (file: string, more: string): Handle => {
   const db = new DatabaseSync(file)
   db.exec(more + settings)
-  return {db, statements: new Map()}
-}
-
-function statement(handle: Handle, text: string): Statement {
-  const cached = handle.statements.get(text)
-  if (cached) return cached
-  const prepared = handle.db.prepare(text)
-  const made = {prepared, rowOf: rowMaker(prepared)}
-  if (handle.statements.size >= maxCachedStatements) {
-    const oldest = handle.statements.keys().next().value
-    if (oldest !== undefined) handle.statements.delete(oldest)
-  }
-  handle.statements.set(text, made)
-  return made
-}
-
-/**
- * Makes objects from rows that arrive as arrays. The objects node:sqlite would make are twice as slow to create and
- * slower to read. Names are quoted as JSON, so that a column's name cannot become code.
- */
-function rowMaker(prepared: StatementSync, named = (column: string) => column): RowOf | null {
-  const names = prepared.columns().map(({name}) => named(name))
-  if (names.length === 0) return null
-  prepared.setReturnArrays(true)
-  const fields = names.map((name, at) => `${JSON.stringify(name)}: values[${at}]`)
-  return new Function('values', `return {${fields.join(', ')}}`) as RowOf
+  return {db, statement: statementCache(db)}
 }
 
 /** Otherwise Kysely would let nobody read while a transaction is open. Writers have a queue of their own here. */
 class EmbeddedAdapter extends SqliteAdapter {
   override get supportsMultipleConnections() {
     return true
+  }
+}
+
+/** SQLite prepares a statement anew at every run if its limit is a parameter, so a number is written into the text. */
+class EmbeddedCompiler extends SqliteQueryCompiler {
+  protected override visitLimit(node: LimitNode): void {
+    const {limit} = node
+    if (ValueNode.is(limit) && Number.isSafeInteger(limit.value)) this.append(`limit ${limit.value}`)
+    else super.visitLimit(node)
   }
 }
 
@@ -76,14 +58,14 @@ export function embeddedDialect(file: string): {dialect: Dialect; read: ReadAtOn
   const view = sharedView(reader.db)
   const read: ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
     view.open()
-    const found = statement(reader, text)
+    const found = reader.statement(text)
     if (!inCamelCase) return rowsOf<R>(found, values)
     found.inCamelCase ??= rowMaker(found.prepared, camelCase)
     return rowsOf<R>({...found, rowOf: found.inCamelCase}, values)
   }
   const dialect: Dialect = {
     createAdapter: () => new EmbeddedAdapter(),
-    createQueryCompiler: () => new SqliteQueryCompiler(),
+    createQueryCompiler: () => new EmbeddedCompiler(),
     createIntrospector: (db: Kysely<unknown>) => new SqliteIntrospector(db),
     createDriver: () => embeddedDriver(file, writer, reader, view),
   }
@@ -132,7 +114,7 @@ function connectionOn(
   let inTransaction = false
   let changed = 0
   const run = <R>(handle: Handle, {sql, parameters}: CompiledQuery): QueryResult<R> => {
-    const found = statement(handle, sql)
+    const found = handle.statement(sql)
     if (found.rowOf) return {rows: rowsOf<R>(found, parameters)}
     const {changes} = found.prepared.run(...(parameters as never[]))
     changed += Number(changes)

@@ -1,14 +1,9 @@
 // What an actor may do, as CASL rules: modules define them with `allow` and `forbid`; everybody else only asks, with
 // `can`.
-import {
-  AbilityBuilder,
-  createMongoAbility,
-  type ForcedSubject,
-  type MongoAbility,
-  subject as tagged,
-} from '@casl/ability'
+import {AbilityBuilder, createMongoAbility, type ForcedSubject, subject as tagged} from '@casl/ability'
+import {AbilityOnDemand, type Untyped} from './ability-on-demand.ts'
 import type {Actor, Role} from './actor.ts'
-import {type ConditionSource, holds, readCondition} from './conditions.ts'
+import type {ConditionSource} from './conditions.ts'
 import {type Mandate, placeOf} from './mandate.ts'
 
 /** Each module adds its subjects, with the actions that exist on them: `Official: 'read' | 'correct'`. */
@@ -23,7 +18,6 @@ export interface TieLists {}
 export type TieName = keyof TieLists
 export type Ties = Readonly<Partial<TieLists>>
 
-type Untyped = MongoAbility<[string, string | ForcedSubject<string>]>
 type Rules = ReturnType<Untyped['rulesFor']>
 
 /** The part of CASL's ability that is used, with each action checked against its subject. */
@@ -103,20 +97,14 @@ export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach
   else for (const part of definitions) part(define)
   // a prohibition holds whatever another module allows: in CASL the last rule decides
   const last = rules.toSorted((one, other) => Number(one.inverted ?? false) - Number(other.inverted ?? false))
-  return createMongoAbility<Untyped>(last, {conditionsMatcher})
+  return new AbilityOnDemand(last)
 }
 
 /** Whether a condition has an empty `$in`, as with the units of a role that the actor does not have. */
 const reachesNothing = (condition: unknown): boolean =>
   typeof condition === 'object' &&
   condition !== null &&
-  Object.values(condition).some((wanted) => Array.isArray(wanted?.$in) && wanted.$in.length === 0)
-
-/** Makes CASL read conditions as the SQL of `visible` does. */
-const conditionsMatcher = (source: ConditionSource) => {
-  const condition = readCondition(source)
-  return (row: Record<string, unknown>) => holds(condition, row)
-}
+  Object.values(condition).some((wanted) => wanted?.$in?.length === 0)
 
 /** Whether the ability allows an action on one row. The row is copied, because CASL marks what it is given. */
 export const can = <S extends Subject>(

@@ -2,6 +2,7 @@ import {fileURLToPath} from 'node:url'
 import type {Module} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
+import {cacheFor} from '#lib'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
 const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
@@ -23,8 +24,12 @@ export function catalogueOf({modules}: {modules: readonly Module[]}): Catalogue 
   return catalogue
 }
 
+const cachedRules = cacheFor<Catalogue, readonly Rule[]>(1000)
+
 /** The rules that judge a subject. */
-export const rulesOf = (catalogue: Catalogue, {subject, borrows, leaves}: RuleSubject): Rule[] =>
-  [...catalogue.rules.values()].filter(
-    (rule) => (rule.subject.name === subject.name && !leaves?.includes(rule.id)) || borrows?.includes(rule.id),
+export const rulesOf = (catalogue: Catalogue, {subject, borrows, leaves}: RuleSubject): readonly Rule[] =>
+  cachedRules(catalogue, subject.name, () =>
+    [...catalogue.rules.values()].filter(
+      (rule) => (rule.subject.name === subject.name && !leaves?.includes(rule.id)) || borrows?.includes(rule.id),
+    ),
   )

@@ -1,4 +1,4 @@
-import {type Ability, type Deps, type RecordKind, type Translate, translator} from '#core'
+import {type Ability, type Deps, type RecordKind, recordKinds, type Translate, translator} from '#core'
 import {isUnsure, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Lang} from '#thai'
@@ -16,7 +16,7 @@ export type Reading = {
   t: Translate
   catalogue: Catalogue
   judged: ReadonlyMap<string, RuleSubject>
-  records: Readonly<Record<string, RecordKind>>
+  records: ReadonlyMap<string, RecordKind>
 }
 
 export function readingOf(deps: Pick<Deps, 'modules'>, ability: Ability, lang: Lang): Reading {
@@ -26,7 +26,7 @@ export function readingOf(deps: Pick<Deps, 'modules'>, ability: Ability, lang: L
     t: translator(lang),
     catalogue: catalogueOf(deps),
     judged: new Map(ruleSubjectsOf(deps.modules).map((ruleSubject) => [ruleSubject.subject.name, ruleSubject])),
-    records: Object.assign({}, ...deps.modules.map(({records}) => records ?? {})),
+    records: recordKinds(deps),
   }
 }
 
@@ -39,7 +39,7 @@ export const doubtOf = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Tran
  * sentence, day or reason.
  */
 export function seesValues({ability, judged, records}: Reading, rule: Rule, row: ResultRow): boolean {
-  const record = records[judged.get(row.subject)?.record ?? '']
+  const record = records.get(judged.get(row.subject)?.record ?? '')
   const field = record?.fields?.(ability, {subjectId: row.subjectId, unitId: row.unitId})
   return field === undefined || shownFacts(rule).every(field)
 }
@@ -57,7 +57,7 @@ export function resultItem(reading: Reading, row: ResultRow) {
   const rule = catalogue.rules.get(row.ruleId)
   if (!rule) throw new Error(`no such rule: ${row.ruleId}`)
   const sees = seesValues(reading, rule, row)
-  const kind = records[judged.get(row.subject)?.record ?? '']
+  const kind = records.get(judged.get(row.subject)?.record ?? '')
   return {
     id: row.id,
     href: paths.result(row.id),

@@ -1,7 +1,7 @@
-import {hash} from 'node:crypto'
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import type {Ability, Module, Reader, RecordKind, Subject} from '#core'
+import {recordKinds} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {catalogueOf, rulesOf} from './catalogue.ts'
 import {demandedFacts} from './rule-facts.ts'
@@ -26,9 +26,9 @@ export function visibleResults(
   counts?: ReadonlyMap<string, number>,
 ): Expression<SqlBool> {
   const catalogue = catalogueOf({modules})
-  const kinds: Record<string, RecordKind> = Object.assign({}, ...modules.map(({records}) => records ?? {}))
+  const kinds = recordKinds({modules})
   const parts = ruleSubjectsOf(modules).flatMap((ruleSubject) => {
-    const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds[ruleSubject.record]
+    const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds.get(ruleSubject.record)
     if (!kind) return []
     const rules = rulesOf(catalogue, ruleSubject).filter(({id}) => !counts || counts.has(id))
     // who may read a secret record is costly to tell, so for one page it is not worked out of all
@@ -49,13 +49,12 @@ function ofSubject(
   rules: readonly Rule[],
   oneByOne: boolean,
 ): Expression<SqlBool>[] {
-  const alike = Map.groupBy(rules, (rule) =>
-    demandedFacts(rule)
-      .map((fact) => reachOf(ability, record, fact))
-      .join('|'),
-  )
+  if (rules.length === 0) return []
+  const reachOf = reachOfFields(ability, record)
+  const alike = Map.groupBy(rules, (rule) => [...new Set(demandedFacts(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {
-    const fields = oncePerReach(ability, record, demandedFacts(group[0] as Rule))
+    // one field of those that are under the same permissions
+    const fields = [...new Map(demandedFacts(group[0] as Rule).map((field) => [reachOf(field), field])).values()]
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
     if (readable.length === 0) return []
     const id = sql.ref('ruleResult.subjectId')
@@ -68,18 +67,11 @@ function ofSubject(
   })
 }
 
-/** Keeps one field of those that are under the same permissions. */
-const oncePerReach = (ability: Ability, record: Subject, fields: readonly string[]): string[] => [
-  ...new Map(fields.map((field) => [reachOf(ability, record, field), field])).values(),
-]
-
-/** A condition may name hundreds of units, and is compared once for every fact of every rule. */
-const digests = new WeakMap<object, string>()
-
-const reachOf = (ability: Ability, record: Subject, field: string): string =>
-  ability
-    .rulesFor('read', record, field)
-    .map((rule) =>
-      digests.getOrInsertComputed(rule, () => hash('sha1', JSON.stringify([rule.inverted, rule.conditions]))),
-    )
-    .join()
+/** Returns a function whose answer is the same for two fields that the reader may see on the same records. */
+function reachOfFields(ability: Ability, record: Subject): (field: string) => string {
+  const rules = ability.possibleRulesFor('read', record)
+  if (!rules.some(({fields}) => fields)) return () => 'all'
+  const texts = rules.map(({inverted, conditions}) => JSON.stringify([inverted, conditions]))
+  const numbers = texts.map((text) => texts.indexOf(text))
+  return (field) => rules.flatMap((rule, at) => (rule.matchesField(field) ? (numbers[at] ?? []) : [])).join()
+}

@@ -27,6 +27,7 @@ export {
 export {actorNamed, actorOfAccount, actorOn} from './account-actor.ts'
 export {linkFor} from './account-link.actions.ts'
 export {publicUrl} from './account-link.page.ts'
+export {cachedCaller, mostCachedCallers} from './cached-caller.ts'
 export {firstRunCode} from './first-run-code.ts'
 export {forgetOld} from './forget.ts'
 export {inLanguage, publicFormView, refusedNotice} from './form-page.ts'

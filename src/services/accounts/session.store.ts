@@ -104,11 +104,24 @@ export async function touchSession(db: Kysely<Database>, sessionId: string, now:
   await db.updateTable('session').set({lastSeenAt: now}).where('id', '=', sessionId).execute()
 }
 
-/** The accounts of the sessions that were used last. */
-export async function recentlySeenAccounts(db: Reader, most: number): Promise<string[]> {
-  const rows = await db.selectFrom('session').select('accountId').orderBy('lastSeenAt', 'desc').limit(most).execute()
-  return [...new Set(rows.map(({accountId}) => accountId))]
-}
+/** The open accounts of the sessions that were used last, the latest first. */
+export const recentlySeenAccounts = (db: Reader, most: number) =>
+  db
+    .selectFrom('account')
+    .innerJoin(
+      db
+        .selectFrom('session')
+        .select(['accountId', ({fn}) => fn.max('lastSeenAt').as('at')])
+        .groupBy('accountId')
+        .as('seen'),
+      'seen.accountId',
+      'account.id',
+    )
+    .select(['id', 'name', 'officialId', 'accessVersion'])
+    .where('closedAt', 'is', null)
+    .orderBy('seen.at', 'desc')
+    .limit(most)
+    .execute()
 
 /** The sessions of an account that can still be used, last used first. */
 export async function sessionsOf(db: Reader, accountId: string, {now, today}: Instant) {

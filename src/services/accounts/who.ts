@@ -1,22 +1,17 @@
 // Finds the caller from the session cookie: session, account, grants, ability. The session is looked up on every
 // request.
 
-import {type Ability, type Actor, awaitBriefly, batched, buildAbility, type Deps, type Module, placeOf} from '#core'
+import {awaitBriefly, buildAbility, type Deps, type Module, placeOf} from '#core'
 import {Refusal} from '#lib'
 import {chosenLang, cookieOf, type Middleware} from '#web'
-import {actorOn} from './account-actor.ts'
+import {cachedCaller} from './cached-caller.ts'
 import {gateMinutes, isWithin} from './mfa/mfa.ts'
 import {sessionFinder, touchSession, wasSeenRecently} from './session.store.ts'
 
 export const sessionCookie = 'mukda_session'
 
-type Known = {actor: Actor; ability: Ability}
-
-const maxCachedCallers = 2000
-
 /** Sets `state.account` and `state.caller` from the session cookie; without one, nobody is signed in. */
 export function authenticate(deps: Deps): Middleware {
-  const known = new Map<string, Known>()
   const sessionOf = sessionFinder(deps)
   return async function findCaller(ctx, next) {
     const token = cookieOf(ctx, sessionCookie)
@@ -37,26 +32,12 @@ export function authenticate(deps: Deps): Middleware {
         touchSession(deps.db, session.sessionId, now).catch(() => {}),
       )
     const {id, name, lang, officialId, sessionId} = session
-    // Grants begin and end by day, so an ability is cached for one day only.
-    const key = `${id} ${session.accessVersion} ${today}`
-    const found = known.get(key) ?? (await meet(deps, session, today))
-    if (known.size >= maxCachedCallers) known.clear()
-    known.set(key, found)
+    const found = await cachedCaller(deps, session, today)
     ctx.state.account = {id, name, lang, officialId, sessionId}
     ctx.state.caller = {...ctx.state.caller, ...found}
     ctx.state.lang = chosenLang(ctx) ?? lang
     return next()
   }
-}
-
-async function meet(
-  deps: Deps,
-  account: {id: string; name: string; officialId: string | null},
-  today: string,
-): Promise<Known> {
-  const db = batched(deps.db)
-  const actor = await actorOn(db, account, today)
-  return {actor, ability: await deps.abilityOf(actor, db)}
 }
 
 /** Lets only people through who are signed in. @throws Refusal unauthenticated */

@@ -1,8 +1,8 @@
-import {can, type Deps, recordSeen} from '#core'
+import {can, type Deps, recordKinds, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Note, showDocument} from '#services/documents'
 import {filesFor, storeFile} from '#services/files'
-import {readableOf, recordKinds, timelineFor} from '#services/history'
+import {readableOf, timelineFor} from '#services/history'
 import {
   type Ctx,
   type FormState,

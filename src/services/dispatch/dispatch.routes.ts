@@ -1,4 +1,5 @@
 import type {Deps} from '#core'
+import {recordKinds} from '#core'
 import {once} from '#lib'
 import {addressesOf} from '#services/mail'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
@@ -48,7 +49,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     async page({record: {subject, id}, read}, t, ctx) {
       const {paper, links} = await read()
       const {label, edition, back, help} = paper
-      const kind = deps.modules.find(({records}) => records?.[subject])?.records?.[subject]
+      const kind = recordKinds(deps).get(subject)
       return {
         above: [{label: (await kind?.names?.(deps.db, [id], ctx.state.lang))?.get(id) ?? label, href: back}],
         lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,

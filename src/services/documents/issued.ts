@@ -1,6 +1,8 @@
 // An issued document is archived as it was; later changes are shown as notes beside it.
+
 import {hash} from 'node:crypto'
 import type {Deps, Reader, Translate, Tx} from '#core'
+import {recordKinds} from '#core'
 import {newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
@@ -106,7 +108,7 @@ export async function showIssued(
 async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Translate): Promise<Note[]> {
   const notes: Note[] = []
   for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {
-    const record = deps.modules.map(({records}) => records?.[kind]).find((each) => each !== undefined)
+    const record = recordKinds(deps).get(kind)
     const ids = those.map(({id}) => id)
     const names = await (record?.letterheads?.(deps.db, ids) ?? record?.names?.(deps.db, ids, 'th'))
     const renamed = those.filter(({id, name}) => names?.get(id) && names.get(id) !== name)

@@ -1,4 +1,5 @@
 import type {Deps, RecordKind} from '#core'
+import {recordKinds} from '#core'
 import {notFound} from '#lib'
 import type {Ctx, Routes} from '#web'
 import {fileById, isAmong} from './file.store.ts'
@@ -19,7 +20,7 @@ async function download(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kind: RecordKind}> {
   const file = await fileById(deps.db, String(ctx.params.id))
-  const kind = file && deps.modules.map((module) => module.records?.[file.subject]).find(Boolean)
+  const kind = file && recordKinds(deps).get(file.subject)
   const readable = kind?.readable(deps.db, ctx.state.caller.ability)
   if (!file || !kind || !readable || !(await isAmong(deps.db, file.id, readable))) throw notFound()
   return {file, kind}

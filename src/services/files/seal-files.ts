@@ -1,9 +1,8 @@
 // Encrypts the files that a record had before it became secret.
 
 import {createHash} from 'node:crypto'
-import {type Module, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
+import {type Module, type Reader, recordKinds, type Tx, transact, yieldToEventLoop} from '#core'
 import {type Keys, release, sealBytes} from '#lib'
-import {recordKinds} from '#services/history'
 import type {JobRunner} from '#services/jobs'
 import {type NewFile, placeOf, sealedName} from './file.actions.ts'
 import {chunkOf} from './file.store.ts'

@@ -1,18 +1,13 @@
 // What a reader may see of the trail: the events of every record he may read.
+
 import {type Expression, sql} from 'kysely'
 import type {Ability, Deps, Reader, RecordKind} from '#core'
-import {cacheFor} from '#lib'
+import {recordKinds} from '#core'
 
 /** A kind of record of which this reader may read some: their ids as a subquery, and as a list when they are few. */
 export type Reached = {subject: string; kind: RecordKind; readable: Expression<string>; few: string[] | null}
 
 const fewAre = 300
-
-const cachedKinds = cacheFor<Deps['modules'], Map<string, RecordKind>>(1)
-
-/** All kinds of record, by their subject's name. */
-export const recordKinds = ({modules}: Pick<Deps, 'modules'>): Map<string, RecordKind> =>
-  cachedKinds(modules, '', () => new Map(modules.flatMap((module) => Object.entries(module.records ?? {}))))
 
 /** The ids of one kind that an ability may read, or null when it may read none. */
 export function readableOf(db: Reader, ability: Ability, kind: RecordKind | undefined): Expression<string> | null {

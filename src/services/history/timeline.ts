@@ -1,10 +1,10 @@
 // The history of one record for its own page.
-import {type Ability, actorText, type Caller, type Deps, type Translate, translator} from '#core'
+import {type Ability, actorText, type Caller, type Deps, recordKinds, type Translate, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 import {withQuery} from '#web'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
-import {readableOf, recordKinds} from './reach.store.ts'
+import {readableOf} from './reach.store.ts'
 import {eventText} from './text.ts'
 import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
 

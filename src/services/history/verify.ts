@@ -1,7 +1,8 @@
 // Checks that the trail is as it was written. It is read once from end to end, a number of events at a time.
+
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {decodeTime} from 'ulid'
-import {hashPayload, type Module, type Reader} from '#core'
+import {hashPayload, type Module, type Reader, recordKinds} from '#core'
 import {disposedAmong, nextEvents, unloggedRows, type VerifiedEvent} from './verify.store.ts'
 
 /** The texts are the messages `trail.problem.<problem>`. */
@@ -28,8 +29,7 @@ const tolerated = 1000
  */
 export async function verifyTrail(db: Reader, modules: readonly Module[] = []): Promise<Verification> {
   const found: Verification = {events: 0, ok: true, problems: [], disposed: 0}
-  for (const [subject, {table}] of modules.flatMap(({records = {}}) => Object.entries(records)))
-    if (table) await findUnlogged(db, {subject, table}, found)
+  for (const [subject, {table}] of recordKinds({modules})) if (table) await findUnlogged(db, {subject, table}, found)
   for (let after = ''; ; ) {
     const events = await nextEvents(db, after, atOnce)
     const last = events.at(-1)

@@ -1,8 +1,7 @@
 // Finds whom changes may concern. A rough answer is safe, because each person is then checked with his own permissions:
 // too many only cost time, and anybody missed is notified in the morning.
-import {anyTable, columnsOfTable, type Deps, historyOf, inBatches, type Reader, type Role} from '#core'
+import {anyTable, columnsOfTable, type Deps, historyOf, inBatches, type Reader, type Role, recordKinds} from '#core'
 import {allGrantsInForce} from '#services/accounts'
-import {recordKinds} from '#services/history'
 
 type Change = {id: string; subject: string; subjectId: string}
 

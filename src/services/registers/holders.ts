@@ -1,5 +1,7 @@
 // Which document has a number, shown only to those who may read that document.
+
 import type {Ability, Deps, Reader} from '#core'
+import {recordKinds} from '#core'
 import {readableAmong, readableOf} from '#services/history'
 import type {RegisterNumberTable} from './tables.ts'
 
@@ -11,7 +13,7 @@ export async function readableHolders(
   ability: Ability,
   numbers: readonly NumberHolder[],
 ): Promise<Map<string, string>> {
-  const kinds = new Map(modules.flatMap(({records}) => Object.entries(records ?? {})))
+  const kinds = recordKinds({modules})
   const bySubject = Map.groupBy(
     numbers.filter(({subject}) => subject !== null),
     ({subject}) => subject ?? '',

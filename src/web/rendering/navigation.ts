@@ -4,7 +4,7 @@ import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 
 /** The groups in their order, each with its icon. */
-const groupIcons = {
+export const groupIcons = {
   work: 'home',
   audit: 'briefcase',
   people: 'people',
@@ -35,7 +35,7 @@ declare module '#core' {
 const groups = Object.keys(groupIcons)
 
 /** The entries of an ability, cached as long as the ability lives. */
-const cachedEntries = cacheFor<Ability, (NavEntry & {icon: string})[]>(1)
+const cachedEntries = cacheFor<Ability, NavEntry[]>(1)
 
 /** The entries of a caller, in the order of the navigation. */
 export function entriesFor(
@@ -47,7 +47,6 @@ export function entriesFor(
     deps.modules
       .flatMap((module) => module.nav ?? [])
       .filter((entry) => entry.shows(ability, actor, deps))
-      .map((entry) => ({...entry, icon: groupIcons[entry.group]}))
       .sort((one, other) => rank(one) - rank(other)),
   )
 }

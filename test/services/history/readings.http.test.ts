@@ -1,6 +1,5 @@
 import test from 'ava'
-import {can, type Role, readAreas, roles, transact} from '#core'
-import {recordKinds} from '#services/history'
+import {can, type Role, readAreas, recordKinds, roles, transact} from '#core'
 import {readingTypes} from '#services/history/text.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'

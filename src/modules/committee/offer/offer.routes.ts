@@ -1,4 +1,4 @@
-import {canSome, type Deps} from '#core'
+import {canSome, type Deps, recordKinds} from '#core'
 import {conflict, forbidden, idPattern, notFound, once} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
@@ -125,8 +125,8 @@ function stillWaiting(offer: OfferRow | undefined): OfferRow {
   return offer
 }
 
-const recordPath = ({modules}: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
-  modules.find(({records}) => records?.[subject])?.records?.[subject]?.href?.(subjectId) ?? '/'
+const recordPath = (deps: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
+  recordKinds(deps).get(subject)?.href?.(subjectId) ?? '/'
 
 /** @throws Refusal not-found: the reader is no secretary of a committee */
 function offersOfKeeper({state: {caller}}: Ctx, {db, clock}: Deps): Promise<OfferRow[]> {

@@ -1,8 +1,8 @@
 // The trail of a period as evidence. Others will read it, so it says who did what and when, and nothing of the records.
-import {actorText, type Caller, type Deps, hasRole, translator} from '#core'
+import {actorText, type Caller, type Deps, hasRole, recordKinds, translator} from '#core'
 import {invalidField} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {eventFilter, eventsReached, eventText, reachOf, recordKinds} from '#services/history'
+import {eventFilter, eventsReached, eventText, reachOf} from '#services/history'
 import {bangkokDay, bangkokMinute, type Day} from '#thai'
 
 /** Ways in, ways out and the officials' files. Of dockets, audits and meetings even the bare events are secret. */

@@ -1,7 +1,8 @@
 // Finds the rows that are about one person, by the columns of the tables as they are in the database.
+
 import {type Expression, sql} from 'kysely'
-import {type Ability, anyTable, type Deps, type Reader, tablesOf} from '#core'
-import {readableOf, recordKinds} from '#services/history'
+import {type Ability, anyTable, type Deps, type Reader, recordKinds, tablesOf} from '#core'
+import {readableOf} from '#services/history'
 import {type Gate, placeOfTable} from '../activity/activity.tables.ts'
 
 export type Row = Record<string, unknown>

@@ -1,9 +1,9 @@
 // Puts a person's rows into words, without what only the program needs, what opens his account, and who else is named.
 
-import {type Deps, readAreas, translator} from '#core'
+import {type Deps, readAreas, recordKinds, translator} from '#core'
 import {once} from '#lib'
 import {describeDifference, describeEntryPayload, readableNationalId} from '#modules/personnel'
-import {describeValue, fieldLabel, type RecordNames, recordKinds, subjectOfField} from '#services/history'
+import {describeValue, fieldLabel, type RecordNames, subjectOfField} from '#services/history'
 import type {Lang} from '#thai'
 import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
 

@@ -1,4 +1,4 @@
-import {can, canSome, type Deps, type Translate, translator} from '#core'
+import {can, canSome, type Deps, recordKinds, type Translate, translator} from '#core'
 import {conflict} from '#lib'
 import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -124,7 +124,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   ])
   const path = disposalPath(list.id)
   const canEdit = can(caller.ability, 'edit', disposalSubject, list)
-  const hrefOf = canEdit ? deps.modules.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
+  const hrefOf = canEdit ? recordKinds(deps).get(subject)?.href : undefined
   const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const facts = {

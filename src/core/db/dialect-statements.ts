@@ -1,0 +1,51 @@
+// Keeps the embedded database's prepared statements, because preparing one costs ten times as much as running it.
+import type {DatabaseSync, StatementSync} from 'node:sqlite'
+
+type RowOf = (values: unknown[]) => unknown
+
+/** `rowOf` is null for a statement that returns no rows. `inCamelCase` is made when it is first asked for. */
+export type Statement = {prepared: StatementSync; rowOf: RowOf | null; inCamelCase?: RowOf | null}
+
+/** A prepared statement takes about fifteen bytes for each character of its text. */
+const mostCharacters = 800_000
+
+/** Returns the statement for a text. Use it at once: the one that was not used for longest is closed to make room. */
+export function statementCache(db: DatabaseSync, most = mostCharacters): (text: string) => Statement {
+  const statements = new Map<string, Statement & {usedAt: number}>()
+  let characters = 0
+  let uses = 0
+
+  function makeRoom(): void {
+    for (const [text, {prepared}] of [...statements].sort(([, one], [, other]) => one.usedAt - other.usedAt)) {
+      if (characters <= most * 0.9) return
+      statements.delete(text)
+      characters -= text.length
+      ;(prepared as StatementSync & Disposable)[Symbol.dispose]()
+    }
+  }
+
+  return (text) => {
+    let found = statements.get(text)
+    if (!found) {
+      if (characters > most) makeRoom()
+      const prepared = db.prepare(text)
+      found = {prepared, rowOf: rowMaker(prepared), usedAt: 0}
+      statements.set(text, found)
+      characters += text.length
+    }
+    found.usedAt = ++uses
+    return found
+  }
+}
+
+/**
+ * Makes objects from rows that arrive as arrays. The objects node:sqlite would make are twice as slow to create and
+ * slower to read. Names are quoted as JSON, so that a column's name cannot become code.
+ */
+export function rowMaker(prepared: StatementSync, named = (column: string) => column): RowOf | null {
+  const names = prepared.columns().map(({name}) => named(name))
+  if (names.length === 0) return null
+  prepared.setReturnArrays(true)
+  const fields = names.map((name, at) => `${JSON.stringify(name)}: values[${at}]`)
+  return new Function('values', `return {${fields.join(', ')}}`) as RowOf
+}

@@ -1,0 +1,51 @@
+// CASL indexes all rules of an ability at once, in 50 kB for each person. A visit needs a quarter of them, so they are
+// given to CASL by action and subject, when they are first asked for.
+import {createMongoAbility, detectSubjectType, type ForcedSubject, type MongoAbility} from '@casl/ability'
+import {type ConditionSource, holds, readCondition} from './conditions.ts'
+
+export type Untyped = MongoAbility<[string, string | ForcedSubject<string>]>
+type Rules = ReturnType<Untyped['rulesFor']>
+
+/** Makes CASL read conditions as the SQL of `visible` does. */
+function conditionsMatcher(source: ConditionSource) {
+  const condition = readCondition(source)
+  return (row: Record<string, unknown>) => holds(condition, row)
+}
+
+const names = (named: unknown, name: string, any: string): boolean =>
+  named === name || named === any || (Array.isArray(named) && (named.includes(name) || named.includes(any)))
+
+const none: Rules = []
+
+/** Answers as CASL's own ability with the same rules does. */
+export class AbilityOnDemand {
+  readonly rules: Untyped['rules']
+  readonly #asked = new Map<string, Rules>()
+
+  constructor(rules: Untyped['rules']) {
+    this.rules = rules
+  }
+
+  possibleRulesFor(action: string, subject: string): Rules {
+    const key = `${action} ${subject}`
+    const known = this.#asked.get(key)
+    if (known) return known
+    const own = this.rules.filter((rule) => names(rule.subject, subject, 'all') && names(rule.action, action, 'manage'))
+    if (own.length === 0) return none
+    const found = createMongoAbility<Untyped>(own, {conditionsMatcher}).possibleRulesFor(action, subject).slice()
+    this.#asked.set(key, found)
+    return found
+  }
+
+  rulesFor(action: string, subject: string, field?: string): Rules {
+    return this.possibleRulesFor(action, subject).filter((rule) => rule.matchesField(field))
+  }
+
+  can(action: string, subject: string | ForcedSubject<string>, field?: string): boolean {
+    const type = typeof subject === 'string' ? subject : detectSubjectType(subject)
+    const decisive = this.possibleRulesFor(action, type).find(
+      (rule) => rule.matchesField(field) && rule.matchesConditions(subject),
+    )
+    return decisive !== undefined && !decisive.inverted
+  }
+}
