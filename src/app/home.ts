@@ -1,6 +1,6 @@
 // The first page, 'Today'. It collects the tiles and tasks of all modules through their hooks.
 
-import {batched, type Deps, type Module} from '#core'
+import type {Deps, Module} from '#core'
 import {decisionsPath, requestsToSign} from '#services/approvals'
 import {collectTasks} from '#services/tasks'
 import {type Ctx, entriesFor, show, translatorFor, wantsJson} from '#web'
@@ -18,8 +18,7 @@ export const home: Module = {
   nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, shows: () => true}],
 }
 
-async function showHome(ctx: Ctx, all: Deps): Promise<void> {
-  const deps = {...all, db: batched(all.db)}
+async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
   const found = await collectTasks(deps, caller)
   const signs = found.tiles.some(({href}) => href === decisionsPath)

@@ -1,6 +1,6 @@
 // The counts in the navigation. They are worked out on Today and kept, because that costs as much as Today itself.
 
-import {type Ability, batched, type Deps} from '#core'
+import type {Ability, Deps} from '#core'
 import {type Collected, collectTasks, toDo} from '#services/tasks'
 import {entriesFor, entryAt, followsChange, type Middleware, type NavCounts, type State, wantsJson} from '#web'
 
@@ -44,6 +44,6 @@ export const showCounts = (deps: Deps): Middleware =>
     // `followsChange` also knows of a change that another program of a cluster has saved
     const isStale = !isSameReader || performance.now() > cached.until || followsChange(ctx)
     if (isStale && ctx.path !== '/' && !wantsJson(ctx) && ctx.get('HX-Request') === '')
-      rememberCounts(ctx, deps, await collectTasks({...deps, db: batched(deps.db)}, caller))
+      rememberCounts(ctx, deps, await collectTasks(deps, caller))
     return next()
   }

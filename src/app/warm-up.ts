@@ -1,7 +1,7 @@
 // Loads and exercises the program after a start, so that people do not queue while each page's code is loaded and
 // their permissions are worked out.
 import {flushCompileCache} from 'node:module'
-import {batched, type Deps} from '#core'
+import type {Deps} from '#core'
 import {cachedCaller, mostCachedCallers, recentlySeenAccounts} from '#services/accounts'
 import {collectTasks} from '#services/tasks'
 import {entriesFor, pagesFirst, preloadPages} from '#web'
@@ -22,7 +22,7 @@ export async function warmUp(deps: Deps): Promise<void> {
   if (accounts.length === 0) return
   const callerOf = (account: (typeof accounts)[number]) => cachedCaller(deps, account, deps.clock.today())
   for (const account of accounts.slice(0, accountsToTry)) {
-    await collectTasks({...deps, db: batched(deps.db)}, {...(await callerOf(account)), address: null, requestId: null})
+    await collectTasks(deps, {...(await callerOf(account)), address: null, requestId: null})
     await stepAside()
   }
   await preloadPages(deps, stepAside)

@@ -18,7 +18,7 @@ export interface RecordKind {
   abilities?: DefineAbilities
   /** Its table, as in the database, if every row must have an event. Verifying the trail reports rows without one. */
   table?: string
-  readable(db: Reader, ability: Ability, field?: string): Expression<unknown> | null
+  readable(db: Reader, ability: Ability, field?: string): Expression<{id: unknown}> | null
   /** The address of the record's page, where it has one. */
   href?(subjectId: string): string
   /** Which fields of an event's before and after this reader may see; all, where this is left out. */

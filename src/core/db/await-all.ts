@@ -1,6 +1,6 @@
 type Answers<T> = {[name in keyof T]: Awaited<T[name]>}
 
-/** `Promise.all` for an object. On a `batched` database its queries are sent as one statement. */
+/** `Promise.all` for an object. */
 export async function awaitAll<T extends Record<string, unknown>>(promises: T): Promise<Answers<T>> {
   const answers = Object.entries(promises).map(async ([name, answer]) => [name, await answer])
   return Object.fromEntries(await Promise.all(answers)) as Answers<T>

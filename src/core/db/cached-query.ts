@@ -1,6 +1,5 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
 import {type Compilable, CompiledQuery, type Kysely} from 'kysely'
-import {isGathered} from './batched.ts'
 import {markReusable} from './cached-texts.ts'
 import {camelCase} from './camel-case.ts'
 import type {Database, Reader} from './database.ts'
@@ -14,7 +13,12 @@ type Value = string | number | null | undefined | readonly string[] | SqlConditi
 type Values = Record<string, Value>
 
 /** `at`: where each value stands among the parameters. `rowOf` is made when the first row arrives. */
-type Built<R> = {query: CompiledQuery<R>; at: [parameter: number, value: number][]; rowOf: ((row: Row) => R) | null}
+type Built<R> = {
+  sql: string
+  parameters: readonly unknown[]
+  at: [parameter: number, value: number][]
+  rowOf: ((row: Row) => R) | null
+}
 
 /** Lists of every length would otherwise fill the memory. */
 const mostShapes = 100
@@ -49,21 +53,20 @@ export function cachedQuery<V extends Values, R>(
 ): (db: Reader, values: V) => Promise<R[]> {
   const cache = new Map<string, Built<R>>()
   return async (db, values) => {
-    let shape = `${isServer(db)} ${isGathered(db)}`
+    let shape = String(isServer(db))
     for (const name in values) shape += ` ${name}=${shapeOf(values[name])}`
     let found = cache.get(shape)
     if (!found) {
-      found = built(build(db, placeholders(values) as V), isGathered(db))
+      found = built(build(db, placeholders(values) as V))
       if (cache.size >= mostShapes) cache.clear()
       cache.set(shape, found)
     }
     const all = ([] as unknown[]).concat(...Object.values(values).map(flattened))
-    const parameters = [...found.query.parameters]
+    const parameters = [...found.parameters]
     for (const [index, place] of found.at) parameters[index] = all[place]
-    if (isGathered(db)) return (await db.executeQuery<R>({...found.query, parameters})).rows
     const read = readAtOnce(db)
-    if (read) return read<R>(found.query.sql, parameters, true)
-    const rows = await rawQuery<Row>(db, found.query.sql, parameters)
+    if (read) return read<R>(found.sql, parameters, true)
+    const rows = await rawQuery<Row>(db, found.sql, parameters)
     const [first] = rows
     if (!first) return []
     found.rowOf ??= inCamelCase<R>(Object.keys(first))
@@ -71,14 +74,13 @@ export function cachedQuery<V extends Values, R>(
   }
 }
 
-/** A query's tree is many times as large as its text, and only gathering reads it. */
-function built<R>(compilable: Compilable<R>, needsTree: boolean): Built<R> {
-  const whole = compilable.compile()
-  const query = needsTree ? whole : CompiledQuery.raw(whole.sql, [...whole.parameters])
-  const at = query.parameters.flatMap((value, index): Built<R>['at'] =>
+/** A query's tree is not kept, because it is many times as large as its text. */
+function built<R>(compilable: Compilable<R>): Built<R> {
+  const {sql, parameters} = compilable.compile()
+  const at = parameters.flatMap((value, index): Built<R>['at'] =>
     typeof value === 'string' && value.startsWith(mark) ? [[index, Number(value.slice(1))]] : [],
   )
-  return {query, at, rowOf: null}
+  return {sql, parameters, at, rowOf: null}
 }
 
 type Row = Record<string, unknown>

@@ -1,11 +1,22 @@
 // Compares the tables of a database with those that the migrations make. A list of migrations alone does not tell
 // whether a database was made by an unfinished version, or changed by hand.
+
 import {readFileSync} from 'node:fs'
 import {sql} from 'kysely'
+import {once} from '#lib'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
 
 const expected = new URL('../../../migrations/tables.txt', import.meta.url)
+
+const expectedLines = once(() => readFileSync(expected, 'utf8').trim().split('\n'))
+
+/** The columns that the migrations give a table. */
+export const columnsOfTable = (name: string): string[] | null =>
+  expectedLines()
+    .find((line) => line.startsWith(`${name} `))
+    ?.split(' ')
+    .slice(1) ?? null
 
 /** One line for each table: its name and its columns. Tables and columns are sorted alphabetically. */
 export async function tablesOf(db: Reader): Promise<string[]> {
@@ -22,7 +33,7 @@ export async function tablesOf(db: Reader): Promise<string[]> {
 
 /** @throws Error with what is missing and what to do */
 export async function confirmTables(db: Reader): Promise<void> {
-  const missing = missingIn(await tablesOf(db), readFileSync(expected, 'utf8').trim().split('\n'))
+  const missing = missingIn(await tablesOf(db), expectedLines())
   if (missing.length === 0) return
   const some = missing.slice(0, 5).join(', ') + (missing.length > 5 ? ` and ${missing.length - 5} more` : '')
   throw new Error(

@@ -1,4 +1,5 @@
-import {type Expression, RawNode, type SqlBool, ValueNode} from 'kysely'
+import {type Expression, type Kysely, RawNode, type SqlBool, sql, ValueNode} from 'kysely'
+import type {Database, Reader} from './database.ts'
 
 /**
  * A condition as SQL text, with a `?` for each value. Kysely takes it like any expression, and `cachedQuery` as a
@@ -27,3 +28,9 @@ export const joined = (operator: 'and' | 'or' | 'and not', all: readonly SqlCond
     `(${all.map(({text}) => text).join(` ${operator} `)})`,
     ([] as unknown[]).concat(...all.map(({values}) => values)),
   )
+
+/** A large condition as text, so that the queries that use it do not each go through its tree. */
+export function compiledCondition(db: Reader, condition: Expression<SqlBool>): SqlCondition {
+  const compiled = sql`${condition}`.compile(db as Kysely<Database>)
+  return new SqlCondition(compiled.sql, compiled.parameters)
+}

@@ -32,6 +32,10 @@ export function visible<S extends Subject>(
 export const withoutIndex = (rows: Expression<SqlBool>): Expression<SqlBool> =>
   sql<SqlBool>`case when ${rows} then 1 else 0 end = 1`
 
+/** Whether a subquery with the column `id` has this one. With `in`, the embedded database would first list them all. */
+export const hasId = (ids: Expression<unknown>, id: string | Expression<unknown>): Expression<SqlBool> =>
+  sql<SqlBool>`exists (select 1 from ${ids} as known where known.id = ${id})`
+
 /**
  * The same rows as separate branches, so that each can be read in order from an index: `{field, values}` for rules of
  * the form `{field: value}` or `{field: {$in: [...]}}`. Null when the rules have another form; then only `visible` will

@@ -6,7 +6,8 @@ import {parameterLabel} from './text.ts'
 export const records: Record<string, RecordKind> = {
   Check: {
     label: 'compliance.check.record',
-    readable: (db, ability) => (canSome(ability, 'read', 'Check') ? db.selectFrom('checkState').select('name') : null),
+    readable: (db, ability) =>
+      canSome(ability, 'read', 'Check') ? db.selectFrom('checkState').select('name as id') : null,
     href: () => paths.overview,
     names: async (_, ids, lang) => new Map(ids.map((id) => [id, translator(lang)('compliance.check.everything')])),
   },

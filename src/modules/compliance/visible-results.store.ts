@@ -1,8 +1,9 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import type {Ability, Module, Reader, RecordKind, Subject} from '#core'
-import {recordKinds} from '#core'
+import {compiledCondition, hasId, recordKinds, type SqlCondition} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
+import {cacheFor} from '#lib'
 import {catalogueOf, rulesOf} from './catalogue.ts'
 import {demandedFacts} from './rule-facts.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
@@ -15,12 +16,26 @@ const mostOneByOne = 500
 /**
  * The rows of `rule_result` this reader may know of: those of records he may read, by rules that demand something of a
  * field he may see there. To know that a rule about absence is breached is to know of the absence. `among`: limits the
- * condition to these subjects when no others are asked for. `counts`: limits it to these rules, each with the number
+ * condition to these subjects, when the results of a few records are asked for. `counts`: limits it to these rules, each with the number
  * of its results that are asked for.
  */
 export function visibleResults(
   db: Reader,
   {modules}: {modules: readonly Module[]},
+  ability: Ability,
+  among?: readonly string[],
+  counts?: ReadonlyMap<string, number>,
+): Expression<SqlBool> {
+  const build = () => conditionOf(db, modules, ability, among, counts)
+  return among || counts ? build() : cachedWhole(ability, '', () => compiledCondition(db, build()))
+}
+
+/** It has up to 20,000 characters, and one page uses it in six queries. */
+const cachedWhole = cacheFor<Ability, SqlCondition>(1)
+
+function conditionOf(
+  db: Reader,
+  modules: readonly Module[],
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
@@ -31,10 +46,9 @@ export function visibleResults(
     const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds.get(ruleSubject.record)
     if (!kind) return []
     const rules = rulesOf(catalogue, ruleSubject).filter(({id}) => !counts || counts.has(id))
-    // who may read a secret record is costly to tell, so for one page it is not worked out of all
     const oneByOne = counts
       ? rules.reduce((sum, {id}) => sum + (counts.get(id) ?? 0), 0) <= mostOneByOne
-      : among !== undefined && Boolean(ruleSubject.secret)
+      : among !== undefined
     return ofSubject(db, ability, ruleSubject, kind, rules, oneByOne)
   })
   return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
@@ -58,9 +72,7 @@ function ofSubject(
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
     if (readable.length === 0) return []
     const id = sql.ref('ruleResult.subjectId')
-    const records = readable.map((ids) =>
-      oneByOne ? sql`exists (select 1 from ${ids} as known where known.id = ${id})` : sql`${id} in ${ids}`,
-    )
+    const records = readable.map((ids) => (oneByOne ? hasId(ids, id) : sql`${id} in ${ids}`))
     const ruleIds = group.map(({id}) => id)
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
       and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, sql` or `)}))`

@@ -49,10 +49,22 @@ const tieRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}:
     .union(his.where(isOver(db, day)).select([tie('lapsed'), 'id']))
 })
 
-/** In one query, as every ability asks it. */
+/** Most people have nothing to do with any docket, which is ten times quicker to tell than their ties. */
+const anyPart = cachedQuery((db: Reader, {accountId, officialId}: Pick<Actor, 'accountId' | 'officialId'>) =>
+  db
+    .selectFrom('docketDuty')
+    .select('id')
+    .where('accountId', '=', accountId)
+    .unionAll(db.selectFrom('docketBar').select('id').where('accountId', '=', accountId))
+    .unionAll(db.selectFrom('docketBar').select('id').where('officialId', '=', officialId))
+    .unionAll(db.selectFrom('decision').select('id').where('proposedBy', '=', accountId))
+    .limit(1),
+)
+
 export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
   const ownDesks = desks.filter((desk) => grants.some(({role}) => role === desk))
-  const rows = await tieRows(db, {accountId, officialId, ownDesks, day})
+  const takesPart = ownDesks.length > 0 || (await anyPart(db, {accountId, officialId})).length > 0
+  const rows = takesPart ? await tieRows(db, {accountId, officialId, ownDesks, day}) : []
   const of = (name: string) => rows.flatMap((row) => (row.tie === name ? [row.id] : []))
   return {duties: of('duties'), lapsed: of('lapsed'), kept: of('kept'), barred: of('barred')}
 }

@@ -184,6 +184,7 @@ export const personnel: Module = {
       hears: ['Official', 'OfficialEntry'],
       listen: async () => (await import('./contract/contract.store.ts')).forgetContracts(),
     },
+    {hears: ['Order'], listen: async () => (await import('./liaison/keying.store.ts')).forgetOrdersToKey()},
   ],
   nav: [
     {

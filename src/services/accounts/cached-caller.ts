@@ -1,5 +1,5 @@
 // Keeps the actor and the ability of those who are at work, because building them takes longer than most pages.
-import {batched, type Caller, type Deps} from '#core'
+import type {Caller, Deps} from '#core'
 import {actorOn} from './account-actor.ts'
 
 type Account = {id: string; name: string; officialId: string | null; accessVersion: number}
@@ -15,7 +15,7 @@ export async function cachedCaller(deps: Deps, account: Account, today: string):
   const stamp = `${account.accessVersion} ${today}`
   const known = cache.get(account.id)
   if (known?.stamp === stamp) return known.caller
-  const db = batched(deps.db)
+  const {db} = deps
   const actor = await actorOn(db, account, today)
   const caller = {actor, ability: await deps.abilityOf(actor, db)}
   cache.delete(account.id)

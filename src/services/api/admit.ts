@@ -1,5 +1,5 @@
 // Authenticates a request as the owner of its token, within the token's scope.
-import {awaitBriefly, batched, type Deps, nameInTrail} from '#core'
+import {awaitBriefly, type Deps, nameInTrail} from '#core'
 import {forbidden, Refusal} from '#lib'
 import {actorOn, wasSeenRecently} from '#services/accounts'
 import {type Ctx, chosenLang} from '#web'
@@ -28,7 +28,7 @@ export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void>
   const why = hindrance(deps, token, ctx.method, ctx.path)
   if (why) throw forbidden(`token.refused.${why}`)
   // This ability is never cached, because what tokens may not access can change while nobody's roles do.
-  const db = batched(deps.db)
+  const {db} = deps
   const actor = {...(await actorOn(db, {id: accountId, name: ownerName, officialId}, today)), token: {id, name}}
   ctx.state.caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor, db)}
   ctx.state.reaches = (path) => hindrance(deps, token, 'GET', path) === null

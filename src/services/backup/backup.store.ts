@@ -6,7 +6,7 @@ export const backupSubject = 'Backup'
 export const backupMade = 'backup.file.made'
 
 export const backupsMade = (db: Reader) =>
-  db.selectFrom('event').select('subjectId').where('subject', '=', backupSubject)
+  db.selectFrom('event').select('subjectId as id').where('subject', '=', backupSubject)
 
 /** When the last successful backup was made. */
 export async function lastBackup(db: Reader): Promise<string | null> {

@@ -1,6 +1,6 @@
 // A feed is worked out anew for every request, by what its owner may read today.
 import {hash} from 'node:crypto'
-import {awaitBriefly, batched, type Deps} from '#core'
+import {awaitBriefly, type Deps} from '#core'
 import {hashToken, notFound} from '#lib'
 import {accountById, actorOn, wasSeenRecently} from '#services/accounts'
 import {addDays} from '#thai'
@@ -13,7 +13,7 @@ export const daysAhead = 400
 
 /** @throws Refusal not-found, alike for a token that is unknown, revoked, or of a closed account */
 export async function feedFor(deps: Deps, token: string, site: string): Promise<string> {
-  const db = batched(deps.db)
+  const {db} = deps
   const now = deps.clock.now()
   const today = deps.clock.today()
   const feed = await feedByToken(db, hashToken(token))

@@ -1,6 +1,8 @@
 // Files are stored as rows of chunks, so that they are replicated and backed up with the records they belong to.
+
 import {type Expression, sql} from 'kysely'
 import type {Reader, Writer} from '#core'
+import {hasId} from '#core'
 import type {FileTable} from './tables.ts'
 
 export const addFile = (db: Writer, row: FileTable) => db.insertInto('file').values(row).execute()
@@ -27,7 +29,7 @@ export async function isAmong(db: Reader, id: string, readable: Expression<unkno
     .selectFrom('file')
     .select('id')
     .where('id', '=', id)
-    .where('subjectId', 'in', readable as Expression<string>)
+    .where(({ref}) => hasId(readable, ref('file.subjectId')))
     .executeTakeFirst()
   return row !== undefined
 }

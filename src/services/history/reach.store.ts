@@ -35,9 +35,9 @@ export async function reachOf(
 
 async function spelt(db: Reader, readable: Expression<string>): Promise<string[] | null> {
   const rows = await db
-    .selectFrom(sql<Record<string, string>>`${readable}`.as('readable'))
+    .selectFrom(sql<{id: string}>`${readable}`.as('readable'))
     .selectAll()
     .limit(sql.lit(fewAre + 1))
     .execute()
-  return rows.length > fewAre ? null : rows.map((row) => Object.values(row)[0] ?? '')
+  return rows.length > fewAre ? null : rows.map(({id}) => id)
 }

@@ -1,7 +1,7 @@
 // Finds the newest events that a reader may see, without going through everybody else's.
 
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, cachedQuery, type Database, type EventTable, type Reader} from '#core'
+import {type Ability, cachedQuery, type Database, type EventTable, hasId, type Reader} from '#core'
 import {namesSealedFile, payloadOf} from './file-names.store.ts'
 import type {Reached} from './reach.store.ts'
 import {unlessOthersReading} from './readings.store.ts'
@@ -113,7 +113,7 @@ export async function eventReached(db: Reader, ability: Ability, id: string, rea
     .selectAll('event')
     .select(['eventPayload.body', namesSealedFile])
     .where('event.id', '=', id)
-    .where('event.subjectId', 'in', readable)
+    .where(hasId(readable, sql.ref('event.subjectId')))
     .where(unlessOthersReading(ability))
     .executeTakeFirst()
   if (!row) return null
@@ -137,7 +137,7 @@ export function eventsOfRecords(ability: Ability, subject: string, readable: Exp
       .select(['eventPayload.body', namesSealedFile])
       .where('event.subject', '=', subject)
       .where('event.subjectId', '=', id)
-      .where('event.subjectId', 'in', readable)
+      .where(hasId(readable, id))
       .where(unlessOthersReading(ability))
       .$if(but.length > 0, (query) => query.where('event.type', 'not in', but))
       .orderBy('event.id', 'desc')

@@ -41,14 +41,14 @@ export const settings: Module = {
     Setting: {
       label: 'setting.title',
       readable: (db, ability) =>
-        canSome(ability, 'read', 'Setting') ? db.selectFrom('setting').select('settingKey').distinct() : null,
+        canSome(ability, 'read', 'Setting') ? db.selectFrom('setting').select('settingKey as id').distinct() : null,
       href: (key) => `/settings/${key}`,
       names: async (_, keys, lang) =>
         new Map(keys.map((key) => [key, isSettingKey(key) ? settingLabel(key, translator(lang)) : key])),
     },
     Holiday: {
       label: 'setting.holiday.title',
-      readable: (db) => db.selectFrom('event').select('subjectId').where('subject', '=', 'Holiday').distinct(),
+      readable: (db) => db.selectFrom('event').select('subjectId as id').where('subject', '=', 'Holiday').distinct(),
       href: (day) => (isDay(day) ? `/settings/holidays/${day}` : `/settings/holidays?year=${day}`),
       names: async (_, days, lang) =>
         new Map(days.map((day) => [day, isDay(day) ? formatDay(day, lang, 'short') : day])),

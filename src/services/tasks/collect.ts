@@ -4,7 +4,7 @@ import type {Task, Tile} from './task.ts'
 /** `incomplete`: a module failed. The others' answers are there all the same. */
 export type Collected = {tiles: Tile[]; tasks: Task[]; incomplete: boolean}
 
-/** The tiles and tasks of all modules, asked for at once so that a server gets their queries together. */
+/** The tiles and tasks of all modules, asked for at once so that a server works on several queries. */
 export async function collectTasks(deps: Deps, caller: Caller): Promise<Collected> {
   let incomplete = false
   async function fromModules<T>(ask: (module: Module) => Promise<T[]> | undefined): Promise<T[]> {

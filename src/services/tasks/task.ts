@@ -36,7 +36,7 @@ export type Task = Noticed & {label: Message; about: Message; href: string; dueO
 
 type Tiles = (deps: Deps, caller: Caller) => Promise<Tile[]>
 
-/** Tiles from several places, in this order. They are asked for at once, so that their queries go out together. */
+/** Tiles from several places, in this order. They are asked for at once. */
 export const tilesOf =
   (...all: Tiles[]): Tiles =>
   async (...args) =>

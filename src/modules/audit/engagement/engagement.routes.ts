@@ -1,4 +1,4 @@
-import {type Action, batched, can, type Deps, type Translate} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
@@ -154,8 +154,7 @@ export async function engagementOf(ctx: Ctx, deps: Deps) {
   return row
 }
 
-async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
-  const deps = {...all, db: batched(all.db)}
+async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {id = ''} = ctx.params
   const engagement = idPattern.test(id) ? await visibleOrDestroyed(deps.db, caller.ability, id) : undefined

@@ -131,20 +131,28 @@ function barTies(db: Reader, whose: Whose) {
     .union(offers.where('subjectId', 'in', closed).select(['id', tie('offers')]))
 }
 
+const anyClosed = cachedQuery((db: Reader, whose: Whose) => closedTo(db, whose).limit(1))
+
 const ofAnybody = cachedQuery(barTies)
 
 const ofOfficer = cachedQuery((db: Reader, whose: Whose) =>
   barTies(db, whose).union(withoutHead(db, whose.day).select(tie('headless'))),
 )
 
-/** In one query, as every ability asks it. `standsInFor`: posts that give him nothing but by a mandate. */
-export function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, standsInFor: Actor['mandates'], day: Day) {
+/** Every ability asks this, and most people have no bar. `standsInFor`: posts that give him nothing but by a mandate. */
+export async function tiesOf(
+  db: Reader,
+  {accountId, officialId, grants}: Actor,
+  standsInFor: Actor['mandates'],
+  day: Day,
+) {
   const offices = standsInFor.map(({office}) => office)
   const roles = [...grants.map(({role}) => role), ...offices]
   const headed = grants.flatMap(({role, scopeId}) => (role === 'unit-head' && scopeId) || [])
   const held = posts.filter((post) => roles.includes(post))
-  const ask = grants.some(({role}) => role === 'centre-officer') ? ofOfficer : ofAnybody
-  return ask(db, {accountId, officialId: officialId ?? '', headed, held, offices, day})
+  const whose = {accountId, officialId: officialId ?? '', headed, held, offices, day}
+  if (grants.some(({role}) => role === 'centre-officer')) return ofOfficer(db, whose)
+  return (await anyClosed(db, whose)).length > 0 ? ofAnybody(db, whose) : []
 }
 
 /** Matters with a text of which nobody has said whom they concern, in order of id. */

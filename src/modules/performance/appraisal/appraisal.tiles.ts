@@ -3,7 +3,7 @@ import type {Tile} from '#services/tasks'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {resultsToTell} from './appraisal.store.ts'
 import {appraisalSubject, assessmentsPath, reviewsPath, shareSubject} from './appraisal.ts'
-import {formsWaiting, toAgree, toAssessOneself, toScore, toWrite, type Waiting} from './tasks.store.ts'
+import {assessorsShares, formsWaiting, ownShares, type Waiting} from './tasks.store.ts'
 
 /** What waits for the reader as official, assessor, reviewer or HR. It is marked late from the day after it was due. */
 export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, caller) => {
@@ -20,12 +20,18 @@ export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
   const assesses = canSome(ability, 'assess', shareSubject)
   const assessed = canSome(ability, 'self-assess', shareSubject)
   const tiles = await Promise.all([
-    assesses && toAgree(db, ability).then((waiting) => tile('agree', waiting, assessmentsPath)),
-    assesses && toScore(db, ability, today).then((waiting) => tile('score', waiting, assessmentsPath)),
+    assesses &&
+      assessorsShares(db, ability, today).then(({agreeing, ended}) => [
+        tile('agree', agreeing, assessmentsPath),
+        tile('score', ended, assessmentsPath),
+      ]),
     canSome(ability, 'review', appraisalSubject) &&
       formsWaiting(db, ability, 'review').then((waiting) => tile('review', waiting, reviewsPath)),
-    assessed && toWrite(db, caller).then((waiting) => tile('write', waiting, appraisalsPath)),
-    assessed && toAssessOneself(db, caller, today).then((waiting) => tile('self', waiting, appraisalsPath)),
+    assessed &&
+      ownShares(db, caller, today).then(({agreeing, ended}) => [
+        tile('write', agreeing, appraisalsPath),
+        tile('self', ended, appraisalsPath),
+      ]),
     assessed &&
       formsWaiting(db, ability, 'acknowledge').then((waiting) => tile('acknowledge', waiting, appraisalsPath)),
     canSome(ability, 'edit', roundSubject) &&
@@ -36,5 +42,5 @@ export const appraisalTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
         return tile('tell', {count, dueOn: first?.acknowledgedBy ?? null}, href)
       }),
   ])
-  return tiles.filter((each) => each !== false && each.count !== 0) as Tile[]
+  return tiles.flatMap((some) => some || []).filter(({count}) => count !== 0)
 }

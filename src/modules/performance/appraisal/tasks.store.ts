@@ -89,66 +89,53 @@ const waiting = ([row]: {count: number | string | bigint; dueOn: string | null}[
   dueOn: row?.dueOn ?? null,
 })
 
-type Own = {rows: SqlCondition; officialId: string}
+type ShareCount = {state: string; count: number | string | bigint; agreedBy: string | null; scoredBy: string | null}
 
-const own = ({ability, actor}: Caller): Own => ({
-  rows: sharesFor(ability, 'self-assess'),
-  officialId: actor.officialId ?? '',
+/** Shares that are being agreed or whose time is over, counted by their state. */
+const countOpen = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  shares(db, rows)
+    .select(({fn}) => ['appraisalShare.state', fn.countAll().as('count')])
+    .select(({fn}) => [
+      fn.min('appraisalRound.agreedBy').as('agreedBy'),
+      fn.min('appraisalRound.scoredBy').as('scoredBy'),
+    ])
+    .where('appraisalShare.state', 'in', ['agreeing', 'under-way'])
+    .where((is) => is('appraisalShare.state', '=', 'agreeing').or('appraisalShare.endsOn', '<=', today))
+    .groupBy('appraisalShare.state')
+
+function byStep(rows: ShareCount[]): {agreeing: Waiting; ended: Waiting} {
+  const inState = (state: string, day: 'agreedBy' | 'scoredBy') =>
+    waiting(rows.filter((row) => row.state === state).map((row) => ({count: row.count, dueOn: row[day]})))
+  return {agreeing: inState('agreeing', 'agreedBy'), ended: inState('under-way', 'scoredBy')}
+}
+
+const openToAssessor = cachedQuery(countOpen)
+
+/** Shares whose indicators the assessor has yet to settle, and those that he can score. */
+export const assessorsShares = (db: Reader, ability: Ability, today: Day) =>
+  openToAssessor(db, {rows: sharesFor(ability, 'assess'), today}).then(byStep)
+
+const openToOfficial = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day; officialId: string}) => {
+  // shares have no index by official, so one's own are found through one's forms
+  const forms = db.selectFrom('appraisal').select('appraisal.id').where('appraisal.officialId', '=', values.officialId)
+  const indicators = db
+    .selectFrom('appraisalItem')
+    .select('appraisalItem.id')
+    .where('appraisalItem.shareId', '=', sql.ref<string>('appraisalShare.id'))
+    .where('appraisalItem.kind', '=', 'result')
+  return countOpen(db, values)
+    .where('appraisalShare.appraisalId', 'in', forms)
+    .where((is) =>
+      is.or([
+        is('appraisalShare.state', '=', 'agreeing').and(is.not(is.exists(indicators))),
+        is('appraisalShare.state', '=', 'under-way').and('appraisalShare.selfAssessedAt', 'is', null),
+      ]),
+    )
 })
 
-/** Shares have no index by official, so one's own are found through one's forms. */
-const formsOf = (db: Reader, officialId: string) =>
-  db.selectFrom('appraisal').select('appraisal.id').where('appraisal.officialId', '=', officialId)
-
-const agreeing = (db: Reader, {rows}: {rows: SqlCondition}) =>
-  shares(db, rows)
-    .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.agreedBy').as('dueOn')])
-    .where('appraisalShare.state', '=', 'agreeing')
-
-const unsettled = cachedQuery(agreeing)
-
-const unwritten = cachedQuery((db: Reader, values: Own) =>
-  agreeing(db, values)
-    .where('appraisalShare.appraisalId', 'in', formsOf(db, values.officialId))
-    .where(({not, exists, selectFrom}) =>
-      not(
-        exists(
-          selectFrom('appraisalItem')
-            .select('appraisalItem.id')
-            .whereRef('appraisalItem.shareId', '=', 'appraisalShare.id')
-            .where('appraisalItem.kind', '=', 'result'),
-        ),
-      ),
-    ),
-)
-
-/** Shares whose indicators the assessor has yet to settle. */
-export const toAgree = (db: Reader, ability: Ability): Promise<Waiting> =>
-  unsettled(db, {rows: sharesFor(ability, 'assess')}).then(waiting)
-
-/** Shares whose indicators the official has yet to write. */
-export const toWrite = (db: Reader, caller: Caller): Promise<Waiting> => unwritten(db, own(caller)).then(waiting)
-
-const ended = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  shares(db, rows)
-    .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.scoredBy').as('dueOn')])
-    .where('appraisalShare.state', '=', 'under-way')
-    .where('appraisalShare.endsOn', '<=', today)
-
-const unscored = cachedQuery(ended)
-
-const notSelfAssessed = cachedQuery((db: Reader, values: Own & {today: Day}) =>
-  ended(db, values)
-    .where('appraisalShare.appraisalId', 'in', formsOf(db, values.officialId))
-    .where('appraisalShare.selfAssessedAt', 'is', null),
-)
-
-/** Shares that can be scored because their time is over. */
-export const toScore = (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
-  unscored(db, {rows: sharesFor(ability, 'assess'), today}).then(waiting)
-
-export const toAssessOneself = (db: Reader, caller: Caller, today: Day): Promise<Waiting> =>
-  notSelfAssessed(db, {...own(caller), today}).then(waiting)
+/** Shares whose indicators the official has yet to write, and those in which he has yet to assess himself. */
+export const ownShares = (db: Reader, {ability, actor}: Caller, today: Day) =>
+  openToOfficial(db, {rows: sharesFor(ability, 'self-assess'), today, officialId: actor.officialId ?? ''}).then(byStep)
 
 const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
   cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>

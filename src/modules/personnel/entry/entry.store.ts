@@ -184,7 +184,7 @@ export function visibleEntryIds(db: Reader, ability: Ability) {
   return db
     .selectFrom('officialEntry')
     .innerJoin('official', 'official.id', 'officialEntry.officialId')
-    .select('officialEntry.entryId')
+    .select('officialEntry.entryId as id')
     .where(sql<SqlBool>`(${sql.join(allowed, sql` or `)})`)
 }
 
@@ -193,7 +193,7 @@ export const visibleFamilyIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('officialEntry')
     .innerJoin('official', 'official.id', 'officialEntry.officialId')
-    .select('officialEntry.entryId')
+    .select('officialEntry.entryId as id')
     .where('officialEntry.kind', '=', 'family')
     .where(visible(ability, 'read', 'OfficialFamily', 'official'))
 

@@ -1,6 +1,8 @@
 // What orders leave to be keyed follows from the orders themselves; only the ticks are stored.
+
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, inBatches, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {type Ability, can, inBatches, type Reader, visible, type Writer} from '#core'
+import {cachedCounts} from '#lib'
 import {givesPower, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
@@ -10,40 +12,39 @@ const countOf = (table: 'personnelOrderLine' | 'keyedLine') =>
   sql<number>`(select count(*) from ${sql.table(table)} as counted where counted.order_id = personnel_order.id)`
 
 /** The orders that leave something to key, those that took effect first coming first. */
-const waiting = (db: Reader, rows: SqlCondition) =>
-  db
-    .selectFrom('personnelOrder')
-    .where(rows)
-    .where(({or, and, eb, exists, selectFrom}) =>
-      or([
-        and([
-          eb('state', '=', 'applied'),
-          // most orders are keyed completely, which two indexes tell without looking up every line
-          eb(countOf('personnelOrderLine'), '>', countOf('keyedLine')),
-          exists(
-            selectFrom('personnelOrderLine as line')
-              .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
-              .select('line.id')
-              .whereRef('line.orderId', '=', 'personnelOrder.id')
-              .where('line.action', 'not in', orderActions.filter(givesPower))
-              .where('keyedLine.id', 'is', null),
-          ),
-        ]),
-        eb('personnelOrder.id', 'in', selectFrom('keyedLine').select('orderId').where('stale', '=', 1)),
+const waiting = (db: Reader) =>
+  db.selectFrom('personnelOrder').where(({or, and, eb, exists, selectFrom}) =>
+    or([
+      and([
+        eb('state', '=', 'applied'),
+        // most orders are keyed completely, which two indexes tell without looking up every line
+        eb(countOf('personnelOrderLine'), '>', countOf('keyedLine')),
+        exists(
+          selectFrom('personnelOrderLine as line')
+            .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
+            .select('line.id')
+            .whereRef('line.orderId', '=', 'personnelOrder.id')
+            .where('line.action', 'not in', orderActions.filter(givesPower))
+            .where('keyedLine.id', 'is', null),
+        ),
       ]),
-    )
+      eb('personnelOrder.id', 'in', selectFrom('keyedLine').select('orderId').where('stale', '=', 1)),
+    ]),
+  )
 
 export const ordersToKey = (db: Reader, ability: Ability) =>
-  waiting(db, editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
+  waiting(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
 
-const countWaiting = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  waiting(db, rows).select(({fn}) => fn.countAll().as('count')),
-)
+const {kept, forget} = cachedCounts()
 
-export async function countOrdersToKey(db: Reader, ability: Ability): Promise<number> {
-  const [row] = await countWaiting(db, {rows: editable(ability)})
-  return Number(row?.count ?? 0)
-}
+/** Call this when an order has changed or was keyed. */
+export const forgetOrdersToKey = forget
+
+/** To find these, the database counts the lines of every order that was ever applied. */
+const allWaiting = kept((db: Reader) => waiting(db).selectAll().execute())
+
+export const countOrdersToKey = async (db: Reader, ability: Ability): Promise<number> =>
+  (await allWaiting(db)).filter((order) => can(ability, 'draft', 'Order', order)).length
 
 export const ordersKeyed = (db: Reader, ability: Ability) =>
   db

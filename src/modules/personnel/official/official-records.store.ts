@@ -1,6 +1,7 @@
 // Officials for the trail, for files and for other modules: which of them a reader may see, and their names.
+
 import {sql} from 'kysely'
-import {type Ability, inBatches, type Reader, visible} from '#core'
+import {type Ability, inBatches, type Reader, visible, withoutIndex} from '#core'
 import {cleanText, type Day, fullName, writingsOf} from '#thai'
 import type {OfficialTable} from '../tables.ts'
 import {fileSubject} from './official.ts'
@@ -37,7 +38,7 @@ export async function visibleOfficials(db: Reader, ability: Ability, ids: string
     .selectFrom('official')
     .select(['id', 'title', 'firstName', 'surname'])
     .where('id', 'in', ids)
-    .where(visible(ability, 'read', 'Official', 'official'))
+    .where(withoutIndex(visible(ability, 'read', 'Official', 'official')))
     .execute()
   return new Map(rows.map((row) => [row.id, row]))
 }

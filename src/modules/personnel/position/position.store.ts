@@ -1,5 +1,15 @@
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, entity, inBatches, insertMany, type Reader, visible, type Writer} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  entity,
+  inBatches,
+  insertMany,
+  type Reader,
+  visible,
+  type Writer,
+  withoutIndex,
+} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
@@ -197,7 +207,7 @@ export async function officialsNamed(db: Reader, ability: Ability, ids: string[]
       .selectFrom('official')
       .select(['id', 'title', 'firstName', 'surname', 'positionLevel'])
       .where('id', 'in', batch)
-      .where(visible(ability, 'read', 'Official', 'official'))
+      .where(withoutIndex(visible(ability, 'read', 'Official', 'official')))
       .execute()
     for (const row of rows) found.set(row.id, row)
   })
