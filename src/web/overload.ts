@@ -11,7 +11,7 @@ const overloadLimits = {
   batch: 4,
   /** More than this only wait for the database. */
   underWay: 24,
-  waitMs: 1200,
+  waitMs: 1500,
 }
 
 /** So that a steady stream of new requests does not hold up those that wait. */

@@ -32,7 +32,8 @@ export class AbilityOnDemand {
     if (known) return known
     const own = this.rules.filter((rule) => names(rule.subject, subject, 'all') && names(rule.action, action, 'manage'))
     if (own.length === 0) return none
-    const found = createMongoAbility<Untyped>(own, {conditionsMatcher}).possibleRulesFor(action, subject).slice()
+    // CASL lists a rule once for each of its actions that applies
+    const found = [...new Set(createMongoAbility<Untyped>(own, {conditionsMatcher}).possibleRulesFor(action, subject))]
     this.#asked.set(key, found)
     return found
   }

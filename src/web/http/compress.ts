@@ -9,7 +9,8 @@ const leastBytes = 1024
 /** A larger answer is compressed in another thread; for a smaller one, handing it over costs more than the work. */
 const mostAtOnce = 256 * 1024
 
-const options = {level: 2}
+/** Setting up zlib's usual tables takes a fifth of the time, and gains nothing for a page. */
+const options = {level: 2, memLevel: 6, windowBits: 14}
 const mostPadding = 100
 
 /** The ten bytes of a gzip header are followed by a file name if this bit of the fourth is set. */

@@ -37,7 +37,10 @@ function inLayout(source: string, sources: Sources): string {
   return rest.replace(call, () => filled)
 }
 
-/** Replaces each call of a partial that takes the context as it is by the partial's source, to the given depth. */
+/**
+ * Replaces each call of a partial without arguments by the partial's source, to the given depth. What every page has is
+ * called with `this` instead, so that its code is loaded and optimised once.
+ */
 function withPartials(source: string, sources: Sources, depth: number): string {
   if (depth === 0) return source
   return source.replace(plainPart, (call, path) => {

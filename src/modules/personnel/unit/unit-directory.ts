@@ -14,7 +14,7 @@ export type DirectoryUnit = Unit & {label: string; officeId: string}
 /** Units by id, in tree order: each comes before those that belong to it, and siblings are in Thai order. */
 export type Directory = ReadonlyMap<string, DirectoryUnit>
 
-type CachedDirectory = {directory: Directory; met: WeakSet<Ability>}
+type CachedDirectory = {directory: Directory; source: string; met: WeakSet<Ability>}
 
 const cache = new WeakMap<object, CachedDirectory>()
 
@@ -25,10 +25,12 @@ const cache = new WeakMap<object, CachedDirectory>()
 export async function directoryFor(db: Reader, ability: Ability): Promise<Directory> {
   const known = cache.get(db)
   if (known?.met.has(ability)) return known.directory
-  const directory = directoryOf(await allUnits(db))
+  const units = await allUnits(db)
+  const source = JSON.stringify(units)
+  const directory = known?.source === source ? known.directory : directoryOf(units)
   const met = cache.get(db)?.met ?? new WeakSet()
   met.add(ability)
-  cache.set(db, {directory, met})
+  cache.set(db, {directory, source, met})
   return directory
 }
 

@@ -1,0 +1,24 @@
+import {DatabaseSync} from 'node:sqlite'
+import test from 'ava'
+import {openDatabase} from '#core'
+import {statementCache} from '#core/db/dialect-statements.ts'
+
+test('when the statements take too much room, those that were not used for longest are closed', (t) => {
+  const statement = statementCache(new DatabaseSync(':memory:'), 20)
+  const first = statement('select 1')
+  const second = statement('select 2')
+  statement('select 3')
+  t.is(statement('select 1'), first)
+  statement('select 4')
+  t.deepEqual(first.prepared.all() as unknown, [[1]])
+  t.throws(() => second.prepared.all())
+  t.deepEqual(statement('select 2').prepared.all() as unknown, [[2]])
+})
+
+test('on the embedded database a limit is part of the text, because a bound one is prepared anew at every run', (t) => {
+  const db = openDatabase('sqlite::memory:')
+  t.teardown(() => db.destroy())
+  const {sql, parameters} = db.selectFrom('account').select('id').where('name', '=', 'a').limit(5).compile()
+  t.regex(sql, / limit 5$/)
+  t.deepEqual(parameters, ['a'])
+})

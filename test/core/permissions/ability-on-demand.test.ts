@@ -1,0 +1,34 @@
+import {createMongoAbility, subject} from '@casl/ability'
+import test from 'ava'
+import fc from 'fast-check'
+import {AbilityOnDemand, type Untyped} from '#core/permissions/ability-on-demand.ts'
+
+const action = fc.constantFrom('read', 'edit', 'manage')
+const type = fc.constantFrom('Order', 'Unit', 'all')
+const field = fc.constantFrom('salary', 'name')
+const some = <T>(one: fc.Arbitrary<T>) => fc.oneof(one, fc.array(one, {minLength: 1, maxLength: 2}))
+const row = fc.record({unitId: fc.constantFrom('a', 'b')}, {noNullPrototype: true})
+
+const rule = fc.record(
+  {action: some(action), subject: type, inverted: fc.boolean(), conditions: row, fields: some(field)},
+  {requiredKeys: ['action', 'subject'], noNullPrototype: true},
+)
+
+test('an ability answers as CASL does with all its rules at once, for kinds, rows and fields', (t) => {
+  const question = fc.tuple(action, type, fc.option(row), fc.option(field, {nil: undefined}))
+  fc.assert(
+    fc.property(fc.array(rule, {maxLength: 8}), fc.array(question, {minLength: 5}), (rules, questions) => {
+      const whole = createMongoAbility<Untyped>(rules)
+      const onDemand = new AbilityOnDemand(whole.rules)
+      for (const [verb, kind, values, name] of questions) {
+        const about = values ? subject(kind, {...values}) : kind
+        t.is(onDemand.can(verb, about, name), whole.can(verb, about, name))
+        t.deepEqual(
+          onDemand.rulesFor(verb, kind, name).map(({origin}) => origin),
+          [...new Set(whole.rulesFor(verb, kind, name).map(({origin}) => origin))],
+        )
+      }
+    }),
+    {numRuns: 300, seed: 44},
+  )
+})
