@@ -15,7 +15,7 @@ export const home: Module = {
     under: [''],
     read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx, deps)),
   },
-  nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, shows: () => true}],
+  nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line'], shows: () => true}],
 }
 
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {

@@ -11,7 +11,9 @@ export async function requestsToSign({db, modules}: Deps, {ability}: Caller): Pr
     approvalKinds(modules),
   ])
   const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)
-  const items = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
+  const since = ({sinceOn, proposedOn}: (typeof rows)[number]) => sinceOn ?? proposedOn
+  const oldest = rows.toSorted((one, other) => since(one).localeCompare(since(other))).slice(0, mostLines)
+  const items = oldest.map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
     text: (await isSecret(matter, subjectId)) ? {key: 'monday.secret'} : asText(title),
     note: {key: 'monday.since', values: {day: sinceOn ?? proposedOn}},
     href: decisionPath(id),

@@ -1,3 +1,4 @@
+import {gauges} from '#web/charts'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -11,6 +12,16 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
   const {t, lang, nameOf} = reader
   const title = t('dashboard.comparison.title')
   const name = nameOf(of.agreement)
+  const totals = years.map((each) => {
+    const share = shareOfFull(each)
+    return {
+      year: each.agreement.fiscalYear,
+      href: agreementPath(each.agreement.id),
+      score: each.score === null ? null : formatScore(each.score),
+      share: share === null ? 0 : share / 100,
+      shareSaid: share === null ? t('dashboard.notScored') : `${formatDecimal(share, 2)}%`,
+    }
+  })
   return {
     title,
     crumbs: [
@@ -19,16 +30,16 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
       {label: title, href: null},
     ],
     lead: t('dashboard.comparison.lead', {name, framework: frameworkName(of.agreement.framework, lang)}),
-    years: years.map((each) => {
-      const share = shareOfFull(each)
-      return {
-        year: each.agreement.fiscalYear,
-        href: agreementPath(each.agreement.id),
-        score: each.score === null ? null : formatScore(each.score),
-        share: share === null ? 0 : share / 100,
-        shareSaid: share === null ? t('dashboard.notScored') : `${formatDecimal(share, 2)}%`,
-      }
-    }),
+    years: totals,
+    chart: gauges(
+      t('dashboard.comparison.share'),
+      totals.map(({year, href, score, share, shareSaid}) => ({
+        label: String(year),
+        href,
+        value: score ? `${shareSaid} (${score})` : shareSaid,
+        width: share,
+      })),
+    ),
     items: comparedIndicators(years).map(({name: indicator, cells}) => ({
       name: indicator,
       cells: cells.map((cell, at) => {

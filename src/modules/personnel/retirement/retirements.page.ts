@@ -1,6 +1,7 @@
 import type {Translate} from '#core'
 import {type Day, daysBetween, fullName} from '#thai'
 import {type Filtered, withQuery} from '#web'
+import {bars} from '#web/charts'
 import {writePlace} from '../day-place.ts'
 import {levelName, officialPath, officialsPath, personnelTypes, postName} from '../official/official.ts'
 import {orderPath, writtenOrder} from '../order/order.ts'
@@ -40,6 +41,7 @@ function yearsShown(read: Shown, t: Translate) {
   const {filter, directory} = read
   const table: YearsTable = yearsTable(read.counted, read.years, orderOf(read))
   const most = Math.max(1, ...table.years.map(({count}) => count))
+  const isInRange = (year: number) => year >= filter.from && year <= filter.to
   const named = (thing: string | null): string => {
     if (thing === null) return t(`personnel.retirement.unknown.${filter.by}`)
     if (filter.by === 'unit') return directory.get(thing)?.label ?? t('personnel.retirement.unknown.unit')
@@ -49,13 +51,23 @@ function yearsShown(read: Shown, t: Translate) {
   }
   return {
     most,
+    bars: bars(
+      t('personnel.retirement.ahead'),
+      table.years.map(({year, count}) => ({
+        label: String(year),
+        count,
+        href: yearHref(read, year),
+        shade: isInRange(year) ? 'strong' : 'pale',
+      })),
+      t,
+    ),
     years: table.years.map(({year, count}) => ({
       year,
       short: String(year).slice(-2),
       count,
       label: t('personnel.retirement.year', {year}),
       href: yearHref(read, year),
-      inRange: year >= filter.from && year <= filter.to,
+      inRange: isInRange(year),
     })),
     rows: table.rows.map(({thing, counts, total}) => ({name: named(thing), counts, total})),
     total: table.years.reduce((sum, {count}) => sum + count, 0),
