@@ -1,5 +1,6 @@
+import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, type Module, type Reader} from '#core'
+import {type Ability, byIndex, cachedQuery, type Database, type Module, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import {cacheWhile} from '#lib'
 import {byUrgency} from './result.ts'
@@ -68,21 +69,13 @@ export const knownCounts = (
     const urgencies = among.map((outcome) => byUrgency.indexOf(outcome))
     const isPart = among.length < byUrgency.length
     const byRule = isPart ? await countsByRule(db, urgencies, stamp) : undefined
-    const rows = await db
-      .selectFrom('ruleResult')
-      .select([
-        'subject',
-        'ruleId',
-        'unitId',
-        'outcome',
-        'missed',
-        (select) => select.fn.countAll<number | string>().as('count'),
-      ])
-      // an index has the urgent results together, and most are not urgent
-      .$if(isPart, (query) => query.where('urgency', 'in', urgencies))
-      .where(visibleResults(db, deps, ability, undefined, byRule))
-      .groupBy(['subject', 'ruleId', 'unitId', 'outcome', 'missed'])
-      .execute()
+    const visible = visibleResults(db, deps, ability, undefined, byRule)
+    // an index has the urgent results together, and most are not urgent
+    const source = isPart
+      ? sql`rule_result${sql.raw(byIndex(db, 'rule_result_by_urgency'))} where urgency in (${sql.join(urgencies)}) and`
+      : sql`rule_result where`
+    const {rows} = await sql<ResultCount>`select subject, rule_id, unit_id, outcome, missed, count(*) as count
+      from ${source} ${visible} group by subject, rule_id, unit_id, outcome, missed`.execute(db as Kysely<Database>)
     return rows.map((row) => ({...row, count: Number(row.count)}))
   })
 

@@ -94,12 +94,12 @@ const byRecords = (
     .execute()
 
 /**
- * Written as a CASE, the condition leaves the database only the index by time, and the ids of each subject are looked
- * up only for its own events.
+ * Written as a CASE, the condition leaves the database only the index by time, and only the records of the events that it
+ * passes are looked up.
  */
 function backThroughTime(query: Events, many: Reached[], limit: number): Promise<EventTable[]> {
   const cases = many.map(
-    ({subject, readable}) => sql`when event.subject = ${subject} then event.subject_id in ${readable}`,
+    ({subject, readable}) => sql`when event.subject = ${subject} then ${hasId(readable, sql.ref('event.subjectId'))}`,
   )
   const seen: Expression<SqlBool> = sql<SqlBool>`(case ${sql.join(cases, sql` `)} else 0 end) = 1`
   return query.where(seen).selectAll().orderBy('event.id', 'desc').limit(sql.lit(limit)).execute()

@@ -1,6 +1,9 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
+
 import type {Expression} from 'kysely'
+import {type SqlBool, sql} from 'kysely'
 import type {Ability, Reader} from '#core'
+import {hasId} from '#core'
 import type {Completion} from '#modules/duties'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService} from '#modules/personnel'
@@ -49,7 +52,7 @@ export async function needsOf(db: Reader, ability: Ability | null, year: Year, t
   const appraisalsIn = (fiscalYear: number) =>
     toldAppraisals(db, ability)
       .where('appraisalRound.fiscalYear', '=', fiscalYear)
-      .where('appraisal.officialId', 'in', staffOf(db, year).select('official.id'))
+      .where(({ref}) => hasId(staffOf(db, year).select('official.id'), ref('appraisal.officialId')))
   const hasEarlier = await appraisalsIn(year.fiscalYear - 1)
     .select('appraisal.id')
     .limit(1)
@@ -103,12 +106,14 @@ async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
 }
 
 /** The hours of training in the files, and of other activities that were done, by official. */
-export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<string>) {
+export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<unknown>) {
+  const isAmong = (column: string) =>
+    Array.isArray(people) ? sql<SqlBool>`${sql.ref(column)} in (${sql.join(people)})` : hasId(people, sql.ref(column))
   const [trainings, activities] = await Promise.all([
     db
       .selectFrom('officialEntry')
       .select(['officialId', 'details'])
-      .where('officialId', 'in', people)
+      .where(isAmong('officialEntry.officialId'))
       .where('kind', '=', 'training')
       .where('supersededAt', 'is', null)
       .where('validFrom', '>=', fiscalYearStart(fiscalYear))
@@ -118,7 +123,7 @@ export async function hoursIn(db: Reader, fiscalYear: number, people: string[] |
       .selectFrom('planActivity')
       .innerJoin('individualPlan', 'individualPlan.id', 'planActivity.planId')
       .select(['officialId', 'hours'])
-      .where('officialId', 'in', people)
+      .where(isAmong('individualPlan.officialId'))
       .where('fiscalYear', '=', fiscalYear)
       .where('progress', '=', 'done')
       .where((is) => is.or([is('method', 'is', null), is('method', '!=', 'course')]))
@@ -145,7 +150,7 @@ async function staffHoursOf(db: Reader, year: Year) {
   const end = fiscalYearEnd(year.fiscalYear)
   const staff = staffOf(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
   const [hours, people] = await Promise.all([
-    hoursIn(db, year.fiscalYear, staff.select('official.id').$asScalar()),
+    hoursIn(db, year.fiscalYear, staff.select('official.id')),
     staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
   ])
   return {hours, people}

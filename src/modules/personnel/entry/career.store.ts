@@ -37,7 +37,12 @@ export async function careersFor(db: Reader, ability: Ability): Promise<Career[]
       .orderBy('validFrom', 'desc')
       .orderBy('id', 'desc') as unknown as ReturnType<typeof db.selectFrom<T>>
   const [officials, postings, salaries, statuses, entries] = await Promise.all([
-    exportable.selectAll().orderBy('sortKey').orderBy('id').execute(),
+    exportable
+      .select(['id', 'unitId', 'title', 'firstName', 'surname', 'personnelType', 'enteredOn', 'status'])
+      .select(['positionTitle', 'positionType', 'positionLevel'])
+      .orderBy('sortKey')
+      .orderBy('id')
+      .execute(),
     holding('officialPosting')
       .select(['officialId', 'validFrom', 'positionSince', 'positionType', 'positionLevel'])
       .where('pending', '=', 0)
@@ -70,8 +75,12 @@ export async function careersFor(db: Reader, ability: Ability): Promise<Career[]
       .slice(0, other < 0 ? undefined : other)
       .flatMap((each) => each.validFrom ?? each.positionSince ?? [])
     return {
-      ...{id: row.id, unitId: row.unitId, name: fullName(row), post: postName(row)},
-      ...{personnelType: row.personnelType, enteredOn: row.enteredOn},
+      id: row.id,
+      unitId: row.unitId,
+      name: fullName(row),
+      post: postName(row),
+      personnelType: row.personnelType,
+      enteredOn: row.enteredOn,
       grade: row.positionLevel
         ? `${row.positionType} ${row.positionLevel}`
         : named('contract', 'payGroup')[0]?.name || null,
