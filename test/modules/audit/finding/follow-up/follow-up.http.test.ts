@@ -268,6 +268,7 @@ test('the board pages through all of it in each order, with as many queries for 
   const {location} = await auditor.client.post('/audit/findings/export', form)
   t.regex(location ?? '', /^\/jobs\//)
   t.true((await auditor.client.get(location ?? '')).text.includes('จัดทำไฟล์ข้อตรวจพบที่ติดตาม'))
+  await head.client.get('/account')
   params.reset()
   t.is((await head.client.get('/audits')).status, 200)
   t.true(params.count() <= 8, String(params.count()))
