@@ -5,8 +5,8 @@ import type {Ability, DefineAbilities} from './permissions/ability.ts'
 
 /**
  * A kind of record, by its subject's name in abilities. Whoever may read a record may read its events and files.
- * `readable` gives the readable ids as a subquery, or null when the ability reaches none; with `field`, only the
- * records on which that field may be read.
+ * `readable` gives the readable ids as a subquery with the column `id`, or null when the ability reaches none; with
+ * `field`, only the records on which that field may be read.
  */
 export interface RecordKind {
   label: string

@@ -1,4 +1,4 @@
-// CASL indexes all rules of an ability at once, in 50 kB for each person. A visit needs a quarter of them, so they are
+// CASL indexes all rules of an ability at once, in 50 kB for each person. A visit needs few of them, so they are
 // given to CASL by action and subject, when they are first asked for.
 import {createMongoAbility, detectSubjectType, type ForcedSubject, type MongoAbility} from '@casl/ability'
 import {type ConditionSource, holds, readCondition} from './conditions.ts'

@@ -16,8 +16,8 @@ const mostOneByOne = 500
 /**
  * The rows of `rule_result` this reader may know of: those of records he may read, by rules that demand something of a
  * field he may see there. To know that a rule about absence is breached is to know of the absence. `among`: limits the
- * condition to these subjects, when the results of a few records are asked for. `counts`: limits it to these rules, each with the number
- * of its results that are asked for.
+ * condition to these subjects, when the results of a few records are asked for. `counts`: limits it to these rules,
+ * each with the number of its results that are asked for.
  */
 export function visibleResults(
   db: Reader,
