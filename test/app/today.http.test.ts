@@ -1,12 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {home} from '#app/home.ts'
 import type {Module} from '#core'
+import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
+import {scopeKindOf} from '#services/accounts'
 import type {Task, Tile} from '#services/tasks'
 import {listPage, type NavEntry, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {person, signedIn} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
 
 const label = {key: 'home.title'}
 const tile = (href: string, more: Partial<Tile> = {}): Tile => ({label, count: 1, href, tone: 'due', ...more})
@@ -129,4 +132,23 @@ test('every entry of everybody’s navigation opens for him, and is then the one
     }
   }
   t.deepEqual(wrong, [])
+})
+
+test('in an office without any records, every entry of everybody’s navigation opens', async (t) => {
+  const deps = await testDeps(t)
+  const nobody = await serve(t, deps)
+  const refused = async (who: Parameters<typeof person>[1]) => {
+    const client = nobody.as((await person(deps, who)).cookie)
+    const found: string[] = []
+    for (const href of railOf((await client.get('/')).text))
+      if ((await client.get(href)).status >= 400) found.push(`${who?.roles} ${href}`)
+    return found
+  }
+  t.deepEqual(await refused({roles: ['administrator']}), [])
+  t.deepEqual(await refused({}), [])
+  const unitId = (await seededUnits(deps)).units.find(({parentId}) => parentId === null)?.id ?? null
+  const ofRoles: string[] = []
+  for (const role of roles.filter((each) => scopeKindOf(each) === 'unit'))
+    ofRoles.push(...(await refused({roles: [role], unitId})))
+  t.deepEqual(ofRoles, [])
 })

@@ -1,5 +1,6 @@
 import {canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -14,7 +15,11 @@ import {type Activity, activitiesOf, factsOf, recordBlocks} from './activity.ts'
 
 const canEdit = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', activitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesPath}]
-const allOf = async ({db}: Deps, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
+/** Before the units are imported, there are only the activities that Mukda itself has. */
+async function allOf({db}: Deps, t: Translate) {
+  const unitId = await provinceUnit(db)
+  return activitiesOf(unitId === null ? [] : await activityRows(db, unitId), t)
+}
 
 function badgeOf({row}: Activity, t: Translate) {
   if (!row) return {tone: 'attention', label: t('processing.open')}
