@@ -17,6 +17,7 @@ test('an order that took effect waits to be keyed, and again when it is correcte
   t.regex(line.cells[1].text, /26,000/)
   t.regex((await hr.get('/')).text, /บันทึกคำสั่งใน DPIS/)
   t.is((await hr.post(href, {ids: line.id})).status, 303)
+  t.notRegex((await hr.get('/')).text, /บันทึกคำสั่งใน DPIS/)
   t.is((await hr.post(href, {ids: line.id})).status, 409)
   t.deepEqual((await page(keying)).items, [])
   t.is((await page(`${keying}?view=keyed`)).items.length, 1)

@@ -1,0 +1,38 @@
+import test from 'ava'
+import {can} from '#core'
+import {newId} from '#lib'
+import {actorOn} from '#services/accounts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {past} from '../../support/findings.ts'
+import {person} from '../../support/people.ts'
+
+test('a docket’s paper is closed to whoever has no duty in it, but is barred by account or file, or once proposed it', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const paper = await deps.db
+    .selectFrom('decision')
+    .innerJoin('docketStep', 'docketStep.id', 'decision.subjectId')
+    .select(['decision.id', 'docketId'])
+    .executeTakeFirstOrThrow()
+  const bar = await deps.db.selectFrom('docketBar').selectAll().executeTakeFirstOrThrow()
+  const {id: officialId} = await deps.db
+    .selectFrom('official')
+    .select('id')
+    .where('id', 'not in', deps.db.selectFrom('account').select('officialId').where('officialId', 'is not', null))
+    .orderBy('id', 'desc')
+    .executeTakeFirstOrThrow()
+  const byAccount = await person(deps)
+  const byFile = await person(deps, {officialId})
+  const proposer = await person(deps)
+  const other = await person(deps)
+  await past(deps, async (db) => {
+    const own = {...bar, docketId: paper.docketId, liftedReason: null, accountId: null, officialId: null}
+    const bars = [{accountId: byAccount.accountId}, {officialId}].map((whose) => ({...own, ...whose, id: newId()}))
+    await db.insertInto('docketBar').values(bars).execute()
+    await db.updateTable('decision').set({proposedBy: proposer.accountId}).where('id', '=', paper.id).execute()
+  })
+  const readsAsProposer = async ({accountId, caller}: typeof other) => {
+    const actor = await actorOn(deps.db, {...caller.actor, id: accountId}, deps.clock.today())
+    return can(await deps.abilityOf(actor), 'read', 'Decision', {id: paper.id, proposedBy: accountId})
+  }
+  t.deepEqual(await Promise.all([byAccount, byFile, proposer, other].map(readsAsProposer)), [false, false, false, true])
+})
