@@ -63,10 +63,12 @@ function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<stri
 /** Reads every template once. Each is compiled for a language when it is first shown in it. */
 export function createRenderer(viewsDir: string = viewsFolder): Render {
   const sources = readViews(viewsDir)
-  const english = new Map([...sources].map(([path, source]) => [path, englishView(path, source)]))
-  const byLang = new Map(langs.map((lang) => [lang, templatesIn(lang, lang === 'en' ? english : sources)]))
+  const english = () => new Map([...sources].map(([path, source]) => [path, englishView(path, source)]))
+  const byLang = new Map(
+    langs.map((lang) => [lang, once(() => templatesIn(lang, lang === 'en' ? english() : sources))]),
+  )
   return (view, model, lang) => {
-    const template = byLang.get(lang)?.get(view)
+    const template = byLang.get(lang)?.().get(view)
     if (!template) throw new Error(`No such view: ${view}`)
     try {
       return template(model)
