@@ -48,7 +48,7 @@ const mostCounts = 20
 
 /**
  * Caches counts that take longer than the rest of a page. They are at most a second old, or older if counting takes
- * longer than 20 ms. `kept` wraps a query that counts, of the whole database or of one record in it; after `forget`,
+ * longer than 20 ms. `cached` wraps a query that counts, of the whole database or of one record in it; after `forget`,
  * which is called when something has changed, all these queries count again.
  */
 export function cachedCounts() {
@@ -57,7 +57,7 @@ export function cachedCounts() {
     forget(): void {
       changes += 1
     },
-    kept<Db extends object, T>(read: (db: Db, of: string) => Promise<T>): (db: Db, of?: string) => Promise<T> {
+    cached<Db extends object, T>(read: (db: Db, of: string) => Promise<T>): (db: Db, of?: string) => Promise<T> {
       const cache = new WeakMap<Db, Map<string, Counts<T>>>()
       return (db, of = '') => {
         const known = cache.get(db) ?? new Map<string, Counts<T>>()

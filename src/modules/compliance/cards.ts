@@ -69,13 +69,13 @@ async function pastBreaches(db: Reader, visible: Expression<SqlBool>, firstOn: D
     checkedDays(db),
   ])
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
-  const kept = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
+  const earlierDays = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
   const standingOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))
   return [
     ...checked
       .filter(({day}) => from <= day && day < firstOn)
       .map(({day}) => ({day, count: total(ofDays.filter((row) => row.day === day))})),
-    ...kept.map((day) => ({day, count: total(standingOn(day))})),
+    ...earlierDays.map((day) => ({day, count: total(standingOn(day))})),
   ]
 }
 

@@ -18,8 +18,8 @@ const piece = new RegExp(
 /** Passes each value that is shown, and each message with values, through the helper `inEnglish`. */
 export function englishView(path: string, source: string): string {
   if (asStored.test(path)) return source
-  return source.replace(piece, (kept, _tag, value, message) => {
+  return source.replace(piece, (unchanged, _tag, value, message) => {
     if (value) return `{{inEnglish ${value}}}`
-    return message ? `{{inEnglish (${message})}}` : kept
+    return message ? `{{inEnglish (${message})}}` : unchanged
   })
 }

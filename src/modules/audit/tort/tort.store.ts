@@ -220,11 +220,11 @@ const waitingRows = cachedQuery((db: Reader, which: NotBegun) => notBegun(db, wh
 /** Where the cases stand, with nothing that is confidential. All its queries are asked at once. */
 export async function tortsOf(db: Reader, ability: Ability, which: Which, today: Day): Promise<Tort[]> {
   if (which.length === 0) return []
-  const asked = begunOf(ability, which)
+  const begun = begunOf(ability, which)
   const [limits, rows, taken, waiting] = await Promise.all([
     limitsOn(db, today),
-    caseRows(db, asked),
-    stepRows(db, asked),
+    caseRows(db, begun),
+    stepRows(db, begun),
     which === 'closed' ? [] : waitingRows(db, notBegunOf(ability, which)),
   ])
   const byCase = Map.groupBy(taken, ({caseId}) => caseId)

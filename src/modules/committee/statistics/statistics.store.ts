@@ -23,13 +23,13 @@ export async function yearsOfMeetings(db: Reader, ability: Ability, committeeId:
 }
 
 export async function readYear(db: Reader, ability: Ability, {committeeId, year}: Year) {
-  const held = meetings(db, ability, committeeId).where('meeting.year', '=', year)
-  const rows = await held
+  const ofYear = meetings(db, ability, committeeId).where('meeting.year', '=', year)
+  const rows = await ofYear
     .select(['id', 'number', 'heldOn', 'state', 'members', 'present'])
     .orderBy('heldOn')
     .orderBy('id')
     .execute()
-  const ids = held.select('meeting.id')
+  const ids = ofYear.select('meeting.id')
   return {
     meetings: rows,
     stays: await db

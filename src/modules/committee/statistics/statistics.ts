@@ -26,14 +26,14 @@ export function attendanceOf(
   seats: readonly CommitteeMemberTable[],
   {meetings, stays}: Pick<YearRead, 'meetings' | 'stays'>,
 ): Attended[] {
-  const held = meetings.filter(({state}) => state === 'ended')
+  const ended = meetings.filter(({state}) => state === 'ended')
   const members = Map.groupBy(
-    seats.filter((seat) => counts(seat.capacity) && held.some(({heldOn}) => sitsOn(seat, heldOn))),
+    seats.filter((seat) => counts(seat.capacity) && ended.some(({heldOn}) => sitsOn(seat, heldOn))),
     whose,
   )
   return [...members.values()].map((own) => {
     const ids = new Set(own.map(({id}) => id))
-    const sat = held.filter(({heldOn}) => own.some((seat) => sitsOn(seat, heldOn)))
+    const sat = ended.filter(({heldOn}) => own.some((seat) => sitsOn(seat, heldOn)))
     const came = sat.map(({id}) => stays.filter(({meetingId, memberId}) => meetingId === id && ids.has(memberId)))
     const himself = came.filter((all) => all.some(({substitute}) => substitute === null)).length
     const last = own.toSorted((a, b) => a.fromDay.localeCompare(b.fromDay)).at(-1)

@@ -15,8 +15,8 @@ export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-co
 export const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
 
 export function noticesMissing(dispute: Pick<DisputeTable, 'notices'>): string[] {
-  const given: string[] = JSON.parse(dispute.notices)
-  return notices.filter((notice) => !given.includes(notice))
+  const sent: string[] = JSON.parse(dispute.notices)
+  return notices.filter((notice) => !sent.includes(notice))
 }
 
 export type Case = {

@@ -11,7 +11,7 @@ import {deletedOfYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {planSubject} from '../plan/plan.ts'
-import {countsKept} from './year.ts'
+import {cachedCount} from './year.ts'
 
 export type Year = {unitId: string; fiscalYear: number}
 
@@ -156,7 +156,7 @@ async function staffHoursOf(db: Reader, year: Year) {
   return {hours, people}
 }
 
-const hoursByYear = countsKept((db: Reader, year) => staffHoursOf(db, JSON.parse(year)))
+const hoursByYear = cachedCount((db: Reader, year) => staffHoursOf(db, JSON.parse(year)))
 
 /** For the page of a year, which every official may open. */
 export const cachedStaffHours: typeof staffHoursOf = (db, {unitId, fiscalYear}) =>

@@ -57,4 +57,4 @@ export async function assertOpen(db: Reader, {unitId, fiscalYear}: {unitId: stri
 }
 
 /** Counts over all files of a province. Call `forgetCounts` when files or plans have changed. */
-export const {kept: countsKept, forget: forgetCounts} = cachedCounts()
+export const {cached: cachedCount, forget: forgetCounts} = cachedCounts()

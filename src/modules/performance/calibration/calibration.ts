@@ -23,7 +23,7 @@ export const exportScoresJob = 'performance.export-scores'
 export const exportSpreadJob = 'performance.export-spread'
 
 /** Counts over all forms of a round. Call `forgetCounts` when forms have changed. */
-export const {kept: countsKept, forget: forgetCounts} = cachedCounts()
+export const {cached: cachedCount, forget: forgetCounts} = cachedCounts()
 
 export const groupings = ['unit', 'assessor'] as const
 export type Grouping = (typeof groupings)[number]

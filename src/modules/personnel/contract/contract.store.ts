@@ -47,13 +47,13 @@ const within = (tab: ContractTab, until: Day): RawBuilder<SqlBool> => {
   return tab === 'due' ? sql`contract.ends_on <= ${until}` : sql`contract.ends_on > ${until}`
 }
 
-const {kept, forget} = cachedCounts()
+const {cached, forget} = cachedCounts()
 
 /** Call this after changing officials or their contracts, so that the next question looks again. */
 export const forgetContracts = forget
 
 /** To find these, the database goes through every contract ever recorded. */
-const allDue = kept((db: Reader, until: Day) =>
+const allDue = cached((db: Reader, until: Day) =>
   allEmployed(db).select(['official.id', 'official.unitId']).where(within('due', until)).execute(),
 )
 

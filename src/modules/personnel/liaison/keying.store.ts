@@ -35,13 +35,13 @@ const waiting = (db: Reader) =>
 export const ordersToKey = (db: Reader, ability: Ability) =>
   waiting(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
 
-const {kept, forget} = cachedCounts()
+const {cached, forget} = cachedCounts()
 
 /** Call this when an order has changed or was keyed. */
 export const forgetOrdersToKey = forget
 
 /** To find these, the database counts the lines of every order that was ever applied. */
-const allWaiting = kept((db: Reader) => waiting(db).selectAll().execute())
+const allWaiting = cached((db: Reader) => waiting(db).selectAll().execute())
 
 export const countOrdersToKey = async (db: Reader, ability: Ability): Promise<number> =>
   (await allWaiting(db)).filter((order) => can(ability, 'draft', 'Order', order)).length

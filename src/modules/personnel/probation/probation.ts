@@ -61,8 +61,8 @@ export function evaluationsOf({onProbationSince, ...row}: OnProbation, {firstMon
   const since = onProbationSince ?? ''
   const extensions = row.probationExtended + row.probationExtendedAgain
   // the probation itself and each extension end with an evaluation
-  const asked = evaluationsAsked(all, since)
-  const stages = [asked, asked + 1, asked + 2].slice(0, extensions + 1).flatMap((count) => {
+  const evaluations = evaluationsAsked(all, since)
+  const stages = [evaluations, evaluations + 1, evaluations + 2].slice(0, extensions + 1).flatMap((count) => {
     const dueOn = all.dueOn({onProbationSince, probationEvaluations: count - 1, probationExtended: true})
     return dueOn ? [{dueOn, done: row.probationEvaluations >= count}] : []
   })

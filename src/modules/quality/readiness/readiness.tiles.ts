@@ -24,7 +24,9 @@ export const readinessTiles: NonNullable<Module['tiles']> = async (deps, {abilit
   const [unit] = await ownAuditUnits(deps.db, ability, 'read', evidenceSubject)
   if (!unit) return []
   const today = deps.clock.today()
-  const percentOf = readers(deps.db, today, () => cachedPercent.kept((_db: Reader, id) => readPercent(deps, id, today)))
+  const percentOf = readers(deps.db, today, () =>
+    cachedPercent.cached((_db: Reader, id) => readPercent(deps, id, today)),
+  )
   const percent = await percentOf(deps.db, unit.id)
   if (percent === null) return []
   return [{label: {key: 'quality.tile.ready'}, count: Math.floor(percent), href: qualityPath, tone: 'info'}]

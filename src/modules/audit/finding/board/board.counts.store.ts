@@ -11,7 +11,7 @@ type Cell = {unitId: string; agencyId: string; state: string; total: number; fir
   number
 >
 
-const {kept, forget} = cachedCounts()
+const {cached, forget} = cachedCounts()
 
 /** This process has changed findings, so the next request counts again. */
 export const forgetFindingCounts = forget
@@ -20,7 +20,7 @@ const states = openStates.map((state) => `'${state}'`).join(', ')
 
 const sum = (condition: string, name: string) => `sum(case when ${condition} then 1 else 0 end) as ${name}`
 
-const cellsOn = kept(async (db: Reader, today: Day): Promise<Cell[]> => {
+const cellsOn = cached(async (db: Reader, today: Day): Promise<Cell[]> => {
   const rows = await rawQuery<Cell>(
     db,
     `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum('due_on < ?', 'overdue')},
@@ -70,7 +70,7 @@ export async function findingCounts(db: Reader, units: readonly string[], today:
 /** An open finding is in the first of these ages, in months, that it has passed. */
 const ages = [12, 6, 3, 0]
 
-const agesOn = kept((db: Reader, today: Day) => {
+const agesOn = cached((db: Reader, today: Day) => {
   const limits = ages.slice(0, -1)
   return rawQuery<{unitId: string; months: number; total: number; overdue: number}>(
     db,

@@ -2,7 +2,7 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, reaches} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
-import {countsKept} from '../calibration.ts'
+import {cachedCount} from '../calibration.ts'
 
 /** Whether a form has a share whose indicators are not settled. */
 export const agreeing = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
@@ -11,7 +11,7 @@ export const agreeing = sql<SqlBool>`exists (select 1 from appraisal_share where
 /** `agreeing`: how many of the forms still wait for their indicators. */
 export type FormCount = {unitId: string; state: AppraisalState; count: number; agreeing: number}
 
-const countAll = countsKept(async (db: Reader, roundId): Promise<FormCount[]> => {
+const countAll = cachedCount(async (db: Reader, roundId): Promise<FormCount[]> => {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => [

@@ -1,7 +1,7 @@
 // Counts the scores of a round in the database, for the charts.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, reaches, visible} from '#core'
-import {countsKept} from '../calibration.ts'
+import {cachedCount} from '../calibration.ts'
 import {columnWidth, type ScoreCount} from './spread.ts'
 
 /** The forms whose scores a reader may know: all of the round, or those of the reader's offices. */
@@ -13,7 +13,7 @@ type Cell = ScoreCount & {unitId: string}
 const column = sql<number>`appraisal.score - appraisal.score % ${sql.lit(columnWidth)}`
 
 const cellsOf = (by: 'unit' | 'assessor') =>
-  countsKept(async (db: Reader, roundId): Promise<Cell[]> => {
+  cachedCount(async (db: Reader, roundId): Promise<Cell[]> => {
     const rows = await db
       .selectFrom('appraisal')
       .select(({fn}) => ['unitId', 'grade', column.as('from'), fn.countAll().as('count'), fn.sum('score').as('sum')])
@@ -49,7 +49,7 @@ export async function countScores(
   return all ? counts : counts.filter(({unitId}) => reaches(ability, 'calibrate', 'Appraisal', {unitId}))
 }
 
-const formsByUnit = countsKept(async (db: Reader, roundId) => {
+const formsByUnit = cachedCount(async (db: Reader, roundId) => {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => ['unitId', fn.countAll().as('count')])

@@ -14,14 +14,14 @@ export type Counts = {
   single: Map<string, Promise<Cell | null>>
 }
 
-const {kept, forget} = cachedCounts()
+const {cached, forget} = cachedCounts()
 
 /** Call this after changing officials, so that the next question counts again. */
 export const forgetCounts = forget
 
 const columns = ['unitId', 'personnelType', 'positionType', 'positionLevel', 'status'] as const
 
-export const countsOf = kept(async (db: Reader): Promise<Counts> => {
+export const countsOf = cached(async (db: Reader): Promise<Counts> => {
   const cells: Cell[] = await db
     .selectFrom('official')
     .select(columns)
