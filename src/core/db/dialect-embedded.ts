@@ -15,16 +15,13 @@ import {
   SqliteQueryCompiler,
   ValueNode,
 } from 'kysely'
-import {camelCase} from './camel-case.ts'
+import {committedReads, type ReadAtOnce} from './dialect-committed-reads.ts'
 import {growingCache, usualCacheKb} from './dialect-growing-cache.ts'
 import {largeCommits} from './dialect-large-commits.ts'
 import {sharedCommits} from './dialect-shared-commits.ts'
-import {sharedView} from './dialect-shared-view.ts'
-import {rowMaker, type Statement, statementCache} from './dialect-statements.ts'
+import {arraysOf, type Handle, statementCache} from './dialect-statements.ts'
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
-
-type Handle = {db: DatabaseSync; statement: (text: string) => Statement}
 
 const open = (file: string, more: string): Handle => {
   const db = new DatabaseSync(file)
@@ -39,65 +36,59 @@ class EmbeddedAdapter extends SqliteAdapter {
   }
 }
 
-/** SQLite prepares a statement anew at every run if its limit is a parameter, so a number is written into the text. */
+/**
+ * SQLite prepares a statement anew at every run if its limit is a bare parameter. So a number is written into the text, and
+ * the placeholder of a `cachedQuery` becomes a sum.
+ */
 class EmbeddedCompiler extends SqliteQueryCompiler {
   protected override visitLimit(node: LimitNode): void {
     const {limit} = node
-    if (ValueNode.is(limit) && Number.isSafeInteger(limit.value)) this.append(`limit ${limit.value}`)
-    else super.visitLimit(node)
+    if (!ValueNode.is(limit)) super.visitLimit(node)
+    else if (Number.isSafeInteger(limit.value)) this.append(`limit ${limit.value}`)
+    else {
+      super.visitLimit(node)
+      this.append(' + 0')
+    }
   }
 }
-
-/** Reads committed data synchronously, because Kysely's overhead is larger than the query's own time. */
-export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[]
 
 export function embeddedDialect(file: string): {dialect: Dialect; read: ReadAtOnce} {
   // what is deleted is overwritten, or a destroyed record could still be read in the file
   const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
-  const view = sharedView(reader.db)
-  const read: ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
-    view.open()
-    const found = reader.statement(text)
-    if (!inCamelCase) return rowsOf<R>(found, values)
-    found.inCamelCase ??= rowMaker(found.prepared, camelCase)
-    return rowsOf<R>({...found, rowOf: found.inCamelCase}, values)
-  }
+  const reads = committedReads(file, reader)
   const dialect: Dialect = {
     createAdapter: () => new EmbeddedAdapter(),
     createQueryCompiler: () => new EmbeddedCompiler(),
     createIntrospector: (db: Kysely<unknown>) => new SqliteIntrospector(db),
-    createDriver: () => embeddedDriver(file, writer, reader, view),
+    createDriver: () => embeddedDriver(file, writer, reader, reads),
   }
-  return {dialect, read}
+  return {dialect, read: reads.read}
 }
-
-const rowsOf = <R>({prepared, rowOf}: Statement, values: readonly unknown[]): R[] =>
-  rowOf ? ((prepared.all(...(values as never[])) as unknown as unknown[][]).map(rowOf) as R[]) : []
 
 /** Handwritten statements read if they begin with `select` or `with`. */
 const isRead = ({query, sql}: CompiledQuery): boolean =>
   query.kind === 'SelectQueryNode' || (query.kind === 'RawNode' && /^\s*(select|with)\b/.test(sql))
 
-type View = ReturnType<typeof sharedView>
+type Reads = ReturnType<typeof committedReads>
 
 type Connection = DatabaseConnection & {begin(): Promise<void>; commit(): Promise<void>; rollback(): Promise<void>}
 
-function embeddedDriver(file: string, writer: Handle, reader: Handle, view: View): Driver {
+function embeddedDriver(file: string, writer: Handle, reader: Handle, reads: Reads): Driver {
   const cache = growingCache(writer.db)
-  const large = largeCommits(writer.db, file, view.close)
-  const writing = sharedCommits(writer.db, large.commit, view.close)
+  const large = largeCommits(writer.db, file, reads.endView)
+  const writing = sharedCommits(writer.db, large.commit, reads.endView)
   const idle: Connection[] = []
   return {
     init: async () => {},
-    acquireConnection: async () => idle.pop() ?? connectionOn(writer, reader, view, writing, cache),
+    acquireConnection: async () => idle.pop() ?? connectionOn(writer, reader, reads, writing, cache),
     beginTransaction: (it) => (it as Connection).begin(),
     commitTransaction: async (it) => (it as Connection).commit(),
     rollbackTransaction: async (it) => (it as Connection).rollback(),
     releaseConnection: async (it) => void idle.push(it as Connection),
     destroy: async () => {
       await large.settled()
-      view.close()
+      await reads.close()
       reader.db.close()
       writer.db.close()
     },
@@ -107,15 +98,15 @@ function embeddedDriver(file: string, writer: Handle, reader: Handle, view: View
 function connectionOn(
   writer: Handle,
   reader: Handle,
-  view: View,
+  reads: Reads,
   writing: ReturnType<typeof sharedCommits>,
   cache: ReturnType<typeof growingCache>,
 ): Connection {
   let inTransaction = false
   let changed = 0
-  const run = <R>(handle: Handle, {sql, parameters}: CompiledQuery): QueryResult<R> => {
-    const found = handle.statement(sql)
-    if (found.rowOf) return {rows: rowsOf<R>(found, parameters)}
+  const run = <R>({sql, parameters}: CompiledQuery): QueryResult<R> => {
+    const found = writer.statement(sql)
+    if (found.rowOf) return {rows: arraysOf(found, parameters).map(found.rowOf) as R[]}
     const {changes} = found.prepared.run(...(parameters as never[]))
     changed += Number(changes)
     if (inTransaction) cache.changed(changed)
@@ -123,12 +114,9 @@ function connectionOn(
   }
   return {
     async executeQuery<R>(query: CompiledQuery) {
-      if (inTransaction) return run<R>(writer, query)
-      if (isRead(query)) {
-        view.open()
-        return run<R>(reader, query)
-      }
-      return writing.alone(() => run<R>(writer, query))
+      if (inTransaction) return run<R>(query)
+      if (isRead(query)) return {rows: await reads.read<R>(query.sql, query.parameters)}
+      return writing.alone(() => run<R>(query))
     },
     async *streamQuery<R>(query: CompiledQuery) {
       const rows = (inTransaction ? writer : reader).db.prepare(query.sql).iterate(...(query.parameters as never[]))

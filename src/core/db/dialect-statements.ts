@@ -3,8 +3,21 @@ import type {DatabaseSync, StatementSync} from 'node:sqlite'
 
 type RowOf = (values: unknown[]) => unknown
 
-/** `rowOf` is null for a statement that returns no rows. `inCamelCase` is made when it is first asked for. */
-export type Statement = {prepared: StatementSync; rowOf: RowOf | null; inCamelCase?: RowOf | null}
+export type Statement = {
+  prepared: StatementSync
+  /** Null for a statement that returns no rows. */
+  rowOf: RowOf | null
+  /** Made when it is first asked for. */
+  inCamelCase?: RowOf | null
+  /** How many of its last runs took long, one after the other. It begins with one. */
+  slowRuns: number
+}
+
+/** A connection with its statements. */
+export type Handle = {db: DatabaseSync; statement: (text: string) => Statement}
+
+export const arraysOf = ({prepared}: Statement, values: readonly unknown[]) =>
+  prepared.all(...(values as never[])) as unknown as unknown[][]
 
 /** A prepared statement takes about fifteen bytes for each character of its text. */
 const mostCharacters = 800_000
@@ -29,7 +42,7 @@ export function statementCache(db: DatabaseSync, most = mostCharacters): (text: 
     if (!found) {
       if (characters > most) makeRoom()
       const prepared = db.prepare(text)
-      found = {prepared, rowOf: rowMaker(prepared), usedAt: 0}
+      found = {prepared, rowOf: rowMaker(prepared), slowRuns: 1, usedAt: 0}
       statements.set(text, found)
       characters += text.length
     }

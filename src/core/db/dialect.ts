@@ -13,7 +13,8 @@ import {
 } from 'kysely'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
-import {embeddedDialect, type ReadAtOnce} from './dialect-embedded.ts'
+import type {ReadAtOnce} from './dialect-committed-reads.ts'
+import {embeddedDialect} from './dialect-embedded.ts'
 import {serverDialect} from './dialect-server.ts'
 import {hostIsAway, withoutQueryTimeout} from './dialect-server-hosts.ts'
 

@@ -21,4 +21,6 @@ test('on the embedded database a limit is part of the text, because a bound one 
   const {sql, parameters} = db.selectFrom('account').select('id').where('name', '=', 'a').limit(5).compile()
   t.regex(sql, / limit 5$/)
   t.deepEqual(parameters, ['a'])
+  const placeholder = 'five' as unknown as number
+  t.regex(db.selectFrom('account').select('id').limit(placeholder).compile().sql, / limit \? \+ 0$/)
 })

@@ -1,0 +1,23 @@
+// Answers the questions of `readingThread` on a connection of its own.
+import {flushCompileCache} from 'node:module'
+import {DatabaseSync} from 'node:sqlite'
+import {parentPort, workerData} from 'node:worker_threads'
+import type {Answer, Failure, Question} from './dialect-reading-thread.ts'
+
+// a thread is ended from outside, so it would take the types from this file anew each time
+flushCompileCache()
+
+const db = new DatabaseSync(String(workerData), {timeout: 1000, returnArrays: true})
+db.exec('PRAGMA query_only = ON')
+
+function answer({text, values}: Question): Answer | Failure {
+  const begun = performance.now()
+  try {
+    using prepared = db.prepare(text) as ReturnType<typeof db.prepare> & Disposable
+    return {rows: prepared.all(...(values as never[])) as unknown as unknown[][], ms: performance.now() - begun}
+  } catch (error) {
+    return {failure: {...(error as object), message: (error as Error).message}}
+  }
+}
+
+parentPort?.on('message', (question: Question) => parentPort?.postMessage(answer(question)))

@@ -1,0 +1,48 @@
+import test from 'ava'
+import {sql} from 'kysely'
+import {cachedQuery, type Reader} from '#core'
+import {newId} from '#lib'
+import {freshDatabase, onceOf} from '../../support/database.ts'
+
+/** Counts to two million first, which takes any machine long enough to be called slow. */
+const afterCounting = cachedQuery((db: Reader, {path}: {path: string}) =>
+  db
+    .selectFrom('submission')
+    .select(['accountId', sql<string>`json_extract('{"a": "found"}', ${path})`.as('value')])
+    .where(
+      sql<boolean>`(with recursive n(i) as (select 1 union all select i + 1 from n where i < 2e6) select max(i) from n) > 0`,
+    ),
+)
+
+const add = (db: Awaited<ReturnType<typeof freshDatabase>>) =>
+  db
+    .insertInto('submission')
+    .values({id: newId(), accountId: null, at: '2027-01-15T00:00:00.000Z', location: null})
+    .execute()
+
+onceOf(test)(
+  'a query that was slow holds up no other the next time, and sees what was committed before it',
+  async (t) => {
+    const db = await freshDatabase(t)
+    await add(db)
+    const row = {accountId: null, value: 'found'}
+    t.deepEqual(await afterCounting(db, {path: '$.a'}), [row])
+    await add(db)
+
+    const ended: string[] = []
+    const slow = afterCounting(db, {path: '$.a'}).finally(() => ended.push('slow'))
+    await add(db).finally(() => ended.push('quick'))
+    t.true((await slow).length >= 2)
+    t.deepEqual((await slow)[0], row)
+    t.deepEqual(ended, ['quick', 'slow'])
+  },
+)
+
+onceOf(test)('a slow query fails with the database’s own error, and the next one is answered', async (t) => {
+  const db = await freshDatabase(t)
+  await add(db)
+  await afterCounting(db, {path: '$.a'})
+  const [failing, next] = [afterCounting(db, {path: 'no path'}), afterCounting(db, {path: '$.b'})]
+  t.like(await t.throwsAsync(failing, {message: /JSON path/}), {code: 'ERR_SQLITE_ERROR', errcode: 1})
+  t.deepEqual(await next, [{accountId: null, value: null}])
+})
