@@ -12,7 +12,7 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
   await transact(deps, caller, async (tx) => {
     const now = thisYear(tx.today)
     async function proposed(year: number, count: number) {
-      const listed = await listOf(tx.db, tx.ability, year, tx.today)
+      const listed = await Array.fromAsync(listOf(tx.db, tx.ability, year, tx.today))
       const ids = listed
         .filter((row) => row.view === 'reach' && mayActOn(tx, row))
         .slice(0, count)

@@ -6,6 +6,7 @@ import {type Career, decorationNames, levelsOf, positionTypes} from '#modules/pe
 import {parseFields, tickFields} from '#web'
 import {hrDesk} from '../../support/hr-desk.ts'
 import {correct, officialIn} from '../../support/official-form.ts'
+import {officialIn as addOfficial} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {cleanTable} from '../../support/table-forms.ts'
 
@@ -116,6 +117,19 @@ test('nobody reaches a class while his proposal of an earlier year awaits its ga
   t.regex(wrong.text, /href="#f-letter".*href="#f-sentOn"/s)
   await hr.post(list('proposed'), {ids, step: 'drop', whyDropped: 'ไม่ได้รับ'})
   t.like((await page(list('reach', 2571))).items, [{id: ids}])
+})
+
+test('a long list is counted whole and paged in the order of names, although its files are read in turns', async (t) => {
+  const {deps, treasury, page} = await hrDesk(t)
+  const names = Array.from({length: 260}, (_, at) => `ก${String(at).padStart(3, '0')}`)
+  for (const firstName of names.toReversed()) await addOfficial(deps, treasury, {firstName, enteredOn: '2025-10-01'})
+  const from = async (count: number) => await page(`${list('not')}&from=${count}`)
+  const namesIn = ({items}: {items: {name: string}[]}) => items.map(({name}) => /ก\d+/.exec(name)?.[0])
+  const middle = await from(180)
+  t.deepEqual(namesIn(middle), names.slice(180, 230))
+  t.like(middle, {act: {total: 260}, export: {count: 260}})
+  t.regex(middle.pager.next, /from=230$/)
+  t.deepEqual(namesIn(await from(230)), names.slice(230))
 })
 
 test('whoever only reads the proposals is refused before he is told what is wrong in his form', async (t) => {

@@ -24,7 +24,7 @@ async function veteran(t: ExecutionContext, more: Fields = {}) {
   const years = async (query = '') =>
     (await desk.page(path + query)).days.slice(1, 3).map(({note}: {note: string | null}) => note)
   async function career(): Promise<Career> {
-    const careers = await careersFor(desk.deps.db, (await consoleCaller(desk.deps)).ability)
+    const careers = await Array.fromAsync(await careersFor(desk.deps.db, (await consoleCaller(desk.deps)).ability))
     return careers.find((each) => each.id === id) as Career
   }
   async function leavingDays(): Promise<string[]> {

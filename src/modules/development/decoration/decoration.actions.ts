@@ -25,7 +25,7 @@ export async function advance(
   if (!canSome(tx.ability, 'edit', 'DecorationProposal')) throw forbidden()
   if (view === 'announced') throw notFound()
   await lockProvinces(tx)
-  const listed = await listOf(tx.db, tx.ability, year, tx.today)
+  const listed = await Array.fromAsync(listOf(tx.db, tx.ability, year, tx.today))
   const rows = tickedAmong(
     listed.filter((row) => row.view === view && within(row) && mayActOn(tx, row)),
     ticks,

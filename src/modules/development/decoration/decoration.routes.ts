@@ -1,4 +1,4 @@
-import {canSome, type Deps} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor, unitFilter} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
@@ -24,7 +24,7 @@ import {checkStep, fieldsOfView, stepFields} from './decoration.fields.ts'
 import {certaintyOf, heads, listedRow, tableOf} from './decoration.page.ts'
 import {yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
-import {isEvaluatedYear, type Listed, listOf, thisYear, views} from './list.ts'
+import {isEvaluatedYear, type Listed, listOf, thisYear, type View, views} from './list.ts'
 import {termsOf} from './reach.ts'
 
 export function decorationRoutes(router: Routes, deps: Deps): void {
@@ -72,13 +72,26 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
 
 type Request = Awaited<ReturnType<typeof readRequest>>
 
+/** The rows of one page, the number in each view, and the `total` of this view on which the caller may act. */
+async function readPage({db}: Deps, caller: Caller, {year, today, view, within}: Request, before: number) {
+  const page = {counts: new Map<View, number>(), rows: [] as Listed[], total: 0}
+  for await (const row of listOf(db, caller.ability, year, today)) {
+    if (!within(row)) continue
+    const at = page.counts.get(row.view) ?? 0
+    page.counts.set(row.view, at + 1)
+    if (row.view !== view) continue
+    if (mayActOn(caller, row)) page.total += 1
+    if (at >= before && at <= before + ticksShown) page.rows.push(row)
+  }
+  return page
+}
+
 async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: ShownForm) {
-  const {year, view, unit, directory, today, within, unitOf, address} = request
+  const {year, view, unit, directory, today, unitOf, address} = request
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
-  const listed = Map.groupBy((await listOf(deps.db, caller.ability, year, today)).filter(within), (row) => row.view)
-  const rows = listed.get(view) ?? []
+  const {counts, rows, total} = await readPage(deps, caller, request, before)
   const terms = isEvaluatedYear(year, today) ? termsOf(year) : null
   const years = [...new Set([...(await yearsProposed(deps.db)), thisYear(today), thisYear(today) + 1, year])].sort()
   const ofYears = years.map((each) => ({
@@ -87,11 +100,10 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     current: each === year,
   }))
   const ofViews = views.map((each) => ({
-    label: t('decoration.counted', {label: t(`decoration.state.${each}`), count: listed.get(each)?.length ?? 0}),
+    label: t('decoration.counted', {label: t(`decoration.state.${each}`), count: counts.get(each) ?? 0}),
     href: address({view: each}),
     current: each === view,
   }))
-  const total = rows.filter((row) => mayActOn(caller, row)).length
   const hiddenFields = Object.entries({year, view}).map(([name, value]) => ({name, value}))
   const filter = {...unitFilter(directory), kind: 'select', blank: 'list.all', optional: true} as const
   const {list: fields} = formModel({fields: [filter], submission: null}, {unit}, [], t)
@@ -108,13 +120,11 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     none: t('decoration.none'),
     act: view === 'announced' ? null : {verb: t(`decoration.verb.${view}`), total},
     filters: {action: decorationsPath, count: unit ? 1 : 0, keep: hiddenFields, fields},
-    export: rows.length > 0 ? {href: address({}, '/export.xlsx'), count: rows.length} : null,
+    export: counts.has(view) ? {href: address({}, '/export.xlsx'), count: counts.get(view) ?? 0} : null,
     certainty: terms && certaintyOf(lang, t),
     table: terms && tableOf(terms, t),
   }
-  const items = rows
-    .slice(before, before + ticksShown + 1)
-    .map((row) => ({...listedRow(row, unitOf(row), t), ...(!mayActOn(caller, row) && {id: null})}))
+  const items = rows.map((row) => ({...listedRow(row, unitOf(row), t), ...(!mayActOn(caller, row) && {id: null})}))
   return tickPage(place, items, before, shown, t)
 }
 
@@ -125,7 +135,8 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const isByTable = view === 'reach' || view === 'not'
-  const listed = (await listOf(deps.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
+  const all = await Array.fromAsync(listOf(deps.db, caller.ability, year, today))
+  const listed = all.filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {
       const {name, under, cells} = listedRow(row, unitOf(row), t)

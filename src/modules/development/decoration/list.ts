@@ -33,14 +33,15 @@ const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict
     ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
     : verdict
 
-export async function listOf(db: Reader, ability: Ability, year: number, today: Day): Promise<Listed[]> {
+/** Row by row, so that a page need not hold the files of a whole province. */
+export async function* listOf(db: Reader, ability: Ability, year: number, today: Day): AsyncGenerator<Listed> {
   const [careers, made] = await Promise.all([careersFor(db, ability), proposalsUpTo(db, year)])
   const keyed = (some: Proposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))
   const terms = isEvaluatedYear(year, today) ? termsOf(year) : null
-  return careers.flatMap((career) =>
-    (['order', 'medal'] as const).flatMap((family): Listed[] => {
+  for await (const career of careers)
+    for (const family of ['order', 'medal'] as const) {
       const id = `${career.id}-${family}`
       const proposal = byKey.get(id) ?? null
       const ofFile = terms && (family === 'order' ? orderFor : medalFor)(career, terms)
@@ -48,10 +49,8 @@ export async function listOf(db: Reader, ability: Ability, year: number, today: 
       if (proposal) {
         const isUnderWay = proposal.state === 'proposed' || proposal.state === 'sent'
         const why = isUnderWay && verdict?.decoration === null && proposal.ground === null ? verdict.why : []
-        return [{id, view: proposal.state, career, family, decoration: proposal.decoration, why, proposal}]
-      }
-      if (!verdict || career.stands === 'left') return []
-      return [{id, view: verdict.decoration ? 'reach' : 'not', career, family, ...verdict, proposal}]
-    }),
-  )
+        yield {id, view: proposal.state, career, family, decoration: proposal.decoration, why, proposal}
+      } else if (verdict && career.stands !== 'left')
+        yield {id, view: verdict.decoration ? 'reach' : 'not', career, family, ...verdict, proposal}
+    }
 }

@@ -1,6 +1,6 @@
 // What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
 
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, type Reader, visible, yieldToEventLoop} from '#core'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {postName} from '../official/official.ts'
 import {leftService, suspended} from '../official/official-status.ts'
@@ -26,18 +26,43 @@ export type Career = {
   penalties: {on: Day; name: string}[]
 }
 
+/** So many files are read at once; between them other pages are answered. */
+const atOnce = 200
+
 /** In the order of their names. */
-export async function careersFor(db: Reader, ability: Ability): Promise<Career[]> {
-  const exportable = db.selectFrom('official').where(visible(ability, 'export', 'Official', 'official'))
+export async function careersFor(db: Reader, ability: Ability): Promise<AsyncIterable<Career>> {
+  const officials = await db
+    .selectFrom('official')
+    .select('id')
+    .where(visible(ability, 'export', 'Official', 'official'))
+    .orderBy('sortKey')
+    .orderBy('id')
+    .execute()
+  return inTurns(
+    db,
+    officials.map(({id}) => id),
+  )
+}
+
+async function* inTurns(db: Reader, ids: string[]): AsyncGenerator<Career> {
+  for (let at = 0; at < ids.length; at += atOnce) {
+    await yieldToEventLoop()
+    yield* await careersOf(db, ids.slice(at, at + atOnce))
+  }
+}
+
+async function careersOf(db: Reader, ids: string[]): Promise<Career[]> {
   const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(table: T) =>
     db
       .selectFrom(table as 'officialPosting')
-      .where('officialId', 'in', exportable.select('id'))
+      .where('officialId', 'in', ids)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom', 'desc')
       .orderBy('id', 'desc') as unknown as ReturnType<typeof db.selectFrom<T>>
   const [officials, postings, salaries, statuses, entries] = await Promise.all([
-    exportable
+    db
+      .selectFrom('official')
+      .where('id', 'in', ids)
       .select(['id', 'unitId', 'title', 'firstName', 'surname', 'personnelType', 'enteredOn', 'status'])
       .select(['positionTitle', 'positionType', 'positionLevel'])
       .orderBy('sortKey')
