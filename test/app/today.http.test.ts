@@ -134,6 +134,16 @@ test('every entry of everybody’s navigation opens for him, and is then the one
   t.deepEqual(wrong, [])
 })
 
+test('a page for which the reader has no entry marks Today, and those of his account mark none', async (t) => {
+  const deps = await testDeps(t)
+  const client = (await serve(t, deps)).as((await person(deps)).cookie)
+  const marked = async (path: string) =>
+    /rail-link" href="([^"]*)" aria-current/.exec((await client.get(path)).text)?.[1]
+  t.is(await marked('/decisions/proposed'), '/')
+  t.is(await marked('/trail'), '/trail')
+  for (const path of ['/account', '/jobs', '/search?q=a']) t.is(await marked(path), undefined, path)
+})
+
 test('in an office without any records, every entry of everybody’s navigation opens', async (t) => {
   const deps = await testDeps(t)
   const nobody = await serve(t, deps)

@@ -67,6 +67,13 @@ export function entryAt(path: string, entries: readonly NavEntry[]): NavEntry | 
   return found
 }
 
+/** Pages that are opened from the top bar or the account's menu. */
+const besideEntries = ['/account', '/jobs', '/search']
+
+/** Somebody who has no entry for a page has come to it from a task, so Today is marked. */
+const markedAt = (path: string, entries: readonly NavEntry[]): NavEntry | null =>
+  entryAt(path, entries) ?? (besideEntries.some((href) => isUnder(path, href)) ? null : entryAt('/', entries))
+
 /** So many entries fit on a small screen with all groups open. */
 const mostWhenAllOpen = 14
 
@@ -76,7 +83,7 @@ export type NavCounts = ReadonlyMap<string, number>
 /** The first group and the current one are open; from the first, also the one in which most waits, or the largest. */
 export function navigation(entries: readonly NavEntry[], path: string, counts: NavCounts | undefined, lang: Lang) {
   const t = translator(lang)
-  const current = entryAt(path, entries)
+  const current = markedAt(path, entries)
   const all = [...Map.groupBy(entries, ({group}) => group)].map(([group, own]) => ({
     group,
     label: t(`layout.group.${group}`),
