@@ -125,7 +125,6 @@ async function mariadb(recorded: unknown): Promise<void> {
   if (files.length === 0) return
   if (!installed('mariadbd')) return skip('MariaDB', 'mariadb-server')
   await recorded
-  mkdirSync(records, {recursive: true})
   const redundant = join(records, 'redundant.json')
   writeFileSync(
     redundant,
@@ -140,11 +139,16 @@ function rest(recorded: unknown): Promise<unknown> {
   if (!installed('soffice') || !installed('pdftotext'))
     skip('papers in Word', 'libreoffice-writer poppler-utils fonts-thai-tlwg')
   const script = (title: string, ...args: string[]) => isWhole && start({title, command: process.execPath, args})
+  mkdirSync(records, {recursive: true})
+  const slow = together('slow tests', importersOf('test/support/slow.ts', inNode), {
+    TEST_SLOW: 'only',
+    TEST_RECORDS: records,
+  })
   return Promise.all([
+    slow,
     browser(inBrowser.filter((file) => !isQuick(file))),
-    together('slow tests', importersOf('test/support/slow.ts', inNode), {TEST_SLOW: 'only'}),
     script('package', 'test/package.ts'),
-    mariadb(recorded),
+    mariadb(Promise.all([recorded, slow])),
   ])
 }
 

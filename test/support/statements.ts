@@ -30,11 +30,14 @@ export function recordStatements(folder: string) {
   }
 }
 
-export const readRecords = (folder: string): TestRecord[] =>
-  readdirSync(folder)
+/** One record for each test, also if it has run twice. */
+export function readRecords(folder: string): TestRecord[] {
+  const records = readdirSync(folder)
     .filter((name) => name.endsWith('.jsonl'))
     .flatMap((name) => readFileSync(join(folder, name), 'utf8').split('\n').slice(0, -1))
-    .map((row) => JSON.parse(row))
+    .map((row): TestRecord => JSON.parse(row))
+  return [...new Map(records.map((record) => [record.title, record])).values()]
+}
 
 /**
  * Files that the record does not describe: they write SQL or migrate, start programs, share a database among their tests,

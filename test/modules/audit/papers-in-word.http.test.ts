@@ -8,6 +8,7 @@ import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {meant} from '../../support/html.ts'
 import {signedIn} from '../../support/people.ts'
+import {slow} from '../../support/slow.ts'
 import {documentOf, inLibreOffice, pagesOf} from '../../support/word.ts'
 
 /**
@@ -216,7 +217,7 @@ async function wordOf({address, reader}: Place): Promise<{headers: Headers; byte
   return {headers: response.headers, bytes: new Uint8Array(await response.arrayBuffer())}
 }
 
-test.serial(
+slow(test.serial)(
   'every print page of the example is known to this test, and leads to its Word file and to Thai digits',
   (t) => {
     const {papers} = house
@@ -238,7 +239,7 @@ test.serial(
   },
 )
 
-once('whoever may open a print page may have its Word file, and nobody else', async (t) => {
+slow(once)('whoever may open a print page may have its Word file, and nobody else', async (t) => {
   const {papers, cookies} = house
   for (const {address: path} of papers) {
     let hasWord = false
@@ -255,7 +256,7 @@ once('whoever may open a print page may have its Word file, and nobody else', as
   }
 })
 
-once('a Word file bears its title in Thai, and a program still hears the model', async (t) => {
+slow(once)('a Word file bears its title in Thai, and a program still hears the model', async (t) => {
   const plan = {
     address: house.papers.find(({kind}) => kind === '/audit/plans/:id/print')?.address ?? '',
     reader: 'chief-auditor',
@@ -272,7 +273,7 @@ once('a Word file bears its title in Thai, and a program still hears the model',
   t.true(document.blocks.length > 0)
 })
 
-once('every run of every file is set in TH Sarabun New, for Latin and for Thai', async (t) => {
+slow(once)('every run of every file is set in TH Sarabun New, for Latin and for Thai', async (t) => {
   for (const paper of house.papers) {
     const {address} = paper
     const xml = await documentOf((await wordOf(paper)).bytes)
@@ -330,7 +331,7 @@ function joined(pages: readonly string[], heads: readonly string[], expected: st
   return text
 }
 
-once('a paper is the same for a reader whose pages are in English', async (t) => {
+slow(once)('a paper is the same for a reader whose pages are in English', async (t) => {
   const sheetIn = (html: string) => meant(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>|\s/g, '')
   const others: string[] = []
   for (const {kind, address, html, reader} of house.papers) {

@@ -1,4 +1,5 @@
 // Every answer of the search is compared with the records' own tables and with the pages that open for the reader.
+
 import test from 'ava'
 import type {Reader} from '#core'
 import {linkPath} from '#modules/damrongtham/link/index.ts'
@@ -9,6 +10,7 @@ import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 import {found, shelve} from '../../support/search.ts'
+import {slow} from '../../support/slow.ts'
 
 /** `pages`: the first that opens is the reader's. */
 type Known = {kind: string; sort: string; pages: string[]; keys: string[]}
@@ -101,7 +103,7 @@ const questionsOf = (records: Known[]) =>
     }),
   )
 
-test('each person of the example finds exactly those records whose pages open for him', async (t) => {
+slow(test)('each person of the example finds exactly those records whose pages open for him', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps
