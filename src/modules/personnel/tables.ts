@@ -114,6 +114,7 @@ export type Dated = {
   id: string
   officialId: string
   validFrom: string | null
+  /** Compare it with 1 only: for `= 0` the embedded database would read nearly all rows by this column's index. */
   pending: number
   recordedAt: string
   supersededAt: string | null

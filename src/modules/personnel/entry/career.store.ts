@@ -1,5 +1,4 @@
 // What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
-
 import {type Ability, type Reader, visible, yieldToEventLoop} from '#core'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {postName} from '../official/official.ts'
@@ -70,13 +69,13 @@ async function careersOf(db: Reader, ids: string[]): Promise<Career[]> {
       .execute(),
     holding('officialPosting')
       .select(['officialId', 'validFrom', 'positionSince', 'positionType', 'positionLevel'])
-      .where('pending', '=', 0)
+      .where('pending', '<>', 1)
       .execute(),
     holding('officialSalary')
       .select(['officialId', 'validFrom', 'recordedAt', 'salary'])
-      .where('pending', '=', 0)
+      .where('pending', '<>', 1)
       .execute(),
-    holding('officialStatus').select(['officialId', 'validFrom', 'status']).where('pending', '=', 0).execute(),
+    holding('officialStatus').select(['officialId', 'validFrom', 'status']).where('pending', '<>', 1).execute(),
     holding('officialEntry')
       .select(['officialId', 'validFrom', 'kind', 'details'])
       .where('kind', 'in', ['decoration', 'penalty', 'contract'])

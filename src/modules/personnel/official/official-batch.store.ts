@@ -133,7 +133,7 @@ async function supersedeFrom(db: Writer, table: DatedTable, changes: OfficialCha
       .set({supersededAt: now})
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
-      .where('pending', '=', 0)
+      .where('pending', '<>', 1)
       .where('validFrom', '>=', today)
       .execute(),
   )
@@ -183,7 +183,7 @@ export async function postingsInForce(db: Reader, ids: string[]) {
       .select(['id', 'officialId', 'validFrom', 'positionId'])
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
-      .where('pending', '=', 0)
+      .where('pending', '<>', 1)
       .orderBy('validFrom', 'desc')
       .orderBy('id', 'desc')
       .execute()

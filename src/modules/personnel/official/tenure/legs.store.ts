@@ -75,7 +75,7 @@ const postingsOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: 
     .select(['officialPosting.officialId', 'officialPosting.validFrom', 'officialPosting.unitId'])
     .select(['officialPosting.positionType', 'officialPosting.positionLevel', 'official.enteredOn'])
     .where('officialPosting.supersededAt', 'is', null)
-    .where('officialPosting.pending', '=', 0)
+    .where('officialPosting.pending', '<>', 1)
     .where((where) =>
       where.or([where('officialPosting.validFrom', 'is', null), where('officialPosting.validFrom', '<=', to)]),
     )
@@ -102,7 +102,7 @@ const statusesOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: 
     .innerJoin('official', 'official.id', 'officialStatus.officialId')
     .select(['officialStatus.officialId', 'officialStatus.validFrom', 'officialStatus.status'])
     .where('officialStatus.supersededAt', 'is', null)
-    .where('officialStatus.pending', '=', 0)
+    .where('officialStatus.pending', '<>', 1)
     .where((where) =>
       where.or([where('officialStatus.validFrom', 'is', null), where('officialStatus.validFrom', '<=', to)]),
     )

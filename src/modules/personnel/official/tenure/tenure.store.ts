@@ -19,7 +19,7 @@ export async function tenureOf(db: Reader, officialIds: readonly string[]): Prom
         .select(({fn}) => fn.max('validFrom').as('validFrom'))
         .whereRef('officialStatus.officialId', '=', 'official.id')
         .where('officialStatus.supersededAt', 'is', null)
-        .where('officialStatus.pending', '=', 0)
+        .where('officialStatus.pending', '<>', 1)
         .where('officialStatus.status', '=', leftService)
         .as('leftOn'),
     )
