@@ -10,14 +10,25 @@ export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCa
 /** A query that takes longer is felt by those who wait behind it. A small office has none, and so needs no thread. */
 const slowMs = 50
 
-/** One slow run after quick ones is a pause of the machine, and says nothing of the query. */
-const isSlow = ({slowRuns}: Statement) => slowRuns >= 2
+/** The same question has another text for each kind of reader, but these differ only in their conditions. */
+const headOf = (text: string) => text.split(' where ', 1)[0] ?? text
 
-function noteRun(statement: Statement, ms: number): void {
-  statement.slowRuns = ms < slowMs ? 0 : statement.slowRuns + 1
+/** Judges a statement by its last two runs, because one slow run after quick ones is a pause of the machine. */
+function slowStatements() {
+  const slowHeads = new Set<string>()
+  /** Once any query was slow the office is large, and then what sums up many rows is likely to be slow too. */
+  const seemsSlow = (text: string) => slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(headOf(text)))
+  return {
+    has: (text: string, {slowRuns}: Statement): boolean => (slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2),
+    note(text: string, statement: Statement, ms: number): void {
+      statement.slowRuns = ms < slowMs ? 0 : (statement.slowRuns ?? 1) + 1
+      if (statement.slowRuns >= 2) slowHeads.add(headOf(text))
+    },
+  }
 }
 
 export function committedReads(file: string, reader: Handle) {
+  const slow = slowStatements()
   const view = sharedView(reader.db)
   const thread = readingThread(file)
   const read: ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
@@ -25,15 +36,15 @@ export function committedReads(file: string, reader: Handle) {
     if (inCamelCase) statement.inCamelCase ??= rowMaker(statement.prepared, camelCase)
     const rowOf = inCamelCase ? statement.inCamelCase : statement.rowOf
     if (!rowOf) return []
-    if (isSlow(statement))
+    if (slow.has(text, statement))
       return thread.ask({text, values}).then(({rows, ms}) => {
-        noteRun(statement, ms)
+        slow.note(text, statement, ms)
         return rows.map(rowOf) as R[]
       })
     view.open()
     const begun = performance.now()
     const rows = arraysOf(statement, values)
-    noteRun(statement, performance.now() - begun)
+    slow.note(text, statement, performance.now() - begun)
     return rows.map(rowOf) as R[]
   }
   return {

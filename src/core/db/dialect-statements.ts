@@ -9,8 +9,8 @@ export type Statement = {
   rowOf: RowOf | null
   /** Made when it is first asked for. */
   inCamelCase?: RowOf | null
-  /** How many of its last runs took long, one after the other. It begins with one. */
-  slowRuns: number
+  /** How many of its last runs took long, one after the other. A slow first run counts twice. */
+  slowRuns?: number
 }
 
 /** A connection with its statements. */
@@ -42,7 +42,7 @@ export function statementCache(db: DatabaseSync, most = mostCharacters): (text: 
     if (!found) {
       if (characters > most) makeRoom()
       const prepared = db.prepare(text)
-      found = {prepared, rowOf: rowMaker(prepared), slowRuns: 1, usedAt: 0}
+      found = {prepared, rowOf: rowMaker(prepared), usedAt: 0}
       statements.set(text, found)
       characters += text.length
     }

@@ -5,13 +5,14 @@ import {newId} from '#lib'
 import {freshDatabase, onceOf} from '../../support/database.ts'
 
 /** Counts to two million first, which takes any machine long enough to be called slow. */
-const afterCounting = cachedQuery((db: Reader, {path}: {path: string}) =>
+const afterCounting = cachedQuery((db: Reader, {path, but}: {path: string; but?: string}) =>
   db
     .selectFrom('submission')
     .select(['accountId', sql<string>`json_extract('{"a": "found"}', ${path})`.as('value')])
     .where(
       sql<boolean>`(with recursive n(i) as (select 1 union all select i + 1 from n where i < 2e6) select max(i) from n) > 0`,
-    ),
+    )
+    .$if(but !== undefined, (query) => query.where('id', '<>', but ?? '')),
 )
 
 const add = (db: Awaited<ReturnType<typeof freshDatabase>>) =>
@@ -45,4 +46,28 @@ onceOf(test)('a slow query fails with the database’s own error, and the next o
   const [failing, next] = [afterCounting(db, {path: 'no path'}), afterCounting(db, {path: '$.b'})]
   t.like(await t.throwsAsync(failing, {message: /JSON path/}), {code: 'ERR_SQLITE_ERROR', errcode: 1})
   t.deepEqual(await next, [{accountId: null, value: null}])
+})
+
+onceOf(test)('the same query with a further condition holds up no other even the first time', async (t) => {
+  const db = await freshDatabase(t)
+  await add(db)
+  await afterCounting(db, {path: '$.a'})
+  const ended: string[] = []
+  const slow = afterCounting(db, {path: '$.a', but: 'other'}).finally(() => ended.push('slow'))
+  await Promise.all([slow, add(db).finally(() => ended.push('quick'))])
+  t.deepEqual(ended, ['quick', 'slow'])
+})
+
+onceOf(test)('a new query that groups rows is run at once, until any query has been slow', async (t) => {
+  const db = await freshDatabase(t)
+  await add(db)
+  async function endsAtOnce(column: 'at' | 'location') {
+    const grouped = db.selectFrom('submission').select(column).groupBy(column).execute()
+    const first = await Promise.race([grouped.then(() => 'query'), new Promise((resolve) => process.nextTick(resolve))])
+    await grouped
+    return first === 'query'
+  }
+  t.true(await endsAtOnce('at'))
+  await afterCounting(db, {path: '$.a'})
+  t.false(await endsAtOnce('location'))
 })
