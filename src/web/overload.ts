@@ -14,8 +14,8 @@ const overloadLimits = {
   waitMs: 1500,
 }
 
-/** So that a steady stream of new requests does not hold up those that wait. */
-const mostRounds = 50
+/** So that neither a steady stream of new requests nor long work between the turns holds up those that wait. */
+const mostTakingInMs = 20
 
 type Waiting = PromiseWithResolvers<void> & {since: number}
 
@@ -27,7 +27,8 @@ export function shedLoad(limits = overloadLimits): Middleware {
 
   /** Node accepts one connection in a turn of its loop. Those it has not accepted would wait where no clock sees them. */
   async function takeInArrivals(): Promise<void> {
-    for (let round = 0, before = -1; before !== arrived && round < mostRounds; round++) {
+    const until = performance.now() + mostTakingInMs
+    for (let before = -1; before !== arrived && performance.now() < until; ) {
       before = arrived
       await nextTurn()
       await nextTurn()
