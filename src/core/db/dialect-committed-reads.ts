@@ -7,8 +7,11 @@ import {arraysOf, type Handle, rowMaker, type Statement} from './dialect-stateme
 /** Reads committed data without Kysely, whose overhead is larger than most queries' own time. */
 export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
 
-/** A query that takes longer is felt by those who wait behind it. A small office has none, and so needs no thread. */
-const slowMs = 50
+/** The thread costs 25 MB, so it is used only once a query has taken this long, which none does in a small office. */
+const longMs = 150
+
+/** From then on a query is slow that takes longer than this. */
+const slowMs = 12
 
 /** The same question has another text for each kind of reader, but these differ only in their conditions. */
 const headOf = (text: string) => text.split(' where ', 1)[0] ?? text
@@ -16,12 +19,13 @@ const headOf = (text: string) => text.split(' where ', 1)[0] ?? text
 /** Judges a statement by its last two runs, because one slow run after quick ones is a pause of the machine. */
 function slowStatements() {
   const slowHeads = new Set<string>()
-  /** Once any query was slow the office is large, and then what sums up many rows is likely to be slow too. */
+  /** In a large office, what sums up many rows is likely to be slow too. */
   const seemsSlow = (text: string) => slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(headOf(text)))
   return {
     has: (text: string, {slowRuns}: Statement): boolean => (slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2),
     note(text: string, statement: Statement, ms: number): void {
-      statement.slowRuns = ms < slowMs ? 0 : (statement.slowRuns ?? 1) + 1
+      const isQuick = ms < (slowHeads.size > 0 ? slowMs : longMs)
+      statement.slowRuns = isQuick ? 0 : (statement.slowRuns ?? 1) + 1
       if (statement.slowRuns >= 2) slowHeads.add(headOf(text))
     },
   }

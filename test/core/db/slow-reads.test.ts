@@ -4,13 +4,13 @@ import {cachedQuery, type Reader} from '#core'
 import {newId} from '#lib'
 import {freshDatabase, onceOf} from '../../support/database.ts'
 
-/** Counts to two million first, which takes any machine long enough to be called slow. */
+/** Counts to five million first, which takes any machine long enough to be called slow. */
 const afterCounting = cachedQuery((db: Reader, {path, but}: {path: string; but?: string}) =>
   db
     .selectFrom('submission')
     .select(['accountId', sql<string>`json_extract('{"a": "found"}', ${path})`.as('value')])
     .where(
-      sql<boolean>`(with recursive n(i) as (select 1 union all select i + 1 from n where i < 2e6) select max(i) from n) > 0`,
+      sql<boolean>`(with recursive n(i) as (select 1 union all select i + 1 from n where i < 5e6) select max(i) from n) > 0`,
     )
     .$if(but !== undefined, (query) => query.where('id', '<>', but ?? '')),
 )
