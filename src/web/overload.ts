@@ -15,7 +15,7 @@ const overloadLimits = {
 }
 
 /** So that neither a steady stream of new requests nor long work between the turns holds up those that wait. */
-const mostTakingInMs = 20
+const mostTakingInMs = 150
 
 type Waiting = PromiseWithResolvers<void> & {since: number}
 
