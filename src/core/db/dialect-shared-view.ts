@@ -12,8 +12,8 @@ export function sharedView(db: DatabaseSync) {
   function close(): void {
     if (!isOpen) return
     isOpen = false
-    // a fault of the disk ends a transaction by itself
-    if (db.isTransaction) end.run()
+    // a fault of the disk ends a transaction by itself, and so does closing the database
+    if (db.isOpen && db.isTransaction) end.run()
   }
   return {
     open(): void {

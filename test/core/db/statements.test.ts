@@ -1,6 +1,7 @@
 import {DatabaseSync} from 'node:sqlite'
 import test from 'ava'
 import {openDatabase} from '#core'
+import {sharedView} from '#core/db/dialect-shared-view.ts'
 import {statementCache} from '#core/db/dialect-statements.ts'
 
 test('when the statements take too much room, those that were not used for longest are closed', (t) => {
@@ -23,4 +24,12 @@ test('on the embedded database a limit is part of the text, because a bound one 
   t.deepEqual(parameters, ['a'])
   const placeholder = 'five' as unknown as number
   t.regex(db.selectFrom('account').select('id').limit(placeholder).compile().sql, / limit \? \+ 0$/)
+})
+
+test('a read just before the database is closed leaves nothing that fails afterwards', (t) => {
+  const db = new DatabaseSync(':memory:')
+  const view = sharedView(db)
+  view.open()
+  db.close()
+  t.notThrows(view.close)
 })
