@@ -7,6 +7,7 @@ import {type Kysely, sql} from 'kysely'
 import {type Database, migrate, openDatabase} from '#core'
 import {newId} from '#lib'
 import {marked} from './marks.ts'
+import {borrowDatabase} from './reused-database.ts'
 
 /** `mysql://...` of a private server, without a database name, if the test runner sets it; else tests use a file. */
 const server = process.env.TEST_DATABASE_SERVER
@@ -36,11 +37,14 @@ let image: Promise<string> | undefined
 
 /** The address of an empty, migrated database for this test alone; on a server, the test file's schema, emptied. */
 export async function freshDatabaseUrl(): Promise<string> {
-  if (server) return emptiedSchema()
+  return server ? emptiedSchema() : `sqlite:${await migratedFile()}`
+}
+
+async function migratedFile(): Promise<string> {
   image ??= migratedImage()
   const file = join(folder, `${newId()}.db`)
   copyFileSync(await image, file)
-  return `sqlite:${file}`
+  return file
 }
 
 /** The address of a database without any tables. */
@@ -55,7 +59,12 @@ export async function emptyDatabaseUrl(): Promise<string> {
 
 /** An empty, migrated database, closed when the test ends. */
 export async function freshDatabase(t: ExecutionContext): Promise<Kysely<Database>> {
-  const db = openDatabase(await freshDatabaseUrl())
+  if (!server) {
+    const [db, giveBack] = await borrowDatabase(migratedFile)
+    t.teardown(giveBack)
+    return db
+  }
+  const db = openDatabase(await emptiedSchema())
   t.teardown(() => db.destroy())
   return db
 }

@@ -1,11 +1,11 @@
 // The example province, for tests that need many records.
 
 import {copyFileSync} from 'node:fs'
-import {sql} from 'kysely'
 import {type Deps, openDatabase} from '#core'
 import {writeExample} from '#example'
 import {seedProvince} from '#example/province.ts'
 import {depsOn} from './app.ts'
+import {copyInto} from './copy-into-server.ts'
 import {freshDatabaseUrl} from './database.ts'
 import {imageOf} from './example-image.ts'
 import type {Found} from './written.ts'
@@ -43,24 +43,3 @@ export async function seeded(
 
 /** What the events of the example province leave untold, or without words. */
 export const foundInExample = async (): Promise<Found> => (await imageOf('example')).found
-
-/** Fills the empty tables of a server with what stands in a file. */
-export async function copyInto(url: string, image: string): Promise<void> {
-  const from = openDatabase(`sqlite:${image}`)
-  const to = openDatabase(url)
-  const {rows: tables} = await sql<{name: string}>`select name from sqlite_schema where type = 'table'
-    and name not like 'sqlite%' and name not like 'kysely%' and name <> 'migration_lease'`.execute(from)
-  await to.connection().execute(async (held) => {
-    await sql`set foreign_key_checks = 0`.execute(held)
-    for (const {name} of tables) {
-      const {rows} = await sql<Record<string, unknown>>`select * from ${sql.table(name)}`.execute(from)
-      for (let at = 0; at < rows.length; at += 500)
-        await held
-          .insertInto(name as 'event')
-          .values(rows.slice(at, at + 500) as never)
-          .execute()
-    }
-    await sql`set foreign_key_checks = 1`.execute(held)
-  })
-  await Promise.all([from.destroy(), to.destroy()])
-}

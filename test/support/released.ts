@@ -7,8 +7,9 @@ import type {ExecutionContext} from 'ava'
 import {type Deps, migrate, openDatabase, seenMigrations} from '#core'
 import {runJobs} from '#services/jobs'
 import {depsOn} from './app.ts'
+import {copyInto} from './copy-into-server.ts'
 import {emptyDatabaseUrl} from './database.ts'
-import {copyInto, keys} from './example.ts'
+import {keys} from './example.ts'
 
 export const formats = [1, 2] as const
 
@@ -26,7 +27,7 @@ export async function releasedDatabase(t: ExecutionContext, format: (typeof form
   const db = openDatabase(url)
   t.teardown(() => db.destroy())
   await migrate(db, await seenMigrations(embedded))
-  await copyInto(url, file)
+  await copyInto(url, file, `format ${format}`)
   return db
 }
 

@@ -23,10 +23,11 @@ import {arraysOf, type Handle, statementCache} from './dialect-statements.ts'
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
 
-const open = (file: string, more: string): Handle => {
+/** Opens a connection. Tests pass their own to `openDatabase`, which outlives the database's `destroy`. */
+export function connect(file: string, pragmas: string): Handle {
   const db = new DatabaseSync(file)
-  db.exec(more + settings)
-  return {db, statement: statementCache(db)}
+  db.exec(pragmas + settings)
+  return {db, statement: statementCache(db), close: () => db.close()}
 }
 
 /** Otherwise Kysely would let nobody read while a transaction is open. Writers have a queue of their own here. */
@@ -52,7 +53,7 @@ class EmbeddedCompiler extends SqliteQueryCompiler {
   }
 }
 
-export function embeddedDialect(file: string): {dialect: Dialect; read: ReadAtOnce} {
+export function embeddedDialect(file: string, open = connect): {dialect: Dialect; read: ReadAtOnce} {
   // what is deleted is overwritten, or a destroyed record could still be read in the file
   const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
@@ -89,8 +90,8 @@ function embeddedDriver(file: string, writer: Handle, reader: Handle, reads: Rea
     destroy: async () => {
       await large.settled()
       await reads.close()
-      reader.db.close()
-      writer.db.close()
+      reader.close()
+      writer.close()
     },
   }
 }

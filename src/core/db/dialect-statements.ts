@@ -14,7 +14,7 @@ export type Statement = {
 }
 
 /** A connection with its statements. */
-export type Handle = {db: DatabaseSync; statement: (text: string) => Statement}
+export type Handle = {db: DatabaseSync; statement: (text: string) => Statement; close(): void}
 
 export const arraysOf = ({prepared}: Statement, values: readonly unknown[]) =>
   prepared.all(...(values as never[])) as unknown as unknown[][]

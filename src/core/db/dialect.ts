@@ -14,7 +14,7 @@ import {
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import type {ReadAtOnce} from './dialect-committed-reads.ts'
-import {embeddedDialect} from './dialect-embedded.ts'
+import {type connect, embeddedDialect} from './dialect-embedded.ts'
 import {serverDialect} from './dialect-server.ts'
 import {hostIsAway, withoutQueryTimeout} from './dialect-server-hosts.ts'
 
@@ -27,12 +27,12 @@ import {wholeTransactions} from './dialect-whole-transactions.ts'
 const whole = (dialect: Dialect): Dialect => withSnakeCase(wholeTransactions(dialect, isDuplicate))
 
 /** Opens the database of a `sqlite:` or `mysql:` address. Close it with `destroy()`. */
-export function openDatabase(url: string): Kysely<Database> {
+export function openDatabase(url: string, open?: typeof connect): Kysely<Database> {
   const plugins = [camelCasePlugin]
   if (!url.startsWith('sqlite:')) return new Kysely<Database>({dialect: whole(serverDialect(url)), plugins})
   const file = url.slice('sqlite:'.length)
   mkdirSync(dirname(file), {recursive: true, mode: 0o700})
-  const {dialect, read} = embeddedDialect(file)
+  const {dialect, read} = embeddedDialect(file, open)
   const db = new Kysely<Database>({dialect: whole(dialect), plugins})
   readers.set(db, read)
   return db

@@ -1,0 +1,85 @@
+// Embedded databases that serve one test after another. Reading the schema, preparing statements and closing would take a
+// fifth of the time of all tests, so the connections stay open and only the rows go.
+import {constants, DatabaseSync} from 'node:sqlite'
+import {type Deps, openDatabase} from '#core'
+import {connect} from '#core/db/dialect-embedded.ts'
+import type {Handle} from '#core/db/dialect-statements.ts'
+
+/** In pages. More free room in a file would hide a full disk from the tests that make one. */
+const mostGrowth = 50
+
+/** False if a test has left a transaction, a temporary table or a limit of the file's size on the connection. */
+const isAsNew = ({db}: Handle): boolean =>
+  !db.isTransaction &&
+  !db.prepare('select 1 from sqlite_temp_schema').get() &&
+  Number(db.prepare('pragma max_page_count').get()?.max_page_count) > 2 ** 31
+
+/** A connection for one test. What the test has left running cannot reach the next one's rows through it. */
+function lent(connection: Handle): Handle {
+  let isClosed = false
+  return {
+    db: connection.db,
+    statement(text) {
+      if (isClosed) throw new Error('database is not open')
+      return connection.statement(text)
+    },
+    close() {
+      isClosed = true
+    },
+  }
+}
+
+function reusable(file: string) {
+  const connections = new Map<string, Handle>()
+  const cleaner = new DatabaseSync(file, {enableForeignKeyConstraints: false})
+  cleaner.exec('pragma secure_delete = on')
+  // the triggers that protect the trail refuse by a `select raise(…)`, which this connection passes over
+  cleaner.setAuthorizer((action, _table, _column, _schema, trigger) =>
+    trigger && action === constants.SQLITE_SELECT ? constants.SQLITE_IGNORE : constants.SQLITE_OK,
+  )
+  const tables = cleaner
+    .prepare(`select name from sqlite_schema where type = 'table' and name not like 'kysely%'`)
+    .all()
+  const filled = cleaner.prepare(
+    tables.map(({name}) => `select '${name}' as name where exists (select 1 from ${name})`).join(' union all '),
+  )
+  const measure = cleaner.prepare('select * from pragma_schema_version, pragma_page_count')
+  const sizeNow = () => measure.get() as {schema_version: number; page_count: number}
+  const first = sizeNow()
+  return {
+    open: () =>
+      openDatabase(`sqlite:${file}`, (_, pragmas) =>
+        lent(connections.getOrInsertComputed(pragmas, () => connect(file, pragmas))),
+      ),
+    isAsNew(): boolean {
+      const {schema_version, page_count} = sizeNow()
+      const isSameFile = schema_version === first.schema_version && page_count <= first.page_count + mostGrowth
+      return isSameFile && connections.values().every(isAsNew)
+    },
+    empty(): void {
+      const deletions = filled.all().map(({name}) => `delete from ${name};`)
+      cleaner.exec(`begin; ${deletions.join('')} commit; pragma wal_checkpoint(truncate)`)
+    },
+    close(): void {
+      for (const each of [...connections.values(), cleaner]) each.close()
+    },
+  }
+}
+
+const idle: ReturnType<typeof reusable>[] = []
+
+/**
+ * An empty database, and the function that gives it back.
+ * @param newFile makes an empty, migrated file, if none is idle
+ */
+export async function borrowDatabase(newFile: () => Promise<string>): Promise<[Deps['db'], () => Promise<void>]> {
+  const reused = idle.pop() ?? reusable(await newFile())
+  const db = reused.open()
+  async function giveBack() {
+    await db.destroy()
+    if (!reused.isAsNew()) return reused.close()
+    reused.empty()
+    idle.push(reused)
+  }
+  return [db, giveBack]
+}
