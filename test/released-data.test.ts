@@ -8,7 +8,6 @@ import {onceOf} from './support/database.ts'
 import {keys} from './support/example.ts'
 import {signedIn} from './support/people.ts'
 import {releasedDatabase, upgraded} from './support/released.ts'
-import {slow} from './support/slow.ts'
 
 /** Lists of work to do, which get shorter as it is done. */
 const worked = new Set(['job', 'check_pending', 'session'])
@@ -52,7 +51,7 @@ test.serial('what the second released version stored opens whole', async (t) => 
   await opensWhole(t, await releasedDatabase(t, 2))
 })
 
-slow(onceOf(test))('what the first released version stored opens whole', async (t) => {
+onceOf(test)('what the first released version stored opens whole', async (t) => {
   const db = await releasedDatabase(t, 1)
   const deps = await opensWhole(t, db)
   const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
@@ -71,34 +70,26 @@ slow(onceOf(test))('what the first released version stored opens whole', async (
   t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
 })
 
-slow(onceOf(test))(
-  'its report on the way is still signed, and its engagement that awaits answers is reported',
-  async (t) => {
-    const db = await releasedDatabase(t, 1)
-    await migrate(db)
-    const deps = depsOn(db, {keys})
-    const nobody = await serve(t, deps)
-    const as = async (account: string) =>
-      ({client: await signedIn(deps, nobody, account)}) as Parameters<typeof send>[1]
-    const chief = await as('chief-auditor')
-    const governor = await as('governor')
-    const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
-    const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
-    t.regex(await textOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
-    await send(t, governor, `${paper}/signature`, ordered)
+onceOf(test)('its report on the way is still signed, and its engagement that awaits answers is reported', async (t) => {
+  const db = await releasedDatabase(t, 1)
+  await migrate(db)
+  const deps = depsOn(db, {keys})
+  const nobody = await serve(t, deps)
+  const as = async (account: string) => ({client: await signedIn(deps, nobody, account)}) as Parameters<typeof send>[1]
+  const chief = await as('chief-auditor')
+  const governor = await as('governor')
+  const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
+  const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
+  t.regex(await textOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
+  await send(t, governor, `${paper}/signature`, ordered)
 
-    const {id} = await db
-      .selectFrom('engagement')
-      .select('id')
-      .where('state', '=', 'response')
-      .executeTakeFirstOrThrow()
-    const over = {responseDueOn: '2027-01-14', conclusion: 'พอใช้'}
-    await db.updateTable('engagement').set(over).where('id', '=', id).execute()
-    await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
-    const report = `/audit/engagements/${id}/report`
-    await send(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
-    t.deepEqual((await read(chief, report)).blocks, [])
-    const sent = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-    t.regex(await textOf(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
-  },
-)
+  const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'response').executeTakeFirstOrThrow()
+  const over = {responseDueOn: '2027-01-14', conclusion: 'พอใช้'}
+  await db.updateTable('engagement').set(over).where('id', '=', id).execute()
+  await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
+  const report = `/audit/engagements/${id}/report`
+  await send(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  t.deepEqual((await read(chief, report)).blocks, [])
+  const sent = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  t.regex(await textOf(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
+})

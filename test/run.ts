@@ -68,17 +68,27 @@ const common = {
   TZ: 'America/New_York',
 }
 
+const dealt = (files: string[], count: number): string[][] =>
+  Array.from({length: count}, (_, part) => files.filter((_, at) => at % count === part))
+
 /**
- * Runs the files in few processes, because loading the program takes longer than most tests. Very many are split further,
- * so that no core is idle while one long process ends.
+ * Splits files among few processes, because loading the program and warming it up take longer than most tests. Of very
+ * many, a fifth is left for short parts at the end, so that no core is idle while a long one ends.
  */
+function partsOf(files: string[]): string[][] {
+  // tests on the example province take longest
+  const long = importersOf('test/support/example.ts', files)
+  const first = [...long, ...files.filter((file) => !long.includes(file))]
+  const last = files.length > 100 ? first.splice(-Math.ceil(files.length / 5)) : []
+  return [...dealt(first, Math.min(atOnce, Math.ceil(first.length / 8))), ...dealt(last, Math.ceil(last.length / 30))]
+}
+
 function together(title: string, files: string[], env: Record<string, string> = {}) {
-  const count = Math.max(Math.min(atOnce, Math.ceil(files.length / 8)), Math.ceil(files.length / 50))
-  const jobs = Array.from({length: count}, (_, part) => ({
-    title: count > 1 ? `${title}, part ${part + 1} of ${count}` : title,
+  const jobs = partsOf(files).map((part, at, {length}) => ({
+    title: length > 1 ? `${title}, part ${at + 1} of ${length}` : title,
     command: bin('ava'),
     args: ['test/together.ts'],
-    env: {...common, ...env, TEST_FILES: files.filter((_, at) => at % count === part).join(' ')},
+    env: {...common, ...env, TEST_FILES: part.join(' ')},
   }))
   return Promise.all(jobs.map(start))
 }

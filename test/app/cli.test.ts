@@ -6,7 +6,6 @@ import {pathToFileURL} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {fileOf, person} from '../support/personnel-file.ts'
-import {slow} from '../support/slow.ts'
 
 /** As `npm run mukda` starts it: half as long as without. */
 const asStarted = ['--max-semi-space-size=8', `--import=${pathToFileURL('src/quick-start.js')}`]
@@ -43,7 +42,7 @@ const once = onceOf(test)
 
 const workbook = 'src/example/data/officials-mukdahan.xlsx'
 
-slow(once)('a token is made for an account, and its owner is said to be told', async (t) => {
+once('a token is made for an account, and its owner is said to be told', async (t) => {
   const {run} = await commandLine(t)
   await run('account', 'add', 'somsri', '--called', 'นางสมศรี ใจดี')
   const add = (areas: string) => run('token', 'add', 'somsri', '--name', 'รายงาน', '--areas', areas, '--json')
@@ -54,7 +53,7 @@ slow(once)('a token is made for an account, and its owner is said to be told', a
   t.like(await add('integrity'), {code: 2, out: ''})
 })
 
-slow(test.serial)('an office takes in its units and its workbook, and is checked against the law', async (t) => {
+test.serial('an office takes in its units and its workbook, and is checked against the law', async (t) => {
   const {run, folder} = await commandLine(t)
   t.like((await run('seed', '--json')).json(), {added: 51, known: 0})
   t.like((await run('seed', '--json')).json(), {added: 0, known: 51})
@@ -87,7 +86,7 @@ slow(test.serial)('an office takes in its units and its workbook, and is checked
   })
 })
 
-slow(once)(
+once(
   'open questions end an import with 1; a file answers them, and words are remembered unless it is a dry run',
   async (t) => {
     const {run, folder} = await commandLine(t)
@@ -185,7 +184,7 @@ once('the command line speaks Thai, and English where the settings beside it say
   t.notRegex(out, /ฐานข้อมูล/)
 })
 
-slow(once)('units wait for the answer to an unknown word, which is given in a file and remembered', async (t) => {
+once('units wait for the answer to an unknown word, which is given in a file and remembered', async (t) => {
   const {run, folder} = await commandLine(t)
   const units = join(folder, 'units.csv')
   const answers = join(folder, 'answers.json')

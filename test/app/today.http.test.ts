@@ -9,7 +9,6 @@ import {listPage, type NavEntry, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {person, signedIn} from '../support/people.ts'
-import {slow} from '../support/slow.ts'
 import {seededUnits} from '../support/units.ts'
 
 const label = {key: 'home.title'}
@@ -120,7 +119,7 @@ test('the governor is shown his papers by name, and a secret one without it', as
   t.is((await (await signedIn(deps, nobody, 'official')).getJson('/')).json().toSign, null)
 })
 
-slow(test)('every entry of everybody’s navigation opens for him, and is then the one that is marked', async (t) => {
+test('every entry of everybody’s navigation opens for him, and is then the one that is marked', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const wrong: string[] = []

@@ -1,10 +1,13 @@
-// Records the SQL that each test sends to the embedded database, and chooses from that record what runs again on MariaDB.
+// Records the program's SQL that each test sends to the embedded database, and chooses from that record what runs again on
+// MariaDB.
 import {appendFileSync, readdirSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
-import {DatabaseSync} from 'node:sqlite'
+import {StatementSync} from 'node:sqlite'
+import {getCallSites} from 'node:util'
+import {DefaultQueryCompiler} from 'kysely'
 
 /** `always`: the test runs on MariaDB even if others send all its statements. */
-export type TestRecord = {file: string; title: string; always: boolean; statements: string[]}
+export type TestRecord = {file: string; title: string; always: boolean; queries: number; statements: string[]}
 
 /** Lists of values, and of rows, are the same statement whatever their length. */
 const shapeOf = (sql: string): string =>
@@ -13,19 +16,55 @@ const shapeOf = (sql: string): string =>
     .replace(/\?(, \?)+/g, '?')
     .replace(/(\([^()]*\))(, \1)+/g, '$1')
 
-/** Appends each test to a file in `folder`, with the statements that were prepared between its `begin` and its `end`. */
+/** Returns whether only tests have built a query, to arrange or to look at rows. Such SQL is not the program's. */
+function watchBuilders(): (sql: string) => boolean {
+  const isOfTests = new Map<string, boolean>()
+  const {compileQuery} = DefaultQueryCompiler.prototype
+  DefaultQueryCompiler.prototype.compileQuery = function (...args) {
+    const compiled = compileQuery.apply(this, args)
+    if (isOfTests.get(compiled.sql) === false) return compiled
+    const builder = getCallSites(14).find(
+      ({scriptName}) => !/node_modules|camel-case|\/statements\.ts/.test(scriptName),
+    )
+    isOfTests.set(compiled.sql, builder?.scriptName.startsWith(new URL('..', import.meta.url).href) === true)
+    return compiled
+  }
+  return (sql) => isOfTests.get(sql) === true
+}
+
+/** Appends each test to a file in `folder`, with the statements that were run between its `begin` and its `end`. */
 export function recordStatements(folder: string) {
   const sent = new Set<string>()
-  const {prepare} = DatabaseSync.prototype
-  DatabaseSync.prototype.prepare = function (sql, ...options) {
-    sent.add(sql)
-    return prepare.call(this, sql, ...options)
+  // what the database refuses a test shows a trigger or a key at work, whoever built it
+  const refused = new Set<string>()
+  let queries = 0
+  const texts = new WeakMap<StatementSync, string>()
+  const isOfTests = watchBuilders()
+  // not at `prepare`, because a prepared statement serves many tests
+  for (const name of ['all', 'run', 'iterate'] as const) {
+    const original = StatementSync.prototype[name]
+    StatementSync.prototype[name] = function (this: StatementSync, ...values: unknown[]) {
+      queries += 1
+      sent.add(texts.getOrInsertComputed(this, () => this.sourceSQL))
+      try {
+        return Reflect.apply(original, this, values)
+      } catch (error) {
+        refused.add(`refused: ${texts.get(this)}`)
+        throw error
+      }
+    }
   }
   return {
-    begin: () => sent.clear(),
-    end(test: Omit<TestRecord, 'statements'>) {
-      const statements = [...new Set([...sent].map(shapeOf))]
-      appendFileSync(join(folder, `${process.pid}.jsonl`), `${JSON.stringify({...test, statements})}\n`)
+    begin() {
+      sent.clear()
+      refused.clear()
+      queries = 0
+    },
+    end(test: Omit<TestRecord, 'queries' | 'statements'>) {
+      const ofProgram = [...sent].filter((sql) => !isOfTests(sql))
+      const statements = [...new Set([...ofProgram, ...refused].map(shapeOf))]
+      const record = {...test, always: test.always && queries > 0, queries, statements}
+      appendFileSync(join(folder, `${process.pid}.jsonl`), `${JSON.stringify(record)}\n`)
     },
   }
 }
@@ -40,32 +79,38 @@ export function readRecords(folder: string): TestRecord[] {
 }
 
 /**
- * Files that the record does not describe: they write SQL or migrate, start programs, share a database among their tests,
- * or do other things on a server.
+ * Files that the record does not describe: they write SQL, start programs, share a database among their tests, or ask for a
+ * server.
  */
-const runsWhole =
-  /from 'kysely'|emptyDatabaseUrl|releasedDatabase|child_process|test\.before|\bruns\(|TEST_DATABASE_SERVER/
+const runsWhole = /from 'kysely'|child_process|test\.before|TEST_DATABASE_SERVER/
 
 const isOfDatabase = /[\\/](db|database)[\\/]/
 
+/** Files whose tests may send less to a server than the record says. */
+const sendsLess = /\bruns\(|\bisServer\(|TEST_DATABASE_SERVER/
+
 /** The titles of the tests that need not run on MariaDB, because tests that do run there send all their statements. */
-export function redundantOnServer(records: readonly TestRecord[]): string[] {
-  const files = new Set(records.map(({file}) => file))
-  const whole = new Set(
-    [...files].filter((file) => isOfDatabase.test(file) || runsWhole.test(readFileSync(file, 'utf8'))),
-  )
-  // whole files count for nothing here, since they may send less to a server
-  const candidates = records
-    .filter(({file}) => !whole.has(file))
-    .sort((a, b) => b.statements.length - a.statements.length || a.title.localeCompare(b.title))
+export function redundantOnServer(
+  records: readonly TestRecord[],
+  sourceOf = (file: string) => readFileSync(file, 'utf8'),
+): string[] {
+  const sources = new Map([...new Set(records.map(({file}) => file))].map((file) => [file, sourceOf(file)]))
+  const isSender = ({file}: TestRecord) => !sendsLess.test(sources.get(file) ?? '')
+  const mustRun = ({file, always}: TestRecord) =>
+    always || isOfDatabase.test(file) || runsWhole.test(sources.get(file) ?? '')
   const senders = new Map<string, number>()
-  for (const sql of candidates.flatMap(({statements}) => statements)) senders.set(sql, (senders.get(sql) ?? 0) + 1)
+  for (const sql of records.filter(isSender).flatMap(({statements}) => statements))
+    senders.set(sql, (senders.get(sql) ?? 0) + 1)
 
   const redundant: string[] = []
-  for (const {title, always, statements} of candidates.reverse()) {
-    if ((always && statements.length > 0) || statements.some((sql) => senders.get(sql) === 1)) continue
-    for (const sql of statements) senders.set(sql, (senders.get(sql) ?? 0) - 1)
-    redundant.push(title)
+  const longestFirst = records
+    .filter((record) => !mustRun(record))
+    .sort((a, b) => b.queries - a.queries || a.title.localeCompare(b.title))
+  for (const record of longestFirst) {
+    const own = Number(isSender(record))
+    if (record.statements.some((sql) => (senders.get(sql) ?? 0) === own)) continue
+    for (const sql of record.statements) senders.set(sql, (senders.get(sql) ?? 0) - own)
+    redundant.push(record.title)
   }
   return redundant
 }

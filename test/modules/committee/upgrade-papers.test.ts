@@ -6,7 +6,6 @@ import {newId} from '#lib'
 import {fileName, filesOfRecord, wholeFile} from '#services/files'
 import {planJob, runJobs} from '#services/jobs'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
-import {slow} from '../../support/slow.ts'
 import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
@@ -27,7 +26,7 @@ async function oldFile(db: Deps['db'], subject: string, subjectId: string, name:
   ])
 }
 
-slow(test.serial)('an upgrade encrypts the files of secret records, and brings papers to carried items', async (t) => {
+test.serial('an upgrade encrypts the files of secret records, and brings papers to carried items', async (t) => {
   const db = await releasedDatabase(t, 2)
   const itemIn = (state: 'ended' | 'called') =>
     db

@@ -6,7 +6,6 @@ import {agreementOffice, indicators, pageOf, sent} from '../../support/agreement
 import {onceOf} from '../../support/database.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
-import {slow} from '../../support/slow.ts'
 import {answerAt, mixtures} from '../../support/table-answers.ts'
 import {cleanTable, formFile, type Layout, laidOut, layouts, workbookOf} from '../../support/table-forms.ts'
 
@@ -43,7 +42,7 @@ once('the tables of indicators that offices keep give their right results', asyn
   t.regex(fractions.items[0].problems[0], /รวมกันได้ 1 ไม่ใช่ 100/)
 })
 
-slow(once)('the filled templates give the same in every layout and mixture', async (t) => {
+once('the filled templates give the same in every layout and mixture', async (t) => {
   const {hr, drafted, proposed, inputs} = await desk(t)
   const pagePath = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${pagePath}/indicators`, each)

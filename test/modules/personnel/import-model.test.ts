@@ -9,7 +9,6 @@ import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {allFields, fileOf, idOf, person} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
-import {slow} from '../../support/slow.ts'
 
 /** The fields of an official that the files of this test change. */
 type ImportModelPayload = {
@@ -142,47 +141,44 @@ async function untrueRows({db, clock}: Deps): Promise<string[]> {
   return wrong
 }
 
-slow(test)(
-  'whatever is imported and taken back in whatever order, the register is what a simple model says',
-  async (t) => {
-    t.timeout(600_000)
-    const run = fc.asyncProperty(fc.array(step, {minLength: 2, maxLength: 8}), async (steps) => {
-      const deps = await testDeps(t)
-      await province(deps)
-      const caller = await consoleCaller(deps)
-      const model: Model = {people: new Map(), imports: []}
-      for (const input of steps) {
-        const expected = foresee(model, input)
-        if (input.verb === 'import') {
-          const fields = allFields.filter((field) => input.withPhone || field !== 'phone')
-          const bytes = await fileOf(
-            input.rows.map(({number, said}) => person(number, said)),
-            fields,
-          )
-          t.like(await importOfficials(deps, caller, bytes), {...(expected as object), refused: 0})
-        } else if (expected !== null) {
-          const [id, version] = await ofImport(deps, input.which)
-          await transact(deps, caller, (tx) => planImport(tx, {id, version}, 'reverse'))
-          await runJobs(deps)
-          const after = (await importsOf(deps))[input.which]
-          t.is(after?.state, expected ? 'reversed' : 'applied')
-          t.is(after?.touched === null, expected === true)
-        }
-        t.deepEqual(sorted(await registerOf(deps)), sorted(model.people))
-        t.deepEqual(await untrueRows(deps), [])
+test('whatever is imported and taken back in whatever order, the register is what a simple model says', async (t) => {
+  t.timeout(600_000)
+  const run = fc.asyncProperty(fc.array(step, {minLength: 2, maxLength: 8}), async (steps) => {
+    const deps = await testDeps(t)
+    await province(deps)
+    const caller = await consoleCaller(deps)
+    const model: Model = {people: new Map(), imports: []}
+    for (const input of steps) {
+      const expected = foresee(model, input)
+      if (input.verb === 'import') {
+        const fields = allFields.filter((field) => input.withPhone || field !== 'phone')
+        const bytes = await fileOf(
+          input.rows.map(({number, said}) => person(number, said)),
+          fields,
+        )
+        t.like(await importOfficials(deps, caller, bytes), {...(expected as object), refused: 0})
+      } else if (expected !== null) {
+        const [id, version] = await ofImport(deps, input.which)
+        await transact(deps, caller, (tx) => planImport(tx, {id, version}, 'reverse'))
+        await runJobs(deps)
+        const after = (await importsOf(deps))[input.which]
+        t.is(after?.state, expected ? 'reversed' : 'applied')
+        t.is(after?.touched === null, expected === true)
       }
-      const events = await deps.db.selectFrom('event').select('id').where('subject', '=', 'Official').execute()
-      const made = model.imports.map(({left, isUndone}) => left.size * (isUndone ? 2 : 1))
-      t.is(
-        events.length,
-        made.reduce((sum, each) => sum + each, 0),
-        'each touch of an official is one event',
-      )
-      await deps.db.destroy()
-    })
-    await fc.assert(run, {numRuns: Number(process.env.TEST_RUNS ?? 12)})
-  },
-)
+      t.deepEqual(sorted(await registerOf(deps)), sorted(model.people))
+      t.deepEqual(await untrueRows(deps), [])
+    }
+    const events = await deps.db.selectFrom('event').select('id').where('subject', '=', 'Official').execute()
+    const made = model.imports.map(({left, isUndone}) => left.size * (isUndone ? 2 : 1))
+    t.is(
+      events.length,
+      made.reduce((sum, each) => sum + each, 0),
+      'each touch of an official is one event',
+    )
+    await deps.db.destroy()
+  })
+  await fc.assert(run, {numRuns: Number(process.env.TEST_RUNS ?? 12)})
+})
 
 const ofImport = async (deps: Deps, which: number): Promise<[string, number]> => {
   const row = (await importsOf(deps))[which]

@@ -17,7 +17,6 @@ import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {installed} from '../../support/installed.ts'
 import {person, signedIn} from '../../support/people.ts'
-import {slow} from '../../support/slow.ts'
 import {programOf} from '../../support/tokens.ts'
 
 const once = onceOf(test)
@@ -67,7 +66,7 @@ const values: Record<string, string> = {year: '2500', asOf: '2020-01-01', knownO
 
 type Parameter = {name?: string; schema: {enum?: string[]}}
 
-slow(once)("the example's lists answer as they are described", async (t) => {
+once("the example's lists answer as they are described", async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {paths} = (await nobody.get('/api/openapi.json')).json()
@@ -120,7 +119,7 @@ async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => s
   }
 }
 
-slow(once)("the example's pages answer, and its forms ask, as they are described", async (t) => {
+once("the example's pages answer, and its forms ask, as they are described", async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {stack} = await routesOf(deps)
@@ -169,7 +168,7 @@ once('no address is open to tokens until somebody has decided so', async (t) => 
   t.deepEqual(found.sort(), readFileSync(file, 'utf8').trimEnd().split('\n'), advice)
 })
 
-slow(once)('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
+once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {db, keys} = deps
   const nobody = await serve(t, deps)

@@ -12,7 +12,6 @@ import {runs} from '../../support/database.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
 import {purchases} from '../../support/purchases.ts'
-import {slow} from '../../support/slow.ts'
 
 /** A paper that two offices sign, one for each side. */
 const twoSided = offices.flatMap((maker, at) =>
@@ -57,52 +56,49 @@ const act = fc.record({
 
 type Act = typeof act extends fc.Arbitrary<infer A> ? A : never
 
-slow(test)(
-  'whatever is done in whatever order, a paper is at one office at most, and approved only by who decides',
-  async (t) => {
-    const bought = purchases(routes as never)
-    const deps = await testDeps(t, {modules: [...modules, bought.slice]})
-    const {id} = await province(deps)
-    const unitId = id('จังหวัดมุกดาหาร')
-    const holders: TestPerson[] = []
-    for (const office of offices) holders.push(await person(deps, {roles: [office], unitId}))
-    // one person holds every office, another holds two
-    holders.push(
-      await person(deps, {roles: [...offices], unitId}),
-      await person(deps, {roles: ['deputy-governor', 'governor'], unitId}),
-    )
-    const front = await person(deps, {roles: ['front-office', 'deputy-governor'], unitId})
-    holders.push(front, await person(deps))
-    const ends = new Map<string, number>()
-    await fc.assert(
-      fc.asyncProperty(
-        fc.constantFrom(...routes),
-        fc.constantFrom(undefined, undefined, 'information' as const, 'orders' as const),
-        fc.constantFrom(...holders),
-        fc.array(act, {minLength: 8, maxLength: 20}),
-        async (route, asks, proposer, acts) => {
-          await deps.db.updateTable('roleGrant').set({toDay: null}).execute()
-          const subjectId = bought.make(unitId, null, asks)
-          const proposal = {matter: 'purchase', subjectId, route: route.id, note: null}
-          const made = await attempt(deps, proposer.caller, (tx) => propose(tx, deps, proposal))
-          if (!made) return
-          const before = bought.ended.length
-          for (const each of acts) {
-            await doAct(deps, made, each, {holders, proposer, front})
-            await holdsStill(deps, made)
-          }
-          const ended = bought.ended.slice(before).at(-1)?.state ?? 'open'
-          t.true(bought.ended.length - before <= 1, 'a paper ends once')
-          ends.set(ended, (ends.get(ended) ?? 0) + 1)
-        },
-      ),
-      {numRuns: runs(150)},
-    )
-    if (runs(150) < 150) return
-    for (const state of ['approved', 'noted', 'ordered', 'rejected', 'returned', 'recalled', 'open'])
-      t.true(ends.has(state), `some papers end ${state}: ${JSON.stringify([...ends])}`)
-  },
-)
+test('whatever is done in whatever order, a paper is at one office at most, and approved only by who decides', async (t) => {
+  const bought = purchases(routes as never)
+  const deps = await testDeps(t, {modules: [...modules, bought.slice]})
+  const {id} = await province(deps)
+  const unitId = id('จังหวัดมุกดาหาร')
+  const holders: TestPerson[] = []
+  for (const office of offices) holders.push(await person(deps, {roles: [office], unitId}))
+  // one person holds every office, another holds two
+  holders.push(
+    await person(deps, {roles: [...offices], unitId}),
+    await person(deps, {roles: ['deputy-governor', 'governor'], unitId}),
+  )
+  const front = await person(deps, {roles: ['front-office', 'deputy-governor'], unitId})
+  holders.push(front, await person(deps))
+  const ends = new Map<string, number>()
+  await fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom(...routes),
+      fc.constantFrom(undefined, undefined, 'information' as const, 'orders' as const),
+      fc.constantFrom(...holders),
+      fc.array(act, {minLength: 8, maxLength: 20}),
+      async (route, asks, proposer, acts) => {
+        await deps.db.updateTable('roleGrant').set({toDay: null}).execute()
+        const subjectId = bought.make(unitId, null, asks)
+        const proposal = {matter: 'purchase', subjectId, route: route.id, note: null}
+        const made = await attempt(deps, proposer.caller, (tx) => propose(tx, deps, proposal))
+        if (!made) return
+        const before = bought.ended.length
+        for (const each of acts) {
+          await doAct(deps, made, each, {holders, proposer, front})
+          await holdsStill(deps, made)
+        }
+        const ended = bought.ended.slice(before).at(-1)?.state ?? 'open'
+        t.true(bought.ended.length - before <= 1, 'a paper ends once')
+        ends.set(ended, (ends.get(ended) ?? 0) + 1)
+      },
+    ),
+    {numRuns: runs(150)},
+  )
+  if (runs(150) < 150) return
+  for (const state of ['approved', 'noted', 'ordered', 'rejected', 'returned', 'recalled', 'open'])
+    t.true(ends.has(state), `some papers end ${state}: ${JSON.stringify([...ends])}`)
+})
 
 type People = {holders: TestPerson[]; proposer: TestPerson; front: TestPerson}
 

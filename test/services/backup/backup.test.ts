@@ -17,7 +17,6 @@ import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {person} from '../../support/people.ts'
-import {slow} from '../../support/slow.ts'
 
 type Open = ReturnType<typeof openDatabase>
 
@@ -54,7 +53,7 @@ const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
   })
 }
 
-slow(test)('an office moves to the other kind of database and back, and every row is as it was', async (t) => {
+test('an office moves to the other kind of database and back, and every row is as it was', async (t) => {
   t.timeout(120_000)
   const deps = await seeded(t, seedProvince)
   const {db, keys, clock} = deps

@@ -10,7 +10,6 @@ import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 import {found, shelve} from '../../support/search.ts'
-import {slow} from '../../support/slow.ts'
 
 /** `pages`: the first that opens is the reader's. */
 type Known = {kind: string; sort: string; pages: string[]; keys: string[]}
@@ -103,7 +102,7 @@ const questionsOf = (records: Known[]) =>
     }),
   )
 
-slow(test)('each person of the example finds exactly those records whose pages open for him', async (t) => {
+test('each person of the example finds exactly those records whose pages open for him', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps

@@ -3,7 +3,6 @@ import test from 'ava'
 import * as fc from 'fast-check'
 import {type Cell, type Limits, limits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {slow} from '../../../support/slow.ts'
 import {zipOf} from '../../../support/zip.ts'
 import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
 
@@ -181,7 +180,7 @@ test('a bomb is refused while it inflates, whatever size it declares', async (t)
   t.is(told?.message, 'too-large: sheet.inflatesTooFar')
 })
 
-slow(test)('one endless text is refused before it fills the memory', async (t) => {
+test('one endless text is refused before it fills the memory', async (t) => {
   const endless = await rawWorkbook({
     sheets: [{rows: `<row r="1"><c r="A1" t="inlineStr"><is><t>${'ก'.repeat(9_000_000)}</t></is></c></row>`}],
   })

@@ -11,7 +11,6 @@ import {at, disposalsIn} from '../../../support/disposals.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
 import {signedIn} from '../../../support/people.ts'
 import {everyRow} from '../../../support/remains.ts'
-import {slow} from '../../../support/slow.ts'
 
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 const going = belongings.map(({table}) => inSql(table))
@@ -27,7 +26,7 @@ onceOf(test)('every table that points into an engagement goes with it, or is kno
   t.deepEqual(staying, ['audit_tie.engagement_id', 'control_row.finding_id', 'sampled_engagement.engagement_id'])
 })
 
-slow(test)('the engagements of the example go one without the other, and then all; what is left is true', async (t) => {
+test('the engagements of the example go one without the other, and then all; what is left is true', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps

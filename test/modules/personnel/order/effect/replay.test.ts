@@ -26,7 +26,6 @@ import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person as account} from '../../../../support/people.ts'
 import {fileOf, office, person} from '../../../../support/personnel-file.ts'
 import {province} from '../../../../support/province.ts'
-import {slow} from '../../../../support/slow.ts'
 
 const begin: Day = '2027-01-15'
 const pays = [2_000_000, 2_547_000, 3_000_000, 3_500_000]
@@ -102,216 +101,212 @@ const thai = (day: Day) => {
   return `${date}/${month}/${Number(year) + 543}`
 }
 
-slow(test)(
-  'any sequence of orders, corrections and imports is what a plain replay says, on any day, as known on any day',
-  async (t) => {
-    t.timeout(280_000)
-    const base = await testDeps(t)
-    let today = begin
-    let seconds = 0
-    // instants follow the simulated day, and no two are the same
-    const now = () => {
-      seconds += 1
-      return new Date(Date.parse(`${today}T01:00:00.000Z`) + seconds).toISOString()
+test('any sequence of orders, corrections and imports is what a plain replay says, on any day, as known on any day', async (t) => {
+  t.timeout(280_000)
+  const base = await testDeps(t)
+  let today = begin
+  let seconds = 0
+  // instants follow the simulated day, and no two are the same
+  const now = () => {
+    seconds += 1
+    return new Date(Date.parse(`${today}T01:00:00.000Z`) + seconds).toISOString()
+  }
+  const deps = {...base, clock: {now, today: () => today}}
+  const {id, units} = await province(deps)
+  const provinceId = units[0]?.provinceId ?? ''
+  const unitIds = offices.map(id)
+  const hr = (await account(deps, {roles: ['hr-head'], unitId: provinceId})).caller
+  const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
+  let number = 0
+
+  const rowOf = async (official: string) =>
+    (await deps.db
+      .selectFrom('official')
+      .selectAll()
+      .where('id', '=', official)
+      .executeTakeFirstOrThrow()) as OfficialRow
+
+  const property = fc.asyncProperty(fc.array(step, {minLength: 1, maxLength: 14}), async (steps) => {
+    today = begin
+    const people: {id: string; number: number; said: Statement[]}[] = []
+    for (let each = 0; each < 2; each += 1) {
+      number += 1
+      const {id: official, createdAt: at} = await officialIn(deps, number, unitIds[0] ?? '', {positionSince: ''})
+      const say = (kind: Kind, value: unknown): Statement => ({
+        kind,
+        from: always,
+        value,
+        at,
+        until: null,
+        order: null,
+      })
+      const said = [say('pay', 2_547_000), say('unit', unitIds[0]), say('status', 'ปฏิบัติราชการ')]
+      people.push({id: official, number, said})
     }
-    const deps = {...base, clock: {now, today: () => today}}
-    const {id, units} = await province(deps)
-    const provinceId = units[0]?.provinceId ?? ''
-    const unitIds = offices.map(id)
-    const hr = (await account(deps, {roles: ['hr-head'], unitId: provinceId})).caller
-    const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
-    let number = 0
+    const orders: {
+      id: string
+      kind: OrderKind
+      corrects: string | null
+      who: number
+      step: Step | null
+      done: boolean
+    }[] = []
 
-    const rowOf = async (official: string) =>
-      (await deps.db
-        .selectFrom('official')
-        .selectAll()
-        .where('id', '=', official)
-        .executeTakeFirstOrThrow()) as OfficialRow
+    /** Runs the nightly jobs, and adds to the list what the applied orders say. */
+    const night = async () => {
+      await applyOrders(deps, run)
+      await takeEffectNightly(deps, run)
+      const open = orders.filter(({done}) => !done).map((order) => order.id)
+      if (open.length === 0) return
+      const applied = await deps.db
+        .selectFrom('personnelOrder')
+        .select(['id', 'effectiveOn', 'appliedAt'])
+        .where('id', 'in', open)
+        .where('state', '=', 'applied')
+        .orderBy('effectiveOn')
+        .orderBy('id')
+        .execute()
+      for (const {id: orderId, effectiveOn, appliedAt} of applied) {
+        const order = orders.find((each) => each.id === orderId)
+        const whose = people[order?.who ?? 0]
+        if (!order || !whose || appliedAt === null) continue
+        order.done = true
+        if (order.kind === 'cancel') {
+          for (const one of whose.said) if (one.order === order.corrects && one.until === null) one.until = appliedAt
+          for (const each of orders) if (each.id === order.corrects) each.done = true
+          continue
+        }
+        const input = order.step
+        if (input?.verb !== 'order') continue
+        const say = (kind: Kind, from: Day, value: unknown) =>
+          whose.said.push({kind, from, value, at: appliedAt, until: null, order: orderId})
+        const unit = unitIds[input.to % 2]
+        const before = {
+          unit: saidOn(whose.said, 'unit', today, null),
+          status: saidOn(whose.said, 'status', today, null),
+        }
+        if (input.kind === 'salary' || input.kind === 'relocate') say('pay', effectiveOn, pays[input.to])
+        if (input.kind === 'relocate' || input.kind === 'second') say('unit', effectiveOn, unit)
+        if (input.kind === 'second') {
+          say('status', effectiveOn, 'ช่วยราชการ')
+          const back = addDays(effectiveOn, input.lasts + 1)
+          say('unit', back, before.unit)
+          say('status', back, before.status)
+        }
+        if (input.kind === 'resign') say('status', effectiveOn, 'พ้นจากราชการ')
+      }
+    }
 
-    const property = fc.asyncProperty(fc.array(step, {minLength: 1, maxLength: 14}), async (steps) => {
-      today = begin
-      const people: {id: string; number: number; said: Statement[]}[] = []
-      for (let each = 0; each < 2; each += 1) {
-        number += 1
-        const {id: official, createdAt: at} = await officialIn(deps, number, unitIds[0] ?? '', {positionSince: ''})
-        const say = (kind: Kind, value: unknown): Statement => ({
-          kind,
-          from: always,
-          value,
-          at,
-          until: null,
-          order: null,
+    const unlessRefused = async (act: () => Promise<void>) => {
+      try {
+        await act()
+      } catch (error) {
+        if (!(error instanceof Refusal)) throw error
+      }
+    }
+
+    const act = async (input: Step) => {
+      const whose = people[input.who]
+      if (!whose) return
+      if (input.verb === 'order') {
+        const effectiveOn = addDays(today, input.from)
+        const line = lineOf(whose.id, {
+          toUnitId: input.kind === 'relocate' || input.kind === 'second' ? (unitIds[input.to % 2] ?? null) : null,
+          toSalary: input.kind === 'salary' || input.kind === 'relocate' ? (pays[input.to] ?? null) : null,
+          untilOn: input.kind === 'second' ? addDays(effectiveOn, input.lasts) : null,
         })
-        const said = [say('pay', 2_547_000), say('unit', unitIds[0]), say('status', 'ปฏิบัติราชการ')]
-        people.push({id: official, number, said})
-      }
-      const orders: {
-        id: string
-        kind: OrderKind
-        corrects: string | null
-        who: number
-        step: Step | null
-        done: boolean
-      }[] = []
-
-      /** Runs the nightly jobs, and adds to the list what the applied orders say. */
-      const night = async () => {
-        await applyOrders(deps, run)
-        await takeEffectNightly(deps, run)
-        const open = orders.filter(({done}) => !done).map((order) => order.id)
-        if (open.length === 0) return
-        const applied = await deps.db
-          .selectFrom('personnelOrder')
-          .select(['id', 'effectiveOn', 'appliedAt'])
-          .where('id', 'in', open)
-          .where('state', '=', 'applied')
-          .orderBy('effectiveOn')
-          .orderBy('id')
-          .execute()
-        for (const {id: orderId, effectiveOn, appliedAt} of applied) {
-          const order = orders.find((each) => each.id === orderId)
-          const whose = people[order?.who ?? 0]
-          if (!order || !whose || appliedAt === null) continue
-          order.done = true
-          if (order.kind === 'cancel') {
-            for (const one of whose.said) if (one.order === order.corrects && one.until === null) one.until = appliedAt
-            for (const each of orders) if (each.id === order.corrects) each.done = true
-            continue
-          }
-          const input = order.step
-          if (input?.verb !== 'order') continue
-          const say = (kind: Kind, from: Day, value: unknown) =>
-            whose.said.push({kind, from, value, at: appliedAt, until: null, order: orderId})
-          const unit = unitIds[input.to % 2]
-          const before = {
-            unit: saidOn(whose.said, 'unit', today, null),
-            status: saidOn(whose.said, 'status', today, null),
-          }
-          if (input.kind === 'salary' || input.kind === 'relocate') say('pay', effectiveOn, pays[input.to])
-          if (input.kind === 'relocate' || input.kind === 'second') say('unit', effectiveOn, unit)
-          if (input.kind === 'second') {
-            say('status', effectiveOn, 'ช่วยราชการ')
-            const back = addDays(effectiveOn, input.lasts + 1)
-            say('unit', back, before.unit)
-            say('status', back, before.status)
-          }
-          if (input.kind === 'resign') say('status', effectiveOn, 'พ้นจากราชการ')
+        const orderId = await transact(deps, hr, async (tx) => {
+          const made = await recordOrder(tx, deps, provinceId, orderHead({kind: input.kind, effectiveOn}))
+          await addLine(tx, made, line)
+          await enforceRecorded(tx, made, {version: 1})
+          return made
+        })
+        orders.push({id: orderId, kind: input.kind, corrects: null, who: input.who, step: input, done: false})
+      } else if (input.verb === 'cancel') {
+        const original = orders.filter(({kind}) => kind !== 'cancel').at(-1 - input.which)
+        if (!original) return
+        const head = orderHead({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
+        const orderId = await transact(deps, hr, async (tx) => {
+          const made = await recordOrder(tx, deps, provinceId, head)
+          await enforceRecorded(tx, made, {version: 1})
+          return made
+        })
+        orders.push({id: orderId, kind: 'cancel', corrects: original.id, who: original.who, step: null, done: false})
+      } else if (input.verb === 'import') {
+        const row = await rowOf(whose.id)
+        const salary = pays[input.to] ?? 0
+        if (row.salary === salary) return
+        const unit = units.find((each) => each.id === row.unitId)?.name ?? ''
+        const same = {firstName: 'สมชาย', surname: 'ใจดี', unit, salary: salary / 100}
+        const bytes = await fileOf(
+          [person(whose.number, same)],
+          ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'],
+        )
+        const report = await importOfficials(deps, run.caller, bytes)
+        // what an order gave is kept; a correction since then may have given the same
+        const ordered = whose.said.filter(({kind, order}) => kind === 'pay' && order !== null)
+        if (report.refused === 1) {
+          t.true(ordered.some(({value}) => value === row.salary))
+          return
         }
-      }
-
-      const unlessRefused = async (act: () => Promise<void>) => {
-        try {
-          await act()
-        } catch (error) {
-          if (!(error instanceof Refusal)) throw error
+        t.is(report.changed, 1, JSON.stringify(report))
+        t.false(ordered.some(({from, until}) => until === null && from === latestPay(whose.said, today)))
+        const {changedAt: at} = await rowOf(whose.id)
+        for (const one of whose.said) if (one.kind === 'pay' && one.from === today && one.until === null) one.until = at
+        whose.said.push({kind: 'pay', from: today, value: salary, at, until: null, order: null})
+      } else {
+        const row = await rowOf(whose.id)
+        const salary = pays[input.to] ?? 0
+        const body = {
+          ...filledForm(whose.number, row.unitId, {positionSince: row.positionSince ? thai(row.positionSince) : ''}),
+          nationalId: '',
+          status: row.status,
+          salary: String(salary / 100),
+          salaryManner: input.verb === 'correct' ? 'correction' : 'change',
+          salarySince: input.verb === 'correct' ? '' : thai(addDays(today, input.from)),
+          reason: 'คำสั่งจังหวัดที่ 1/2570',
+          version: String(row.version),
         }
-      }
-
-      const act = async (input: Step) => {
-        const whose = people[input.who]
-        if (!whose) return
-        if (input.verb === 'order') {
-          const effectiveOn = addDays(today, input.from)
-          const line = lineOf(whose.id, {
-            toUnitId: input.kind === 'relocate' || input.kind === 'second' ? (unitIds[input.to % 2] ?? null) : null,
-            toSalary: input.kind === 'salary' || input.kind === 'relocate' ? (pays[input.to] ?? null) : null,
-            untilOn: input.kind === 'second' ? addDays(effectiveOn, input.lasts) : null,
-          })
-          const orderId = await transact(deps, hr, async (tx) => {
-            const made = await recordOrder(tx, deps, provinceId, orderHead({kind: input.kind, effectiveOn}))
-            await addLine(tx, made, line)
-            await enforceRecorded(tx, made, {version: 1})
-            return made
-          })
-          orders.push({id: orderId, kind: input.kind, corrects: null, who: input.who, step: input, done: false})
-        } else if (input.verb === 'cancel') {
-          const original = orders.filter(({kind}) => kind !== 'cancel').at(-1 - input.which)
-          if (!original) return
-          const head = orderHead({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
-          const orderId = await transact(deps, hr, async (tx) => {
-            const made = await recordOrder(tx, deps, provinceId, head)
-            await enforceRecorded(tx, made, {version: 1})
-            return made
-          })
-          orders.push({id: orderId, kind: 'cancel', corrects: original.id, who: original.who, step: null, done: false})
-        } else if (input.verb === 'import') {
-          const row = await rowOf(whose.id)
-          const salary = pays[input.to] ?? 0
-          if (row.salary === salary) return
-          const unit = units.find((each) => each.id === row.unitId)?.name ?? ''
-          const same = {firstName: 'สมชาย', surname: 'ใจดี', unit, salary: salary / 100}
-          const bytes = await fileOf(
-            [person(whose.number, same)],
-            ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'],
-          )
-          const report = await importOfficials(deps, run.caller, bytes)
-          // what an order gave is kept; a correction since then may have given the same
-          const ordered = whose.said.filter(({kind, order}) => kind === 'pay' && order !== null)
-          if (report.refused === 1) {
-            t.true(ordered.some(({value}) => value === row.salary))
-            return
-          }
-          t.is(report.changed, 1, JSON.stringify(report))
-          t.false(ordered.some(({from, until}) => until === null && from === latestPay(whose.said, today)))
-          const {changedAt: at} = await rowOf(whose.id)
-          for (const one of whose.said)
-            if (one.kind === 'pay' && one.from === today && one.until === null) one.until = at
-          whose.said.push({kind: 'pay', from: today, value: salary, at, until: null, order: null})
+        await transact(deps, hr, (tx) => correctOfficial(tx, deps.keys, whose.id, body))
+        const {changedAt: at} = await rowOf(whose.id)
+        const held = whose.said.filter(({kind, until}) => kind === 'pay' && until === null)
+        if (input.verb === 'correct') {
+          const current = held.filter(({from}) => from <= today).sort((a, b) => (a.from < b.from ? 1 : -1))[0]
+          if (current) current.until = at
+          whose.said.push({kind: 'pay', from: current?.from ?? always, value: salary, at, until: null, order: null})
         } else {
-          const row = await rowOf(whose.id)
-          const salary = pays[input.to] ?? 0
-          const body = {
-            ...filledForm(whose.number, row.unitId, {positionSince: row.positionSince ? thai(row.positionSince) : ''}),
-            nationalId: '',
-            status: row.status,
-            salary: String(salary / 100),
-            salaryManner: input.verb === 'correct' ? 'correction' : 'change',
-            salarySince: input.verb === 'correct' ? '' : thai(addDays(today, input.from)),
-            reason: 'คำสั่งจังหวัดที่ 1/2570',
-            version: String(row.version),
-          }
-          await transact(deps, hr, (tx) => correctOfficial(tx, deps.keys, whose.id, body))
-          const {changedAt: at} = await rowOf(whose.id)
-          const held = whose.said.filter(({kind, until}) => kind === 'pay' && until === null)
-          if (input.verb === 'correct') {
-            const current = held.filter(({from}) => from <= today).sort((a, b) => (a.from < b.from ? 1 : -1))[0]
-            if (current) current.until = at
-            whose.said.push({kind: 'pay', from: current?.from ?? always, value: salary, at, until: null, order: null})
-          } else {
-            const from = addDays(today, input.from)
-            for (const one of held) if (one.from === from) one.until = at
-            whose.said.push({kind: 'pay', from, value: salary, at, until: null, order: null})
-          }
+          const from = addDays(today, input.from)
+          for (const one of held) if (one.from === from) one.until = at
+          whose.said.push({kind: 'pay', from, value: salary, at, until: null, order: null})
         }
       }
+    }
 
-      for (const input of steps) {
-        for (let day = 0; day < input.waits; day += 1) {
-          today = addDays(today, 1)
-          await night()
-        }
-        await unlessRefused(() => act(input))
+    for (const input of steps) {
+      for (let day = 0; day < input.waits; day += 1) {
+        today = addDays(today, 1)
         await night()
       }
-      for (const {id: official, said} of people) {
-        const row = await rowOf(official)
-        const told = {pay: row.salary, unit: row.unitId, status: row.status}
-        for (const kind of ['pay', 'unit', 'status'] as const)
-          t.is(told[kind] as unknown, saidOn(said, kind, today, null), `${kind} of today`)
-        const file = {row, rows: await datedRowsOf(deps.db, official), entries: []}
-        for (const known of [null, begin, addDays(begin, 4), addDays(begin, 21), today])
-          for (let day = addDays(begin, -14); day <= addDays(today, 30); day = addDays(day, 1)) {
-            const then = officialThen(file, {asOf: day, knownOn: known}, today)
-            const shown = {pay: then.salary, unit: then.unitId, status: then.status}
-            for (const kind of ['pay', 'unit', 'status'] as const)
-              if (shown[kind] !== saidOn(said, kind, day, known))
-                t.fail(
-                  `${kind} of ${day} as known on ${known}: ${shown[kind]}, replayed ${saidOn(said, kind, day, known)}`,
-                )
-          }
-      }
-    })
-    await t.notThrowsAsync(async () => fc.assert(property, {numRuns: runs(60), endOnFailure: false}))
-  },
-)
+      await unlessRefused(() => act(input))
+      await night()
+    }
+    for (const {id: official, said} of people) {
+      const row = await rowOf(official)
+      const told = {pay: row.salary, unit: row.unitId, status: row.status}
+      for (const kind of ['pay', 'unit', 'status'] as const)
+        t.is(told[kind] as unknown, saidOn(said, kind, today, null), `${kind} of today`)
+      const file = {row, rows: await datedRowsOf(deps.db, official), entries: []}
+      for (const known of [null, begin, addDays(begin, 4), addDays(begin, 21), today])
+        for (let day = addDays(begin, -14); day <= addDays(today, 30); day = addDays(day, 1)) {
+          const then = officialThen(file, {asOf: day, knownOn: known}, today)
+          const shown = {pay: then.salary, unit: then.unitId, status: then.status}
+          for (const kind of ['pay', 'unit', 'status'] as const)
+            if (shown[kind] !== saidOn(said, kind, day, known))
+              t.fail(
+                `${kind} of ${day} as known on ${known}: ${shown[kind]}, replayed ${saidOn(said, kind, day, known)}`,
+              )
+        }
+    }
+  })
+  await t.notThrowsAsync(async () => fc.assert(property, {numRuns: runs(60), endOnFailure: false}))
+})
