@@ -1,5 +1,5 @@
 import {randomBytes} from 'node:crypto'
-import {createServer} from 'node:http'
+import {Agent, createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import {pino} from 'pino'
@@ -8,6 +8,7 @@ import {createDeps} from '#app/deps.ts'
 import {modules as allModules} from '#app/modules.ts'
 import {type Deps, type Module, readConfig} from '#core'
 import {clockOn} from '#lib'
+import {type Client, clientOf} from './client.ts'
 import {freshDatabase} from './database.ts'
 import {inLabels} from './readable.ts'
 
@@ -40,82 +41,18 @@ export function depsOn(db: Deps['db'], options: Options = {}): Deps {
   return deps
 }
 
-export type Answer = {
-  status: number
-  headers: Headers
-  text: string
-  // biome-ignore lint/suspicious/noExplicitAny: tests say what they expect of it
-  json: () => any
-  location: string | null
-}
-
-/** Sends requests to the application, without signing in or with a session's cookie. */
-export type Client = {
-  url: string
-  cookie: string | null
-  as(cookie: string | null): Client
-  get(path: string, headers?: Record<string, string>): Promise<Answer>
-  getJson(path: string): Promise<Answer>
-  post(path: string, fields?: Record<string, string | string[]>, headers?: Record<string, string>): Promise<Answer>
-  postJson(path: string, fields?: object): Promise<Answer>
-  upload(path: string, fields: Record<string, string>, files: SentFile | SentFile[]): Promise<Answer>
-}
-
-type SentFile = {field: string; name: string; bytes: Uint8Array}
+export type {Answer, Client} from './client.ts'
 
 /** Serves the application on a free port until the test ends. */
 export async function serve(t: ExecutionContext, deps: Deps): Promise<Client> {
   // on a busy machine a connection may be idle for longer than the usual five seconds
   const server = createServer({keepAliveTimeout: 120_000}, createApp(deps).callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const agent = new Agent({keepAlive: true})
   t.teardown(() => {
+    agent.destroy()
     server.closeAllConnections()
     return new Promise<void>((resolve) => server.close(() => resolve()))
   })
-  return clientOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, null)
-}
-
-const json = {accept: 'application/json'}
-
-function clientOf(url: string, cookie: string | null): Client {
-  const ask = async (path: string, init: RequestInit, headers: Record<string, string> = {}): Promise<Answer> => {
-    const sent = {
-      origin: url,
-      accept: 'text/html',
-      'accept-encoding': 'identity',
-      ...(cookie ? {cookie} : {}),
-      ...headers,
-    }
-    const response = await fetch(url + path, {redirect: 'manual', ...init, headers: sent})
-    const text = await response.text()
-    return {
-      status: response.status,
-      headers: response.headers,
-      text,
-      json: () => JSON.parse(text),
-      location: response.headers.get('location'),
-    }
-  }
-  const form = (fields: Record<string, string | string[]>) => {
-    const body = new URLSearchParams()
-    for (const [name, value] of Object.entries(fields)) for (const each of [value].flat()) body.append(name, each)
-    return body
-  }
-  return {
-    url,
-    cookie,
-    as: (other) => clientOf(url, other),
-    get: (path, headers) => ask(path, {}, headers),
-    getJson: (path) => ask(path, {}, json),
-    post: (path, fields = {}, headers) => ask(path, {method: 'POST', body: form(fields)}, headers),
-    postJson: (path, fields = {}) =>
-      ask(path, {method: 'POST', body: JSON.stringify(fields)}, {...json, 'content-type': 'application/json'}),
-    upload: (path, fields, files) => {
-      const body = new FormData()
-      for (const [name, value] of Object.entries(fields)) body.append(name, value)
-      for (const file of [files].flat())
-        body.append(file.field, new Blob([file.bytes as Uint8Array<ArrayBuffer>]), file.name)
-      return ask(path, {method: 'POST', body})
-    },
-  }
+  return clientOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, agent, null)
 }

@@ -42,12 +42,14 @@ async function readText(ctx: Context): Promise<string> {
   const chunks: Buffer[] = []
   let size = 0
   try {
-    for await (const chunk of ctx.req as AsyncIterable<Buffer>) {
+    for await (const chunk of ctx.req.iterator({destroyOnReturn: false}) as AsyncIterable<Buffer>) {
       size += chunk.length
       if (size > textLimit) throw tooLarge(1)
       chunks.push(chunk)
     }
   } catch (error) {
+    // what is left unread would block the connection's next request, which behind a proxy is somebody else's
+    ctx.req.resume()
     // a dropped connection is not a server error
     throw error instanceof Refusal ? error : new Refusal('bad-request', {key: 'refusal.badRequest'})
   }

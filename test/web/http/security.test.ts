@@ -64,7 +64,8 @@ test('files are read only from somebody signed in, and a body only up to its lim
   t.is((await nobody.upload('/personnel/imports', {}, file)).location?.startsWith('/sign-in'), true)
   const {cookie} = await person(deps)
   t.is((await nobody.as(cookie).post('/account', {lang: 'x'.repeat(2_000_000)})).status, 413)
-  t.is((await nobody.as(cookie).post('/account', {a: 'b'}, {'content-type': 'application/json'})).status, 400)
+  const next = await nobody.as(cookie).post('/account', {a: 'b'}, {'content-type': 'application/json'})
+  t.is(next.status, 400, 'the same connection serves the next request')
 })
 
 test('a field that comes again and again is never copied: one small body would hold up everybody for minutes', (t) => {

@@ -1,0 +1,84 @@
+import {type Agent, type IncomingMessage, request} from 'node:http'
+import {gunzipSync} from 'node:zlib'
+
+export type Answer = {
+  status: number
+  headers: Headers
+  text: string
+  // biome-ignore lint/suspicious/noExplicitAny: tests say what they expect of it
+  json: () => any
+  location: string | null
+}
+
+/** Sends requests to the application, without signing in or with a session's cookie. */
+export type Client = {
+  url: string
+  cookie: string | null
+  as(cookie: string | null): Client
+  get(path: string, headers?: Record<string, string>): Promise<Answer>
+  getJson(path: string): Promise<Answer>
+  post(path: string, fields?: Record<string, string | string[]>, headers?: Record<string, string>): Promise<Answer>
+  postJson(path: string, fields?: object): Promise<Answer>
+  upload(path: string, fields: Record<string, string>, files: SentFile | SentFile[]): Promise<Answer>
+}
+
+type SentFile = {field: string; name: string; bytes: Uint8Array}
+
+const usual = {accept: 'text/html', 'accept-encoding': 'identity', 'user-agent': 'node'}
+const json = {accept: 'application/json'}
+const asForm = {'content-type': 'application/x-www-form-urlencoded;charset=UTF-8'}
+
+const decoder = new TextDecoder()
+
+function answerOf({statusCode = 0, headers, rawHeaders}: IncomingMessage, bytes: Buffer): Answer {
+  const text = decoder.decode(headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes)
+  return {
+    status: statusCode,
+    get headers() {
+      return new Headers(
+        rawHeaders.flatMap((name, at) => (at % 2 ? [] : [[name, rawHeaders[at + 1] ?? ''] as [string, string]])),
+      )
+    },
+    text,
+    json: () => JSON.parse(text),
+    location: headers.location ?? null,
+  }
+}
+
+/** Not by `fetch`, which is much of the time of a test that opens many pages. Redirects are not followed. */
+const send = (url: URL, body: string | Buffer | null, agent: Agent, headers: Record<string, string>) =>
+  new Promise<Answer>((resolve, reject) => {
+    const sent = request(url, {method: body === null ? 'GET' : 'POST', agent, headers}, (response) => {
+      const chunks: Buffer[] = []
+      response.on('data', (chunk) => chunks.push(chunk)).on('error', reject)
+      response.on('end', () => resolve(answerOf(response, Buffer.concat(chunks))))
+    })
+    sent.on('error', reject).end(body ?? undefined)
+  })
+
+export function clientOf(url: string, agent: Agent, cookie: string | null): Client {
+  const ask = (path: string, body: string | Buffer | null, headers: Record<string, string> = {}) =>
+    send(new URL(url + path), body, agent, {...usual, origin: url, ...(cookie ? {cookie} : {}), ...headers})
+  const form = (fields: Record<string, string | string[]>) => {
+    const body = new URLSearchParams()
+    for (const [name, value] of Object.entries(fields)) for (const each of [value].flat()) body.append(name, each)
+    return String(body)
+  }
+  return {
+    url,
+    cookie,
+    as: (other) => clientOf(url, agent, other),
+    get: (path, headers) => ask(path, null, headers),
+    getJson: (path) => ask(path, null, json),
+    post: (path, fields = {}, headers) => ask(path, form(fields), {...asForm, ...headers}),
+    postJson: (path, fields = {}) => ask(path, JSON.stringify(fields), {...json, 'content-type': 'application/json'}),
+    upload: async (path, fields, files) => {
+      const body = new FormData()
+      for (const [name, value] of Object.entries(fields)) body.append(name, value)
+      for (const file of [files].flat())
+        body.append(file.field, new Blob([file.bytes as Uint8Array<ArrayBuffer>]), file.name)
+      const encoded = new Response(body)
+      return ask(path, Buffer.from(await encoded.arrayBuffer()), Object.fromEntries(encoded.headers))
+    },
+  }
+}
