@@ -152,7 +152,7 @@ once('nothing anybody sends makes a fault, and no empty form makes a record', as
   }
 })
 
-test.serial("another's official answers exactly as one that does not exist", async (t) => {
+once("another's official answers exactly as one that does not exist", async (t) => {
   const {deps, readers} = house
   const rows = await deps.db.selectFrom('official').selectAll().orderBy('id').limit(400).execute()
   for (const reader of readers) {

@@ -9,12 +9,21 @@ import {DefaultQueryCompiler} from 'kysely'
 /** `always`: the test runs on MariaDB even if others send all its statements. */
 export type TestRecord = {file: string; title: string; always: boolean; queries: number; statements: string[]}
 
-/** Lists of values, and of rows, are the same statement whatever their length. */
+/** What `visible` writes for one comparison, and for several joined. */
+const comparison = /\((`\w+`\.`\w+`) is (?:not )?null(?: (?:and|or) \1 [a-z <=>]+(?:\(\?\)|\?))?\)|\(1 = [01]\)/g
+const joined = /\((?:not )?§(?: (?:and not|and|or) §)*\)/g
+
+const withoutPermissions = (sql: string): string => {
+  const shorter = sql.replace(comparison, '§').replace(joined, '§')
+  return shorter === sql ? sql : withoutPermissions(shorter)
+}
+
+/**
+ * A statement is the same whatever the length of its lists, and whoever reads: the conditions of permissions are tried on
+ * both databases by `visible.test.ts`.
+ */
 const shapeOf = (sql: string): string =>
-  sql
-    .replace(/\s+/g, ' ')
-    .replace(/\?(, \?)+/g, '?')
-    .replace(/(\([^()]*\))(, \1)+/g, '$1')
+  withoutPermissions(sql.replace(/\s+/g, ' ').replace(/\?(, \?)+/g, '?')).replace(/(\([^()]*\))(, \1)+/g, '$1')
 
 /** Returns whether only tests have built a query, to arrange or to look at rows. Such SQL is not the program's. */
 function watchBuilders(): (sql: string) => boolean {
@@ -38,6 +47,7 @@ export function recordStatements(folder: string) {
   // what the database refuses a test shows a trigger or a key at work, whoever built it
   const refused = new Set<string>()
   let queries = 0
+  const shapes = new Map<string, string>()
   const texts = new WeakMap<StatementSync, string>()
   const isOfTests = watchBuilders()
   // not at `prepare`, because a prepared statement serves many tests
@@ -62,7 +72,7 @@ export function recordStatements(folder: string) {
     },
     end(test: Omit<TestRecord, 'queries' | 'statements'>) {
       const ofProgram = [...sent].filter((sql) => !isOfTests(sql))
-      const statements = [...new Set([...ofProgram, ...refused].map(shapeOf))]
+      const statements = [...new Set([...ofProgram, ...refused].map((sql) => shapes.getOrInsertComputed(sql, shapeOf)))]
       const record = {...test, always: test.always && queries > 0, queries, statements}
       appendFileSync(join(folder, `${process.pid}.jsonl`), `${JSON.stringify(record)}\n`)
     },

@@ -217,7 +217,7 @@ async function wordOf({address, reader}: Place): Promise<{headers: Headers; byte
   return {headers: response.headers, bytes: new Uint8Array(await response.arrayBuffer())}
 }
 
-slow(test.serial)(
+slow(once)(
   'every print page of the example is known to this test, and leads to its Word file and to Thai digits',
   (t) => {
     const {papers} = house
