@@ -17,25 +17,34 @@ const names = (named: unknown, name: string, any: string): boolean =>
 
 const none: Rules = []
 
+const numbers = new Map<string, Map<string, number>>()
+let questions = 0
+
+/** Numbers the questions that the program asks, so that an ability can keep all its answers in one short array. */
+function numberOf(action: string, subject: string): number {
+  return numbers.getOrInsertComputed(subject, () => new Map()).getOrInsertComputed(action, () => questions++)
+}
+
 /** Answers as CASL's own ability with the same rules does. */
 export class AbilityOnDemand {
   readonly rules: Untyped['rules']
-  readonly #asked = new Map<string, Rules>()
+  readonly #answers: (Rules | undefined)[] = []
 
   constructor(rules: Untyped['rules']) {
     this.rules = rules
   }
 
   possibleRulesFor(action: string, subject: string): Rules {
-    const key = `${action} ${subject}`
-    const known = this.#asked.get(key)
-    if (known) return known
+    const number = numberOf(action, subject)
+    this.#answers[number] ??= this.#find(action, subject)
+    return this.#answers[number]
+  }
+
+  #find(action: string, subject: string): Rules {
     const own = this.rules.filter((rule) => names(rule.subject, subject, 'all') && names(rule.action, action, 'manage'))
     if (own.length === 0) return none
     // CASL lists a rule once for each of its actions that applies
-    const found = [...new Set(createMongoAbility<Untyped>(own, {conditionsMatcher}).possibleRulesFor(action, subject))]
-    this.#asked.set(key, found)
-    return found
+    return [...new Set(createMongoAbility<Untyped>(own, {conditionsMatcher}).possibleRulesFor(action, subject))]
   }
 
   rulesFor(action: string, subject: string, field?: string): Rules {
