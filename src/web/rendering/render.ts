@@ -21,9 +21,21 @@ const refused = ['with', 'lookup', 'log', 'helperMissing', 'blockHelperMissing']
 /** What Handlebars calls a partial with; `hash` holds the values given by name. */
 type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
 
+/** Handlebars' way to change the code it writes, which its types leave out. */
+type Extensible = {JavaScriptCompiler: new () => object}
+
+/** Reads a model's values directly. Handlebars' own lookup guards against templates of strangers. */
+class DirectCompiler extends (Handlebars as unknown as Extensible).JavaScriptCompiler {
+  compiler = DirectCompiler
+  nameLookup = (parent: unknown, name: string) => [parent, `[${JSON.stringify(name)}]`]
+}
+
+/** A third of the compiled code, and three objects for each value shown. They count lines of a source that is no file. */
+const sourcePositions = /(,"loc":|, )\{"start":\{"line":\d+,"column":\d+\},"end":\{"line":\d+,"column":\d+\}\}/g
+
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
 function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
-  const handlebars = Handlebars.create()
+  const handlebars = Object.assign(Handlebars.create(), {JavaScriptCompiler: DirectCompiler})
   const locale = viewLabels(lang)
   for (const name of refused) handlebars.unregisterHelper(name)
   handlebars.registerHelper(locale)
@@ -41,7 +53,7 @@ function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<stri
   for (const [path, source] of sources) {
     const template = once(() => {
       const composed = compose(source, sources, t)
-      const compile = () => String(handlebars.precompile(composed, options))
+      const compile = () => String(handlebars.precompile(composed, options)).replace(sourcePositions, '')
       // compiling takes ten times as long as reading what an earlier start has compiled
       const code = cachedText(
         `${path.replaceAll('/', '.')}.${lang}.js`,
