@@ -295,3 +295,9 @@ test('a call for the wrong year is withdrawn with its tasks, until an agency has
   t.notRegex((await secretary.client.get(right.report)).text, /\/withdrawal"/)
   t.is((await fill(secretary, `${right.report}/withdrawal`)).status, 409)
 })
+
+test('the secretary cannot open the form in which the auditors write their review', async (t) => {
+  const {call, secretary, auditor} = await officeOf(t)
+  const form = `${(await call()).report}/review`
+  t.deepEqual([(await auditor.client.get(form)).status, (await secretary.client.get(form)).status], [200, 403])
+})

@@ -205,3 +205,9 @@ test('whoever only reads a letter cannot open its correction, and no token looks
   t.is((await officer.postJson(...search)).status, 200)
   t.is((await (await programOf(officer)).post(...search)).status, 403)
 })
+
+test('whoever only reads a letter cannot open the form for its answer', async (t) => {
+  const {governor, contact, sorted} = await linkOffice(t)
+  const form = `${(await (await sorted()).sent()).address}/answer`
+  t.deepEqual([(await contact.get(form)).status, (await governor.get(form)).status], [200, 403])
+})

@@ -189,3 +189,11 @@ test('the example takes matters to each of their ends through the real actions',
   }
   t.deepEqual(ends, ['advised', 'referred', 'handed-over untold', 'withdrawn', 'solved', 'not-solved'])
 })
+
+test('an officer cannot open the form that closes a complaint', async (t) => {
+  const {matter, head, officer} = await linkOffice(t)
+  const {address, put} = await matter()
+  await put({state: 'ours'})
+  const form = `${address}/closing`
+  t.deepEqual([(await head.get(form)).status, (await officer.get(form)).status], [200, 403])
+})

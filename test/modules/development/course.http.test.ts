@@ -120,3 +120,9 @@ test('the action itself refuses whoever may name nobody, before it looks a name 
   const naming = transact(deps, caller, (tx) => namePeople(tx, String(address.split('/').at(-1)), [], 'ไม่มี ตัวตน'))
   t.like(await t.throwsAsync(naming), {kind: 'forbidden'})
 })
+
+test('an official reads a course, but cannot open the form that names people for it', async (t) => {
+  const {address, official} = await planned(t)
+  t.is((await official.client.get(address)).status, 200)
+  t.is((await official.client.get(`${address}/participants`)).status, 403)
+})

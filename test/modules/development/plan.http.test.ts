@@ -1,10 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {followJob} from '#modules/development/plan/plan.ts'
+import {can} from '#core'
+import {followJob, planSubject} from '#modules/development/plan/plan.ts'
 import {planJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {culture, doJobs, moved, sendNow} from '../../support/appraisals.ts'
+import {appraisalOffice, culture, doJobs, moved, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
 import {appraisedOffice, course, development, read, teamwork} from '../../support/development.ts'
 import {send} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
+import {person} from '../../support/people.ts'
 
 const activity = {need: teamwork, way: 'ร่วมคณะทำงาน', method: 'work', startsOn: '5/4/2570', endsOn: '5/4/2570'}
 
@@ -128,4 +131,19 @@ test('two who begin the same plan or the same year at once make one, and the sec
   t.is((await read(hr, `${development}/plans`)).items.length, 1)
   const aims = await Promise.all(['ก', 'ข', 'ค'].map((aims) => hr.post(`${development}/edit`, {aims, budget: '1'})))
   t.deepEqual(aims.map(({status}) => status).sort(), [303, 409, 409])
+})
+
+test('an officer of HR neither records the signatures on his own plan nor settles its activities', async (t) => {
+  const {deps, id, colleague} = await appraisalOffice(t)
+  const {caller} = await person(deps, {
+    roles: ['hr-officer'],
+    unitId: id(provinceName),
+    officialId: await officialIn(deps, id(treasury)),
+  })
+  const may = (officialId: string | null) =>
+    (['transcribe', 'settle'] as const).map((action) =>
+      can(caller.ability, action, planSubject, {unitId: id(treasury), officialId}),
+    )
+  t.deepEqual(may(colleague.id), [true, true])
+  t.deepEqual(may(caller.actor.officialId), [false, false])
 })

@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 
 const grounds = {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'}
@@ -122,4 +123,19 @@ test('who records a pen signature is led to the paper, and a second tab is told 
   t.is((await head.get(location ?? '')).status, 200)
   t.is((await head.upload(form, fields, scan)).status, 409)
   t.is((await page()).state, 'serious')
+})
+
+test('a delegation of all the governor’s matters does not let the head of HR sign a paper that he reads', async (t) => {
+  const {deps, province, open, head, chief} = await takenUp(t)
+  const order = {orderNumber: '1/2569', orderedOn: '2026-01-01', fromDay: '2026-01-01', position: 'นักทรัพยากรบุคคล'}
+  const recorded = {recordedByName: 'ทดสอบ', recordedAt: deps.clock.now(), awaitsSecond: 0, version: 1}
+  const given = {accountId: head.accountId, unitId: province, agencies: JSON.stringify([province])}
+  await deps.db
+    .insertInto('mandate')
+    .values({id: newId(), kind: 'delegated', office: 'governor', ...order, ...recorded, ...given})
+    .execute()
+  const {send, sign} = await open()
+  await send('grounds-decided', grounds)
+  await sign([chief], {outcome: 'agree'})
+  t.is((await sign([head])).status, 403)
 })

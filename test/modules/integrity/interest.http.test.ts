@@ -176,3 +176,12 @@ test("the governor reads an official's interests, but cannot open the form that 
   const path = `/integrity/interests/officials/${officer.officialId}`
   t.deepEqual([(await governor.get(path)).status, (await governor.get(`${path}/new`)).status], [200, 403])
 })
+
+test('an officer of HR does not find his own new post to be one that is not listed', async (t) => {
+  const {head, officer, order, listed} = await orderOffice(t)
+  await order({kind: 'promote'}, lineOf(officer.officialId, director))
+  const [{href}] = await listed()
+  const waive = async (who: Client) =>
+    (await who.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})).status
+  t.deepEqual([await waive(officer), await waive(head)], [403, 200])
+})

@@ -4,6 +4,7 @@ import {committeeIn} from '../../support/committees.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {send} from '../../support/meetings.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {programOf} from '../../support/tokens.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const dismissal = {guilt: 'serious', penalty: 'ไล่ออก'}
@@ -155,4 +156,11 @@ test('a finding goes to the committee once there is one; unusual wealth does not
   t.deepEqual(refusedAt(await step('sent-to-committee', covering)), ['to'])
   await committeeIn(deps, province)
   t.is((await step('sent-to-committee', covering)).status, 200)
+})
+
+test('the secretary finds the offer of a docket, and his token does not', async (t) => {
+  const {reported, secretary} = await subcommitteeOffice(t)
+  await (await reported()).take('sent-to-committee', covering)
+  t.is((await secretary.getJson('/meetings/offers')).json().total, 1)
+  t.is((await (await programOf(secretary)).get('/meetings/offers')).json().total, 0)
 })

@@ -54,3 +54,9 @@ test('the officer completes what the program wrote and adds what lies outside; e
   t.regex(JSON.stringify(await live()), /จัดทำทะเบียน/)
   t.notRegex(JSON.stringify(await live()), /กล้องวงจรปิด/)
 })
+
+test('whoever only reads an activity cannot open the form that completes it', async (t) => {
+  const {guardian, accused} = await privacyOffice(t)
+  const form = `${at}/personnel/edit`
+  t.deepEqual([(await guardian.get(form)).status, (await accused.get(form)).status], [200, 403])
+})
