@@ -31,14 +31,13 @@ export async function eventsReached(
   const few = reached.flatMap(({subject, few}) => (few && few.length > 0 ? [{subject, ids: few}] : []))
   const many = reached.filter((each) => each.few === null)
   const events = narrowed(db, filter, before).where(unlessOthersReading(ability))
-  const found = await Promise.all([
-    few.length > 0 ? byRecords(events, filter, few, limit) : [],
-    many.length > 0 ? backThroughTime(ofType(events, filter), many, limit) : [],
-  ])
-  return found
-    .flat()
-    .sort((a, b) => (a.id < b.id ? 1 : -1))
-    .slice(0, limit)
+  const ofFew = few.length > 0 ? await byRecords(events, filter, few, limit) : []
+  if (many.length === 0) return ofFew
+  // no event older than a full page can be on it, and the search for one might go through the whole trail
+  const oldest = ofFew[limit - 1]
+  const newer = oldest ? events.where('event.id', '>', oldest.id) : events
+  const ofMany = await backThroughTime(ofType(newer, filter), many, limit)
+  return [...ofFew, ...ofMany].sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit)
 }
 
 const ofType = (query: Events, {type}: EventFilter) => (type === undefined ? query : query.where('type', '=', type))

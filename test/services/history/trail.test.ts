@@ -54,6 +54,7 @@ test('a reader of many records of one kind and few of another sees both in one o
     whole.filter(({subjectId}) => mine.has(subjectId)).map(({id}) => id),
   )
   t.is(events.length, 357)
+  t.deepEqual(await seen(deps, reader, 2), events, 'also when the few fill a page')
 })
 
 test('a rare type of event is found by its index, not on a way through the whole trail', async (t) => {
