@@ -38,6 +38,7 @@ const called = process.env.npm_command === 'exec' ? 'npx mukda' : 'mukda'
 const running = spawn(
   suitableNode(),
   [
+    '--min-semi-space-size=8',
     '--max-semi-space-size=8',
     `--import=${pathToFileURL(join(folder, 'quick-start.js'))}`,
     join(folder, `${program ?? 'cli'}.${ending}`),

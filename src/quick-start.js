@@ -1,7 +1,9 @@
 // Halves the time of a start. Loaded before the program, and no TypeScript itself: what takes the types away is 20 MB that a
 // start from the cache never needs.
+import {readFileSync} from 'node:fs'
 import {enableCompileCache, registerHooks} from 'node:module'
 import {join} from 'node:path'
+import {fileURLToPath} from 'node:url'
 
 // what Node compiled is kept for the next start
 enableCompileCache(join(import.meta.dirname, '..', 'node_modules', '.cache', 'mukda'))
@@ -42,5 +44,11 @@ registerHooks({
     if (name.endsWith('.js') && parentURL.endsWith('.js'))
       return {url: besides(parentURL, name), format: 'module', shortCircuit: true}
     return next(name, context)
+  },
+  // Node would read each file in four steps, as bytes, and decode it afterwards
+  load(url, context, next) {
+    const {format} = context
+    if (!url.startsWith('file:') || (format !== 'module' && format !== 'module-typescript')) return next(url, context)
+    return {format, source: readFileSync(fileURLToPath(url), 'utf8'), shortCircuit: true}
   },
 })

@@ -8,7 +8,11 @@ import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {fileOf, person} from '../support/personnel-file.ts'
 
 /** As `npm run mukda` starts it: half as long as without. */
-const asStarted = ['--max-semi-space-size=8', `--import=${pathToFileURL('src/quick-start.js')}`]
+const asStarted = [
+  '--min-semi-space-size=8',
+  '--max-semi-space-size=8',
+  `--import=${pathToFileURL('src/quick-start.js')}`,
+]
 
 type Outcome = {code: number | null; out: string; err: string; json: () => Record<string, unknown> & unknown[]}
 

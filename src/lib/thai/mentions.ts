@@ -1,5 +1,6 @@
 // Finds where a text tells who somebody is. Thai has no spaces and many names are everyday words, so a first name or a
 // surname counts only where the words around it make it a name.
+import {once} from '#lib'
 import {arabicDigits} from './digits.ts'
 import {dialled} from './phone.ts'
 import {hiddenMark, patternOf, signsOf} from './phrases.ts'
@@ -74,14 +75,14 @@ function houseSigns(typed: string): Sign[] {
   ]
 }
 
-const segmenter = new Intl.Segmenter('th', {granularity: 'word'})
+const segmenter = once(() => new Intl.Segmenter('th', {granularity: 'word'}))
 const beginsWithTitle = new RegExp(`^${title}`)
 
 /** Whether a name with the word beside it is not one word (แม่น้ำ) and does not begin or end inside one (ทองคำมี…). */
 function standsApart(text: string, start: number, found: string, name: string): boolean {
   const from = Math.max(0, start - 30)
   const around = text.slice(from, start + found.length + 30)
-  const breaks = [...[...segmenter.segment(around)].map(({index}) => from + index), from + around.length]
+  const breaks = [...[...segmenter().segment(around)].map(({index}) => from + index), from + around.length]
   const end = start + found.length
   const endsWell = breaks.includes(end) || name.length > longestSyllable
   if (beginsWithTitle.test(found)) return endsWell
@@ -112,7 +113,7 @@ export function bareFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
   if (signsOf(first).length < 2) return []
   const matches = [...text.matchAll(new RegExp(literal(first), 'giu'))]
-  const breaks = new Set([...segmenter.segment(matches.length > 0 ? text : '')].map(({index}) => index))
+  const breaks = new Set([...segmenter().segment(matches.length > 0 ? text : '')].map(({index}) => index))
   return matches
     .map(({0: text, index: start}) => ({start, end: start + text.length, words: text, isCertain: false}))
     .filter(({start, end}) => breaks.has(start) && (breaks.has(end) || end === text.length))

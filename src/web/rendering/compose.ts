@@ -1,8 +1,8 @@
 // Assembles each template once, so that a page costs only what varies: slots, plain partials and fixed messages are
 // inlined beforehand.
-import Handlebars from 'handlebars'
 import type {Translate} from '#core'
 import {assetUrl} from './assets.ts'
+import {runtime} from './handlebars.ts'
 
 type Sources = ReadonlyMap<string, string>
 
@@ -64,5 +64,5 @@ const withSmallPartials = (source: string, sources: Sources): string =>
 /** The source of one template in one language, ready to compile. */
 export const compose = (source: string, sources: Sources, t: Translate): string =>
   withSmallPartials(withPartials(inLayout(withOther(source, sources), sources), sources, 5), sources)
-    .replace(fixedWord, (_, key) => Handlebars.escapeExpression(t(key)))
+    .replace(fixedWord, (_, key) => runtime.escapeExpression(t(key)))
     .replace(staticFile, (_, name) => assetUrl(name))
