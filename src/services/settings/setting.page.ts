@@ -10,9 +10,10 @@ export const textOf = (key: SettingKey, part: string) => `setting.known.${key}.$
 function settingValue(key: SettingKey, value: unknown, t: Translate): string {
   if (Array.isArray(value) && definitionOf(key).kind === 'roles')
     return value.map((role) => t(`role.${role}`)).join(' · ') || t('setting.noRole')
-  if (Array.isArray(value)) return value.join(' · ')
+  if (Array.isArray(value)) return value.join(' · ') || t('setting.notSet')
   if (definitionOf(key).kind === 'switch') return t(`setting.switch.${value}`)
   if (definitionOf(key).kind === 'day') return t(`setting.records.${value ? 'day' : 'first'}`, {day: String(value)})
+  if (value === '') return t('setting.notSet')
   return definitionOf(key).kind === 'number' ? t(textOf(key, 'unit'), {count: Number(value)}) : String(value)
 }
 

@@ -15,6 +15,8 @@ export type SettingDefinition = RolesSetting | NumberSetting | TextSetting | Lis
 /** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
 export const knownSettings = {
   'office.name': {kind: 'text', default: 'สำนักงานจังหวัด', max: 120},
+  'office.address': {kind: 'text', default: '', max: 200},
+  'office.phone': {kind: 'text', default: '', max: 60},
   'office.closesAt': {kind: 'time', default: '16:30'},
   'report.open': {kind: 'switch', default: 'off'},
   ...centreSettings,
