@@ -3,14 +3,32 @@ import {clockOn} from '#lib'
 import {changeSetting} from '#services/settings'
 import {addYears} from '#thai'
 
-const settled = {from: null, to: null, version: 0}
+const places = [
+  'เมืองมุกดาหาร: มุกดาหาร ศรีบุญเรือง บ้านโคก บางทรายใหญ่ โพนทราย ผึ่งแดด นาโสก นาสีนวน คำป่าหลาย คำอาฮวน ดงเย็น ดงมอน กุดแข้',
+  'นิคมคำสร้อย: นิคมคำสร้อย นากอก หนองแวง กกแดง นาอุดม โชคชัย ร่มเกล้า',
+  'ดอนตาล: ดอนตาล โพธิ์ไทร ป่าไร่ เหล่าหมี บ้านบาก นาสะเม็ง บ้านแก้ง',
+  'ดงหลวง: ดงหลวง หนองบัว กกตูม หนองแคน ชะโนดน้อย พังแดง',
+  'คำชะอี: บ้านซ่ง คำชะอี หนองเอี่ยน บ้านค้อ บ้านเหล่า โพนงาม เหล่าสร้างถ่อ คำบก น้ำเที่ยง',
+  'หว้านใหญ่: หว้านใหญ่ ป่งขาม บางทรายน้อย ชะโนด ดงหมู',
+  'หนองสูง: หนองสูง โนนยาง ภูวง บ้านเป้า หนองสูงใต้ หนองสูงเหนือ',
+]
 
-/** The settings of the example province: the name by which its people know the office. */
+const own = [
+  ['office.name', 'สำนักงานจังหวัดมุกดาหาร', 'ชื่อเต็มของสำนักงาน'],
+  ['office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000', 'ที่อยู่สำหรับหนังสือส่งออก'],
+  ['office.phone', '0 4200 0000', 'หมายเลขสมมติ'],
+  ['centre.letterPrefix', 'มห 0017.1', 'ตามที่งานสารบรรณกำหนด'],
+  ['centre.places', places, 'อำเภอและตำบลของจังหวัด'],
+] as const
+
+/** The settings of the example province: the office's name and address, its letters and its districts. */
 export async function demo(deps: Deps): Promise<void> {
   const actor = consoleActor('demo')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-  const name = {...settled, value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'ชื่อเต็มของสำนักงาน'}
-  // before the oldest of the example's papers, which bear it
+  // before the oldest of the example's papers, which bear them
   const then = {...deps, clock: clockOn(addYears(deps.clock.today(), -10))}
-  await transact(then, caller, (tx) => changeSetting(tx, 'office.name', name))
+  await transact(then, caller, async (tx) => {
+    for (const [key, value, reason] of own)
+      await changeSetting(tx, key, {value, reason, from: null, to: null, version: 0})
+  })
 }

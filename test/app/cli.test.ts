@@ -199,4 +199,5 @@ once('units wait for the answer to an unknown word, which is given in a file and
   writeFileSync(answers, JSON.stringify({'unitKind:ภูมิภาค': 'agency'}))
   t.like((await run('seed', units, '--answers', answers, '--json')).json(), {added: 2})
   t.is((await run('seed', units)).code, 0)
+  t.regex((await run('seed')).err, /เป็นของจังหวัดอื่น/)
 })

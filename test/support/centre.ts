@@ -5,6 +5,7 @@ import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {matterPath} from '#modules/damrongtham/matter/matter.ts'
 import type {Identity} from '#modules/damrongtham/matter/petitioner.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
+import {demo as storeExampleSettings} from '../../src/example/settings.ts'
 import {type Client, serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
 import {person} from './people.ts'
@@ -35,6 +36,7 @@ export async function centreOffice(t: ExecutionContext) {
   const district = named('ที่ทำการปกครองอำเภอดอนตาล').id
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
+  await storeExampleSettings(deps)
   const as = async (role: Role, unitId = province) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
   const head = await as('centre-head')
   const officer = await as('centre-officer')

@@ -44,7 +44,7 @@ export const centreSettings = {
   },
   'centre.outsideSystems': {kind: 'list', default: ['1567', 'e-CMIS'] as string[], max: 60},
   'centre.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
-  'centre.letterPrefix': {kind: 'text', default: 'มห 0017.1', max: 40},
+  'centre.letterPrefix': {kind: 'text', default: '', max: 40},
   // the seven kinds of body that the governor cannot order (DT-04), by words in their names
   'centre.askedOnly': {
     kind: 'list',
@@ -73,17 +73,5 @@ export const centreSettings = {
     ] as string[],
     max: 60,
   },
-  'centre.places': {
-    kind: 'list',
-    default: [
-      'เมืองมุกดาหาร: มุกดาหาร ศรีบุญเรือง บ้านโคก บางทรายใหญ่ โพนทราย ผึ่งแดด นาโสก นาสีนวน คำป่าหลาย คำอาฮวน ดงเย็น ดงมอน กุดแข้',
-      'นิคมคำสร้อย: นิคมคำสร้อย นากอก หนองแวง กกแดง นาอุดม โชคชัย ร่มเกล้า',
-      'ดอนตาล: ดอนตาล โพธิ์ไทร ป่าไร่ เหล่าหมี บ้านบาก นาสะเม็ง บ้านแก้ง',
-      'ดงหลวง: ดงหลวง หนองบัว กกตูม หนองแคน ชะโนดน้อย พังแดง',
-      'คำชะอี: บ้านซ่ง คำชะอี หนองเอี่ยน บ้านค้อ บ้านเหล่า โพนงาม เหล่าสร้างถ่อ คำบก น้ำเที่ยง',
-      'หว้านใหญ่: หว้านใหญ่ ป่งขาม บางทรายน้อย ชะโนด ดงหมู',
-      'หนองสูง: หนองสูง โนนยาง ภูวง บ้านเป้า หนองสูงใต้ หนองสูงเหนือ',
-    ] as string[],
-    max: 1000,
-  },
+  'centre.places': {kind: 'list', default: [] as string[], max: 1000},
 } as const

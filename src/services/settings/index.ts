@@ -16,7 +16,7 @@ export {holidayCalendar} from './holiday.store.ts'
 export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'
 export {changeSetting} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
-export {isSettingStored, readSetting, readSettings, settingFrom, storedSetting} from './setting.store.ts'
+export {isSettingStored, letterPrefix, readSetting, readSettings, settingFrom, storedSetting} from './setting.store.ts'
 export {type SettingKey, wrongDays} from './setting.ts'
 
 export const settings: Module = {

@@ -1,6 +1,7 @@
 // Settings are rows that are only ever added. Of those in force on a day, the latest counts.
 import {sql} from 'kysely'
 import {cachedQuery, type Reader, type Writer} from '#core'
+import {conflict} from '#lib'
 import type {Day} from '#thai'
 import {knownSettings, type SettingKey, type SettingValue} from './setting.ts'
 import type {SettingTable} from './tables.ts'
@@ -26,6 +27,13 @@ const stored = cachedQuery((db: Reader, {key, day}: {key: SettingKey; day: Day})
 /** A setting's value on a day: the office's own, or else the shipped one. */
 export async function readSetting<K extends SettingKey>(db: Reader, key: K, day: Day): Promise<SettingValue<K>> {
   return settingFrom(key, (await stored(db, {key, day}))[0]?.value)
+}
+
+/** The beginning of a letter's number. @throws Refusal conflict while there is none, because a number is for good */
+export async function letterPrefix(db: Reader, day: Day): Promise<string> {
+  const prefix = await readSetting(db, 'centre.letterPrefix', day)
+  if (prefix === '') throw conflict('setting.problem.noLetterPrefix')
+  return prefix
 }
 
 /** Several settings on a day, in one query. */

@@ -35,7 +35,7 @@ test('settings stand in groups, and are found by name in either language, by key
   const cases = [
     ['Attachment maximum', ['files.megabytes']],
     ['FILES.mega', ['files.megabytes']],
-    ['๐๐๑๗.๑', ['centre.letterPrefix']],
+    ['๑๖:๓๐', ['office.closesAt']],
     ['tort rulingYears', ['audit.tort.rulingYears']],
     ['<b>zz', []],
   ] as const

@@ -3,7 +3,7 @@ import {conflict, invalid, type Problem, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {renewAbilities} from '#services/accounts'
 import {type Ended, propose, withdrawRequest} from '#services/approvals'
-import {readSetting} from '#services/settings'
+import {letterPrefix, readSetting} from '#services/settings'
 import {buddhistOffset, type Day, yearOf} from '#thai'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -127,7 +127,7 @@ async function numbered(tx: Tx, {unitId}: LinkTable, on: Day) {
   await lockProvince(tx.db, unitId)
   const year = yearOf(on) + buddhistOffset
   const number = await nextNumber(tx.db, unitId, year)
-  return {year, number, letter: `${await readSetting(tx.db, 'centre.letterPrefix', tx.today)} (ศดธ.)/${number}`}
+  return {year, number, letter: `${await letterPrefix(tx.db, tx.today)} (ศดธ.)/${number}`}
 }
 
 /** What follows from the decision on a letter. */
