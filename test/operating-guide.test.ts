@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
-import {nightly} from '#services/jobs/start-jobs.ts'
+import {nightly} from '#services/jobs/job.ts'
 import {settingKeys} from '#services/settings/setting.ts'
 
 const guide = readFileSync('docs/operating.md', 'utf8')

@@ -1,8 +1,9 @@
 import {pino, stdSerializers} from 'pino'
-import {type Config, type Deps, type Module, openDatabase} from '#core'
+import {type Config, type Deps, type Module, openDatabase, type Reader} from '#core'
 import {type Clock, clockOn, readKeys, systemClock} from '#lib'
-import {abilitiesOver} from '#services/accounts'
+import {modulesOff} from '#services/settings'
 import {createRenderer} from '#web'
+import {abilitiesInUse} from './abilities.ts'
 
 /** Opens the database and creates the other dependencies. Close them with `deps.db.destroy()`. */
 export function createDeps(
@@ -12,16 +13,15 @@ export function createDeps(
 ): Deps {
   const db = own.db ?? openDatabase(config.databaseUrl)
   const clock = own.clock ?? (config.today ? clockOn(config.today) : systemClock())
+  const base = {db, clock, modules, modulesOff: (reader: Reader = db) => modulesOff(reader, clock.today())}
   const deps: Deps = {
     config,
-    db,
-    clock,
-    modules,
+    ...base,
     keys: own.keys ?? readKeys(config.secretFile),
     log: own.log ?? pino({level: config.logLevel, serializers: {err: withoutStatement}}),
     render: createRenderer(),
     listeners: [],
-    abilityOf: abilitiesOver(modules, {db, clock}),
+    abilityOf: abilitiesInUse(base),
   }
   for (const {listeners = []} of modules)
     deps.listeners.push(...(typeof listeners === 'function' ? listeners(deps) : listeners))

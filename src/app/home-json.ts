@@ -1,7 +1,6 @@
 // Fields that the JSON of the home page has had since its release, and that Today itself does not show.
 
-import type {Actor, Deps, Grant, Translate} from '#core'
-import {recordKinds} from '#core'
+import {type Actor, type Deps, type Grant, modulesFor, recordKinds, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {type Collected, type Task, type Tile, waits} from '#services/tasks'
@@ -19,7 +18,7 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
   const t = translatorFor(ctx)
   const today = deps.clock.today()
   const [panels, office, roles, agency] = await Promise.all([
-    Promise.all(deps.modules.map((module) => module.firstPage?.(deps, caller, lang) ?? [])),
+    Promise.all(modulesFor(deps, caller).map((module) => module.firstPage?.(deps, caller, lang) ?? [])),
     readSetting(deps.db, 'office.name', today),
     rolesOf(deps, caller.actor, lang),
     agencyOf(deps, caller),

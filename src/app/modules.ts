@@ -32,6 +32,7 @@ import {registers} from '#services/registers'
 import {search} from '#services/search'
 import {settings} from '#services/settings'
 import {home} from './home.ts'
+import {officeStart} from './office-start/index.ts'
 import {tours} from './tours.ts'
 
 /** All modules, lower ones first: a department may use only those before it. */
@@ -73,5 +74,6 @@ export const modules: Module[] = [
   retention,
   traffic,
   search,
+  officeStart,
   tours,
 ]

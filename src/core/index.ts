@@ -44,7 +44,15 @@ export {tryAgain} from './db/try-again.ts'
 export {entity, namesFrom} from './entity.ts'
 export {termsInEnglish} from './i18n/terms.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
-export {type Deps, type Module, type ResolveScope, recordKinds, type TiesOf} from './module.ts'
+export {
+  type Deps,
+  limitModules,
+  type Module,
+  modulesFor,
+  type ResolveScope,
+  recordKinds,
+  type TiesOf,
+} from './module.ts'
 /** @public Modules add to these with `declare module '#core'`. */
 export {
   type Abilities,

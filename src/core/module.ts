@@ -16,7 +16,10 @@ export interface Deps extends TxDeps {
   config: Config
   log: Logger
   keys: Keys
+  /** All of them. For what a person sees and for work that nobody asked for, see `modulesFor`. */
   modules: Module[]
+  /** The names of the modules that the office has switched off. Inside a transaction, pass `tx.db`. */
+  modulesOff(db?: Reader): Promise<string[]>
   /** The ability of an actor today. Inside a transaction, pass `tx.db`. */
   abilityOf(actor: Actor, db?: Reader): Promise<Ability>
 }
@@ -49,6 +52,15 @@ export interface Module {
   /** Called when the program closes, before the database does. */
   stop?(deps: Deps): Promise<void>
 }
+
+const inUse = new WeakMap<Ability, Module[]>()
+
+/** Notes which modules the office used when this ability was built. */
+export const limitModules = (ability: Ability, modules: Module[]): void => void inUse.set(ability, modules)
+
+/** The modules that the office uses, known from a caller's ability without a query. */
+export const modulesFor = ({modules}: Pick<Deps, 'modules'>, {ability}: {ability: Ability}): Module[] =>
+  inUse.get(ability) ?? modules
 
 const cachedKinds = cacheFor<readonly Module[], Map<string, RecordKind>>(1)
 

@@ -20,6 +20,7 @@ export {
   type Problem,
   Refusal,
   type RefusalKind,
+  type Remedy,
   statusOf,
 } from './refusal.ts'
 export {release} from './release.ts'

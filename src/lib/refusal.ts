@@ -7,6 +7,9 @@ export type Message = {key: string; values?: Record<string, string | number>}
 /** One problem with a form; `field` is the input's name, or '' for the form as a whole. */
 export type Problem = {field: string; message: Message}
 
+/** The page on which a refusal is put right, as its `detail.remedy`. `label` is a message key. */
+export type Remedy = {label: string; href: string}
+
 export const statusOf = {
   'bad-request': 400,
   unauthenticated: 401,

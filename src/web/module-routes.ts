@@ -1,6 +1,6 @@
 import type {Middleware} from 'koa'
-import type {Deps} from '#core'
-import {cacheFor, once} from '#lib'
+import {type Deps, hasRole, modulesFor} from '#core'
+import {cacheFor, once, Refusal, type Remedy} from '#lib'
 import type {Ctx, State} from './http/context.ts'
 import {Router, type Routes} from './http/router.ts'
 
@@ -67,12 +67,20 @@ export async function preloadPages(deps: Deps, between: () => Promise<void>): Pr
   for (const read of new Set(pagesOf(deps).values())) await between().then(read)
 }
 
+function switchedOff({state}: Ctx): Refusal {
+  const remedy: Remedy = {label: 'start.form.start.title', href: '/start'}
+  const detail = hasRole(state.caller.actor, 'administrator') ? {remedy} : {}
+  return new Refusal('forbidden', {key: 'refusal.moduleOff'}, [], detail)
+}
+
 /** The pages for people who are signed in. It sets `dispatch`, so that a POST can answer with the next page's JSON. */
 export function pages(deps: Deps): Middleware<State> {
   const byWord = pagesOf(deps)
   const answer = async (ctx: Ctx, next: () => Promise<void>) => {
-    const read = byWord.get(ctx.path.split('/', 2)[1]?.toLowerCase() ?? '')
+    const word = ctx.path.split('/', 2)[1]?.toLowerCase() ?? ''
+    const read = byWord.get(word)
     if (!read) return next()
+    if (!modulesFor(deps, ctx.state.caller).some(({pages}) => pages?.under.includes(word))) throw switchedOff(ctx)
     const found = await read()
     return found(ctx as never, next)
   }

@@ -1,5 +1,5 @@
 // What the modules add to the page of one record.
-import type {Caller, Deps} from '#core'
+import {type Caller, type Deps, modulesFor} from '#core'
 import type {Lang} from '#thai'
 
 /**
@@ -15,8 +15,8 @@ export type Panel = {view: string; model: object; tab?: string}
 export type PanelsFor = (deps: Deps, caller: Caller, of: {subject: string; id: string}, lang: Lang) => Promise<Panel[]>
 
 /** The panels of all modules, in their order. */
-export const panelsOf: PanelsFor = async (deps, ...args) => {
-  const panels = deps.modules.map((module) => module.panels?.(deps, ...args) ?? [])
+export const panelsOf: PanelsFor = async (deps, caller, ...args) => {
+  const panels = modulesFor(deps, caller).map((module) => module.panels?.(deps, caller, ...args) ?? [])
   return (await Promise.all(panels)).flat()
 }
 

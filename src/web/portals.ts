@@ -2,7 +2,7 @@
 import {createHmac, randomBytes} from 'node:crypto'
 import type {Middleware} from 'koa'
 import type {Deps} from '#core'
-import {networkOf, once} from '#lib'
+import {networkOf, notFound, once} from '#lib'
 import {readFields} from './http/body.ts'
 import type {State} from './http/context.ts'
 import {Router} from './http/router.ts'
@@ -11,7 +11,12 @@ import type {DefinePages} from './module-routes.ts'
 /** Pages under one path segment for anonymous visitors, who are not tracked. `label` is a message key. */
 export type Portal = {under: string; label: string; isOpen(deps: Deps): Promise<boolean>; read(): Promise<DefinePages>}
 
-export const portalsOf = ({modules}: Pick<Deps, 'modules'>): Portal[] => modules.flatMap(({portal}) => portal ?? [])
+/** The portal of a module that is off is closed, because nobody would see what is sent there. */
+export const portalsOf = ({modules}: Pick<Deps, 'modules'>): Portal[] =>
+  modules.flatMap(({name, portal}) => {
+    if (!portal) return []
+    return {...portal, isOpen: async (deps) => (await portal.isOpen(deps)) && !(await deps.modulesOff()).includes(name)}
+  })
 
 export async function routesBehind(portal: Portal, deps: Deps): Promise<Router> {
   const router = new Router()
@@ -29,7 +34,8 @@ export function portals(deps: Deps, withLimit: Middleware<State>): Middleware<St
     ]),
   )
   return function answerStrangers(ctx, next) {
-    const read = behind.get(ctx.path.split('/', 2)[1]?.toLowerCase() ?? '')
+    const word = ctx.path.split('/', 2)[1]?.toLowerCase() ?? ''
+    const read = behind.get(word)
     if (!read) return next()
     const {state} = ctx
     state.address = createHmac('sha256', secret).update(networkOf(state.address)).digest('base64url')
@@ -37,6 +43,8 @@ export function portals(deps: Deps, withLimit: Middleware<State>): Middleware<St
     state.caller = {...state.caller, address: null, requestId: null}
     ctx.remove('X-Request-Id')
     return withLimit(ctx, async () => {
+      const off = await deps.modulesOff()
+      if (deps.modules.some(({name, portal}) => portal?.under === word && off.includes(name))) throw notFound()
       // files are read only by a route that takes them
       if (ctx.method === 'POST' && !ctx.is('multipart')) await readFields(ctx)
       await (await read())(ctx, async () => {})

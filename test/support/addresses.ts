@@ -652,6 +652,8 @@ export const addresses: Record<string, May> = {
   'GET /settings/holidays/:day': 'everybody',
   'POST /settings/holidays/:day/removal': keepsHolidays,
   'POST /settings/holidays/:day/restoration': keepsHolidays,
+  'GET /start': administers,
+  'POST /start': administers,
   'GET /settings': administers,
   'GET /settings/:key': administers,
   'POST /settings/:key': administers,

@@ -11,9 +11,9 @@ export type Reason = {fact: string; operator: string; expected: Known; actual: K
 
 /**
  * Why a result is undecided: facts that are not recorded, and Gregorian years without a holiday table. Otherwise both
- * are empty.
+ * are empty. `recordsBeginOn`: the duty lies before this day, on which the office's records begin.
  */
-export type Missing = {facts: readonly string[]; holidayYears: readonly number[]}
+export type Missing = {facts: readonly string[]; holidayYears: readonly number[]; recordsBeginOn?: Day}
 
 /**
  * `version`: the first day of the version that was applied, null when none was in force. `dueOn`: the last day to

@@ -41,6 +41,9 @@ function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): strin
   const parts = [
     ...(facts.length > 0 ? [t('rules.sentence.missingFacts', {facts: facts.join(', ')})] : []),
     ...(years.length > 0 ? [t('rules.sentence.missingHolidays', {years: years.join(', ')})] : []),
+    ...(missing.recordsBeginOn
+      ? [t('rules.sentence.beforeRecords', {day: formatDay(missing.recordsBeginOn, lang, 'long')})]
+      : []),
   ]
   return [t('rules.sentence.undecided'), ...parts].join(' ')
 }

@@ -46,6 +46,8 @@ export type Check = Law & {
   options: CheckOptions
   /** The day, if it is another than that of the current results; null for these. */
   on: Day | null
+  /** Those of the modules that the office uses. */
+  subjects: RuleSubject[]
   /** Fingerprints of the present law, by rule. */
   law: Record<string, string>
   before: CheckState

@@ -7,6 +7,7 @@ import type {Check, CheckOptions, CheckReport} from './check-steps.ts'
 import {checkDay} from './day-check.ts'
 import {lawOf, periodsByRule} from './law.ts'
 import {officeParameters} from './office-parameter.store.ts'
+import {recordsBeginOf} from './records-begin.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 import {checkStanding, checkSubject} from './standing-check.ts'
 
@@ -26,7 +27,7 @@ export async function checkAll(deps: Deps, options: CheckOptions = {}): Promise<
 /** Judges the secret records that have changed. Neither the trail nor the time of the last check tells of it. */
 export async function checkSecrets(deps: Deps, options: CheckOptions): Promise<void> {
   const check = await openCheck(deps, options)
-  for (const ruleSubject of ruleSubjectsOf(deps.modules)) if (ruleSubject.secret) await checkSubject(check, ruleSubject)
+  for (const ruleSubject of check.subjects) if (ruleSubject.secret) await checkSubject(check, ruleSubject)
 }
 
 async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
@@ -41,6 +42,9 @@ async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
   const before = await checkState(deps.db)
   const today = deps.clock.today()
   const asOf = options.asOf ?? today
+  const off = await deps.modulesOff()
+  const inUse = deps.modules.filter(({name}) => !off.includes(name))
+  const recordsBegin = await recordsBeginOf(deps.db, inUse, today)
   return {
     deps,
     caller,
@@ -52,7 +56,9 @@ async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
     calendar,
     numbers,
     periods,
-    law: lawOf(rules, periods, calendar),
+    subjects: ruleSubjectsOf(inUse),
+    recordsBegin,
+    law: lawOf(rules, periods, calendar, {off, recordsBegin: [...recordsBegin]}),
     before,
     done: {records: 0, judged: 0, changed: 0},
   }

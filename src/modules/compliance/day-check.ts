@@ -14,7 +14,7 @@ import {
 } from './check-steps.ts'
 import {countsOfDay, forgetOthers, saveCheckedDay, storedOfDay, writeDay} from './day-result.store.ts'
 import {differenceOf} from './result.ts'
-import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
+import {secretSubjects} from './rule-subject.ts'
 
 /**
  * Judges everything as of one day by what is recorded now, and keeps the results beside the current ones. These, their
@@ -22,7 +22,7 @@ import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
  */
 export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
   const {deps, options} = check
-  for (const ruleSubject of ruleSubjectsOf(deps.modules)) {
+  for (const ruleSubject of check.subjects) {
     const rules = requestedRules(check, ruleSubject)
     if (rules.length > 0) await walk(check, ruleSubject, rules, saveResultsOfDay(day))
   }

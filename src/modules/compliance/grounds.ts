@@ -54,7 +54,7 @@ export function readGrounds(text: string, asOf: Day): Grounds {
 const known = new WeakMap<Rule, Set<string>>()
 
 /** Comparisons of a fact with the day of the check, by fact and operator. */
-function comparisonsWithDay(rule: Rule): Set<string> {
+export function comparisonsWithDay(rule: Rule): Set<string> {
   const made = known.get(rule)
   if (made) return made
   const leaves = rule.versions.flatMap(conditionsOf).flatMap(leavesOf)

@@ -13,6 +13,7 @@ import {
 } from '#core/rules/engine'
 import type {Calendar, Day} from '#thai'
 import {againOn, nextEvent, standingOf} from './again-on.ts'
+import {asUnrecorded} from './records-begin.ts'
 import {type Found, foundOf, undecidable} from './result.ts'
 
 /** Everything that records are judged by on a day. */
@@ -22,6 +23,8 @@ export type Law = {
   calendar: Calendar
   numbers: readonly OfficeParameter[]
   periods: ReadonlyMap<string, readonly Period[]>
+  /** The day on which the records of a subject begin, by its name, where the office has named one. */
+  recordsBegin: ReadonlyMap<string, Day>
 }
 
 /** Judges records by some rules of their subject. */
@@ -43,7 +46,7 @@ export async function judge(
 }
 
 function findingsOf(
-  {asOf, calendar, periods, catalogue}: Law,
+  {asOf, calendar, periods, catalogue, recordsBegin}: Law,
   subject: RuleSubject['subject'],
   evaluations: readonly SubjectEvaluation[],
   records: readonly RuleRecord[],
@@ -59,6 +62,13 @@ function findingsOf(
     const rule = catalogue.rules.get(evaluation.rule)
     if (!of || !rule) return []
     const again = of.standing && againOn(periods.get(rule.id) ?? [], of.standing, of.event)
+    const beginsOn = recordsBegin.get(subject.name)
+    const unrecorded =
+      beginsOn && of.standing && asUnrecorded(rule, periods.get(rule.id) ?? [], evaluation, of.standing, beginsOn)
+    if (unrecorded) {
+      const [next = null] = [again, unrecorded.endsOn].filter((day) => day !== null).sort()
+      return [{...foundOf(rule, of.record, unrecorded.evaluation, next, false), subject: subject.name}]
+    }
     const missed = isMissed(rule, evaluation) || missesOwnNumber(rule, evaluation, of.standing)
     return [{...foundOf(rule, of.record, evaluation, again, missed), subject: subject.name}]
   })

@@ -7,18 +7,22 @@ export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficePa
   new Map(rules.map((rule) => [rule.id, periodsOf(rule, numbers)]))
 
 /**
- * A fingerprint for each rule of everything its results depend on besides the facts: its periods, the holidays, and what
- * tells a missed result from a breach.
+ * A fingerprint for each rule of everything its results depend on besides the facts: its periods, the holidays, what
+ * tells a missed result from a breach, and `office`: the settings that decide what is judged.
  */
 export function lawOf(
   rules: readonly Rule[],
   periods: ReadonlyMap<string, readonly Period[]>,
   calendar: Calendar,
+  office: object,
 ): Record<string, string> {
   const holidays = holidaysOf(calendar)
   const law = rules.map(({id, severity, citation, sentences}) => {
     const dated = periods.get(id)?.map(({from, to, fingerprint}) => ({from, to, fingerprint}))
-    return [id, fingerprintOf({dated, holidays, severity, certainty: citation.certainty, breached: sentences.breached})]
+    return [
+      id,
+      fingerprintOf({dated, holidays, office, severity, certainty: citation.certainty, breached: sentences.breached}),
+    ]
   })
   return Object.fromEntries(law)
 }

@@ -20,16 +20,20 @@ const maxIds = 5000
 /** Events about these change the rules for everybody. */
 const lawful = ['Holiday', 'OfficeParameter']
 
+/** So do the days on which records begin, and the modules in use. */
+const changesLaw = ({subject, subjectId}: Recorded): boolean =>
+  lawful.includes(subject) || (subject === 'Setting' && /^(records|modules)\./.test(subjectId))
+
 /** Plans one check for everything that a transaction changed, within that transaction. */
 export function checkWhatChanges(modules: readonly Module[]): Listener {
   const subjects = ruleSubjectsOf(modules)
   const secret = secretSubjects(modules)
   return {
-    hears: [...lawful, ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
+    hears: [...lawful, 'Setting', ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
     async listen(tx, changes) {
       const marks = []
       for (const ruleSubject of subjects) marks.push(...(await marksOf(tx, ruleSubject, changes)))
-      const isLawChanged = changes.some(({subject}) => lawful.includes(subject))
+      const isLawChanged = changes.some(changesLaw)
       if (marks.length === 0 && !isLawChanged) return
       await markPending(tx.db, marks, tx.now)
       const kind = isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretCheckJob

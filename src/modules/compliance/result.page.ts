@@ -10,6 +10,8 @@ import {
   type Rule,
   type Version,
 } from '#core/rules'
+import {newHolidayYearPath} from '#services/settings'
+import {buddhistOffset} from '#thai'
 import {paths} from './addresses.ts'
 import {evaluationOf, outcomeOf, type Reading, resultItem, seesValues} from './reading.ts'
 import {pressing} from './result.ts'
@@ -141,7 +143,10 @@ export function mendOf(reading: Reading, rule: Rule, row: ResultRow) {
   const {ability, judged, t} = reading
   const subject = judged.get(row.subject)
   if (!subject) return {mend: null, ask: null}
-  const fact = seesValues(reading, rule, row) ? firstOpen(rule, evaluationOf(row)) : null
+  const evaluation = seesValues(reading, rule, row) ? evaluationOf(row) : null
+  const [year] = evaluation?.missing.facts.length === 0 ? evaluation.missing.holidayYears : []
+  if (year) return holidayRemedy(reading, year + buddhistOffset)
+  const fact = evaluation && firstOpen(rule, evaluation)
   const record = {id: row.subjectId, unitId: row.unitId}
   const may = subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
   if (may && fact)
@@ -149,6 +154,12 @@ export function mendOf(reading: Reading, rule: Rule, row: ResultRow) {
   const whom = subject.keeper ? t(`role.${subject.keeper}`) : null
   return {mend: null, ask: whom === null ? t('compliance.result.askKeeper') : t('compliance.result.ask', {whom})}
 }
+
+/** Nothing is wrong with the record when only a table of holidays is missing. */
+const holidayRemedy = ({ability, t}: Reading, year: number) =>
+  can(ability, 'change', 'Holiday', {})
+    ? {mend: {label: t('setting.holiday.tile', {year: String(year)}), href: newHolidayYearPath(year)}, ask: null}
+    : {mend: null, ask: t('compliance.result.askHolidays')}
 
 /**
  * The first fact that is missing or does not meet what is demanded; when only time does not, the first fact it runs

@@ -26,12 +26,12 @@ import {
   writeDifference,
 } from './result.store.ts'
 import {differenceOf} from './result.ts'
-import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
+import {secretSubjects} from './rule-subject.ts'
 
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
 export async function checkStanding(check: Check): Promise<CheckReport> {
   const {deps, options} = check
-  for (const ruleSubject of ruleSubjectsOf(deps.modules)) await checkSubject(check, ruleSubject)
+  for (const ruleSubject of check.subjects) await checkSubject(check, ruleSubject)
   if (!options.rule && !stopped(check)) await forgetRules(check)
   const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.modules)))
   if (!stopped(check)) await conclude(check, report)
@@ -78,9 +78,7 @@ const saveCurrentResults =
 /** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
 async function forgetRules(check: Check): Promise<void> {
   const {deps, catalogue, asOf} = check
-  const rulesBySubject = new Map(
-    ruleSubjectsOf(deps.modules).map((each) => [each.subject.name, rulesOf(catalogue, each)]),
-  )
+  const rulesBySubject = new Map(check.subjects.map((each) => [each.subject.name, rulesOf(catalogue, each)]))
   for (const pair of await evaluatedPairs(deps.db)) {
     if (rulesBySubject.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {

@@ -92,6 +92,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (has('administrator', ...registrars)) allow('read', 'SentTable', {area: 'personnel', accountId: actor.accountId})
   if (has('administrator')) {
     allow('import', 'Unit')
+    // he types its name when he sets up the office, before there is anybody else to correct it
+    allow('rename', 'Unit', {kind: 'province'})
     allow(['read', 'edit'], 'TableAnswer', {area: 'personnel'})
   }
   const arranged = {id: {$in: units('hr-head')}}

@@ -1,10 +1,13 @@
 import {sql} from 'kysely'
 import {cachedQuery, type Reader} from '#core'
 
-const anyOf = (register: 'unit' | 'official') =>
-  cachedQuery((db: Reader) => db.selectFrom(register).select('id').limit(sql.lit(1)))
-
-const anyRow = {unit: anyOf('unit'), official: anyOf('official')}
+const anyRow = {
+  // the province alone does not count, because the start page adds it
+  unit: cachedQuery((db: Reader) =>
+    db.selectFrom('unit').select('id').where('parentId', 'is not', null).limit(sql.lit(1)),
+  ),
+  official: cachedQuery((db: Reader) => db.selectFrom('official').select('id').limit(sql.lit(1))),
+}
 
 /** Whether this register is empty, whoever asks. */
 export const isEmpty = async (db: Reader, register: 'unit' | 'official'): Promise<boolean> =>

@@ -1,4 +1,4 @@
-import type {Caller, Deps, Translate} from '#core'
+import {type Caller, type Deps, modulesFor, type Translate} from '#core'
 import {addDays} from '#thai'
 import {type BriefingNews, fitted} from './briefing.ts'
 
@@ -8,14 +8,14 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   const week = {from, to: addDays(from, 6)}
   const news = await Promise.all([
     ownLate(deps, caller),
-    ...deps.modules.map((module) => module.briefing?.(deps, caller, week) ?? []),
+    ...modulesFor(deps, caller).map((module) => module.briefing?.(deps, caller, week) ?? []),
   ])
   return {title: t('monday.title'), week: t('monday.week', week), parts: fitted(news.flat(), t)}
 }
 
 /** The reader's overdue tasks, as a count only, because some belong to dockets. */
 async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
-  const tasks = (await Promise.all(deps.modules.map((module) => module.tasks?.(deps, caller) ?? []))).flat()
+  const tasks = (await Promise.all(modulesFor(deps, caller).map((module) => module.tasks?.(deps, caller) ?? []))).flat()
   const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())
   const list = 'monday.list.own'
   const href = '/#overdue'

@@ -1,5 +1,5 @@
 // What modules contribute to the province's overview. Their own overviews begin with the same cards.
-import type {Caller, Deps, Reader, Translate} from '#core'
+import {type Caller, type Deps, modulesFor, type Reader, type Translate} from '#core'
 import {type RecordSource, unrecordedOf} from '#services/settings'
 import type {PageReader} from '#web'
 import type {Chart} from '#web/charts'
@@ -40,7 +40,9 @@ export async function beforeRecords(db: Reader, source: RecordSource, heading: H
 const order = ['sign', 'cycle', 'engagements', 'findings', 'agreement', 'breaches', 'due', 'matters']
 
 export async function overviewCards(deps: Deps, caller: Caller, reader: PageReader): Promise<Card[]> {
-  const cards = (await Promise.all(deps.modules.map((module) => module.overview?.(deps, reader, caller) ?? []))).flat()
+  const cards = (
+    await Promise.all(modulesFor(deps, caller).map((module) => module.overview?.(deps, reader, caller) ?? []))
+  ).flat()
   const rank = ({id}: Card) => (order.includes(id) ? order.indexOf(id) : order.length)
   return cards.sort((one, other) => rank(one) - rank(other))
 }

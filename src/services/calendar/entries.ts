@@ -1,10 +1,10 @@
 import {hash} from 'node:crypto'
-import type {Caller, Deps, Module} from '#core'
+import {type Caller, type Deps, type Module, modulesFor} from '#core'
 import type {CalendarEntry, Days} from './entry.ts'
 
 /** A reader's entries that touch these days, in order of time. Cancelled ones are among them. */
 export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
-  const pending = deps.modules.flatMap((module) => [
+  const pending = modulesFor(deps, caller).flatMap((module) => [
     module.calendar?.entries?.(deps, caller, days) ?? [],
     deadlinesOf(module, deps, caller),
   ])

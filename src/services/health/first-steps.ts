@@ -2,7 +2,7 @@
 import {can, type Module} from '#core'
 import {holdersOf} from '#services/accounts'
 import {isKeyCopied, lastBackup} from '#services/backup'
-import {isSettingStored} from '#services/settings'
+import {isSettingStored, startPath} from '#services/settings'
 import type {Tile} from '#services/tasks'
 
 export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, config}, {ability}) => {
@@ -16,7 +16,7 @@ export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, confi
     holdersOf(db, 'hr-head', today),
   ])
   const steps: [name: string, isDone: boolean, href: string][] = [
-    ['office', isNamed, '/settings/office.name'],
+    ['office', isNamed, startPath],
     ['administrator', administrators.length > 1, '/accounts/new'],
     ['key', isCopied, '/health'],
     ['backup', config.backupDir !== null || backup !== null, '/health'],

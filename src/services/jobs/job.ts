@@ -57,6 +57,29 @@ export const mostAttempts = 3
 /** How long a job waits before it is tried again after a fault, in milliseconds. */
 export const pauseAfter = (attempts: number): number => attempts * 30_000
 
+/** Planned each night, in this order: what changes records comes before the check of all of them. */
+export const nightly = [
+  'identity.forget',
+  'files.forget',
+  'jobs.forget',
+  'mail.forget',
+  'traffic.forget',
+  'personnel.forget-imports',
+  'personnel.take-effect',
+  'personnel.apply-orders',
+  'committee.follow-seats',
+  'performance.follow-officials',
+  'development.follow-superiors',
+  'integrity.guard',
+  'integrity.follow-members',
+  'damrongtham.remind',
+  'dispatch.follow',
+  'monday.mail',
+  'compliance.check-all',
+  'search.index',
+  'backup.make',
+]
+
 /** The next 01:00 in Bangkok (18:00 UTC) after an instant. */
 export function nextNight(now: string): string {
   const tonight = `${now.slice(0, 10)}T18:00:00.000Z`

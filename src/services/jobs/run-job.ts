@@ -1,10 +1,10 @@
 // Runs one job, from taking it to whatever its end is.
-import {type Caller, type Deps, system, tryAgain} from '#core'
+import {type Caller, type Deps, modulesFor, system, tryAgain} from '#core'
 import {type Message, Refusal} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {holdJob} from './hold.ts'
 import {failJob, finishJob, type Lease, returnJob, type TakenJob, takeJob} from './job.store.ts'
-import {type JobResult, type JobRunner, mostAttempts, pauseAfter} from './job.ts'
+import {type JobResult, type JobRunner, mostAttempts, nightly, pauseAfter} from './job.ts'
 
 export type Runners = Map<string, JobRunner>
 
@@ -32,6 +32,8 @@ export async function runNext(deps: Deps, runners: Runners, taker: Taker): Promi
 async function run(deps: Deps, job: TakenJob, lease: Lease, runner: JobRunner, taker: Taker): Promise<void> {
   const caller = await callerOf(deps, job)
   if (!caller) return fail(deps, lease, {key: 'job.error.accountClosed'})
+  if (isSwitchedOff(deps, job, caller))
+    return void (await tryAgain(() => finishJob(deps.db, lease, {}, deps.clock.now())))
   const hold = holdJob(deps, lease, taker.leaseMs, taker.closing)
   const {id} = job
   const payload = JSON.parse(job.payload) as Record<string, unknown>
@@ -46,6 +48,10 @@ async function run(deps: Deps, job: TakenJob, lease: Lease, runner: JobRunner, t
     await ended(deps, lease, error)
   }
 }
+
+/** A module that is off does no nightly work. Its other jobs, such as renewing keys, keep its data readable. */
+const isSwitchedOff = (deps: Deps, {kind}: TakenJob, caller: Caller): boolean =>
+  nightly.includes(kind) && !modulesFor(deps, caller).some(({jobs}) => jobs?.[kind])
 
 /** The account that asked, as it is today; null when it has been closed. */
 async function callerOf(deps: Deps, {id, accountId}: TakenJob): Promise<Caller | null> {

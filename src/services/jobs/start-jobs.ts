@@ -2,31 +2,8 @@
 import {type Deps, isNoTable} from '#core'
 import {newId} from '#lib'
 import {planJob} from './job.store.ts'
-import {nextNight} from './job.ts'
+import {nextNight, nightly} from './job.ts'
 import {type Runners, runNext, runnersOf, type Taker} from './run-job.ts'
-
-/** Planned each night, in this order: what changes records comes before the check of all of them. */
-export const nightly = [
-  'identity.forget',
-  'files.forget',
-  'jobs.forget',
-  'mail.forget',
-  'traffic.forget',
-  'personnel.forget-imports',
-  'personnel.take-effect',
-  'personnel.apply-orders',
-  'committee.follow-seats',
-  'performance.follow-officials',
-  'development.follow-superiors',
-  'integrity.guard',
-  'integrity.follow-members',
-  'damrongtham.remind',
-  'dispatch.follow',
-  'monday.mail',
-  'compliance.check-all',
-  'search.index',
-  'backup.make',
-]
 
 const leaseMs = 60_000
 const closingMs = 10_000

@@ -1,6 +1,6 @@
 // Collects somebody's tiles and tasks from the modules, as the home page does, and strips all personal data.
 
-import type {Caller, Deps, Module} from '#core'
+import {type Caller, type Deps, type Module, modulesFor} from '#core'
 import {blindIndex, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {type Task, type Tile, waits} from '#services/tasks'
@@ -15,7 +15,7 @@ export async function waitingFor(deps: Deps, caller: Caller, between?: () => Pro
   const found = new Map<string, Waiting>()
   const today = deps.clock.today()
   const next = once(() => nextWorkingDay(deps, today))
-  for (const module of deps.modules.filter(({tiles, tasks}) => tiles || tasks)) {
+  for (const module of modulesFor(deps, caller).filter(({tiles, tasks}) => tiles || tasks)) {
     await between?.()
     const [tiles = [], tasks = []] = await Promise.all([module.tiles?.(deps, caller), module.tasks?.(deps, caller)])
     const all = [...tiles.filter(waits), ...tasks]

@@ -2,7 +2,8 @@ import type {DefineAbilities, Role} from '#core'
 
 declare module '#core' {
   interface Permissions {
-    Register: 'read' | 'edit'
+    /** `open`: to enter the last number given on paper, when the office is set up. */
+    Register: 'read' | 'edit' | 'open'
   }
 }
 
@@ -11,5 +12,6 @@ export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account') return
   const keeping: Role[] = ['hr-head', 'hr-officer']
   if (has(...keeping)) allow(['read', 'edit'], 'Register', {unitId: {$in: provinces(...keeping)}})
+  if (has('administrator')) allow('open', 'Register')
   if (has('head-of-office')) allow('read', 'Register', {unitId: {$in: provinces('head-of-office')}})
 }

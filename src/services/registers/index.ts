@@ -12,7 +12,8 @@ export {
   type WantedNumber,
 } from './number.actions.ts'
 
-export {nextOrderNumber} from './register.store.ts'
+export {openRegister, unusedRegisters} from './opening.actions.ts'
+export {nextOrderNumber, provinceName} from './register.store.ts'
 export {
   announcementRegister,
   certificateRegister,

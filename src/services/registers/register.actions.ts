@@ -91,8 +91,13 @@ export async function settleStanding(
   const register = await registerFor(tx, registerId)
   if (register.version !== version) throw conflict('register.problem.changed')
   if (register.lastNumber > register.begunAfter) throw conflict('register.problem.inUse')
+  await beginAfter(tx, register, lastNumber, 'lastNumber')
+}
+
+/** Lets a locked register that has given no number go on after this one. A refusal is shown at `field`. */
+export async function beginAfter(tx: Tx, register: RegisterTable, lastNumber: number, field: string): Promise<void> {
   const last = Math.max(0, ...(await outsideDocumentsIn(tx.db, register)).keys())
-  if (lastNumber < last) throw invalidField('lastNumber', 'register.problem.belowRecorded', {last})
+  if (lastNumber < last) throw invalidField(field, 'register.problem.belowRecorded', {last})
   await updateRegister(tx.db, register, {lastNumber, begunAfter: lastNumber})
   tx.record({...eventOf('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
 }

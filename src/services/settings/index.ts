@@ -1,8 +1,9 @@
 // The office's settings, each valid from a day on, and its calendar of holidays.
 import {canSome, hasRole, type Module, translator} from '#core'
+import {lazy} from '#lib'
 import {formatDay, isDay} from '#thai'
 import {settingLabel} from './setting.page.ts'
-import {isSettingKey} from './setting.ts'
+import {isSettingKey, startPath} from './setting.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -13,11 +14,28 @@ declare module '#core' {
 
 export {firstDaysIn} from './first-days.store.ts'
 export {holidayCalendar} from './holiday.store.ts'
+export {moduleNeeds, modulesOff} from './optional-modules.ts'
 export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'
-export {changeSetting} from './setting.actions.ts'
+export {changeSetting, changeSettings} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
-export {isSettingStored, letterPrefix, readSetting, readSettings, settingFrom, storedSetting} from './setting.store.ts'
-export {type SettingKey, wrongDays} from './setting.ts'
+export {
+  isSettingStored,
+  letterPrefix,
+  readSetting,
+  readSettings,
+  settingFrom,
+  settingRows,
+  storedSetting,
+} from './setting.store.ts'
+export {
+  newHolidayYearPath,
+  optionalModules,
+  type SettingKey,
+  settingField,
+  settingKeys,
+  startPath,
+  wrongDays,
+} from './setting.ts'
 
 export const settings: Module = {
   name: 'settings',
@@ -27,6 +45,7 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
+  tiles: lazy(async () => (await import('./holiday.tiles.ts')).holidayTiles),
   nav: [
     {label: 'setting.holiday.nav', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
     {
@@ -34,6 +53,7 @@ export const settings: Module = {
       href: '/settings',
       group: 'office',
       order: 7,
+      under: [startPath],
       shows: (ability) => canSome(ability, 'read', 'Setting'),
     },
   ],

@@ -14,6 +14,7 @@ type Area<Key> = Key extends `${infer First}.${string}` ? First : never
 /** By the first word of a key, so that a setting of a new area does not compile without a group. */
 const groupOfArea: Record<Area<SettingKey>, Group> = {
   office: 'office',
+  modules: 'office',
   files: 'office',
   exports: 'office',
   backup: 'office',

@@ -2,7 +2,7 @@ import {isDuplicate, type Tx} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import type {SettingChange} from './setting.fields.ts'
 import {addSetting, readSetting, settingRows} from './setting.store.ts'
-import {definitionOf, type SettingKey, wrongDays} from './setting.ts'
+import {definitionOf, type SettingKey, type SettingValue, wrongDays} from './setting.ts'
 
 /**
  * Changes a setting from a day on (today by default), until another day or for good. Earlier values stay on record.
@@ -42,6 +42,15 @@ export async function changeSetting(tx: Tx, key: SettingKey, change: SettingChan
     after: {[field]: value, from, to},
     reason,
   })
+}
+
+/** Changes, from today on, those of several settings that differ from what is in force. */
+export async function changeSettings(tx: Tx, reason: string, values: {[K in SettingKey]?: SettingValue<K>}) {
+  for (const [key, value] of Object.entries(values) as [SettingKey, SettingChange['value']][]) {
+    if (JSON.stringify(value) === JSON.stringify(await readSetting(tx.db, key, tx.today))) continue
+    const [latest] = await settingRows(tx.db, key)
+    await changeSetting(tx, key, {value, reason, from: null, to: null, version: latest?.version ?? 0})
+  }
 }
 
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})

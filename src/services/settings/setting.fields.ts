@@ -4,7 +4,7 @@ import {roles} from '#core'
 import {readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {choices, optionalThaiDate, optionalWholeNumber, requiredText, words} from '#web/fields'
-import {definitionOf, type SettingKey, switched} from './setting.ts'
+import {definitionOf, optionalModules, type SettingKey, settingField, switched} from './setting.ts'
 
 /** The version a person saw; the form of a setting that was never changed sends none. */
 export const seenVersion = field.hidden(
@@ -23,7 +23,8 @@ export type SettingChange = Input<typeof settingFields>
 
 export function valueField(key: SettingKey) {
   const definition = definitionOf(key)
-  const texts = {label: `setting.known.${key}.label`, help: `setting.known.${key}.help`}
+  const texts = settingField(key)
+  if (definition.kind === 'modules') return field.checkboxes(optionalModules, 'setting.module', texts)
   if (definition.kind === 'number') return field.integer(definition.min, definition.max, texts)
   if (definition.kind === 'list') return field.custom({kind: 'textarea', ...texts}, words(definition.max))
   if (definition.kind === 'text') return field.text(definition.max, texts)

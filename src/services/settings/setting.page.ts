@@ -10,6 +10,9 @@ export const textOf = (key: SettingKey, part: string) => `setting.known.${key}.$
 function settingValue(key: SettingKey, value: unknown, t: Translate): string {
   if (Array.isArray(value) && definitionOf(key).kind === 'roles')
     return value.map((role) => t(`role.${role}`)).join(' · ') || t('setting.noRole')
+  if (Array.isArray(value) && definitionOf(key).kind === 'modules')
+    return value.map((name) => t(`setting.module.${name}`)).join(' · ') || t('setting.noneOff')
+  if (key === 'records.office' && value === '') return t('setting.notSet')
   if (Array.isArray(value)) return value.join(' · ') || t('setting.notSet')
   if (definitionOf(key).kind === 'switch') return t(`setting.switch.${value}`)
   if (definitionOf(key).kind === 'day') return t(`setting.records.${value ? 'day' : 'first'}`, {day: String(value)})

@@ -27,7 +27,7 @@ export function settingRoutes(router: Routes, deps: Deps): void {
     adapt: ({key}) => ({value: valueField(key)}),
     values({key, rows}, ctx) {
       const {plain} = standing(key, rows, deps.clock.today(), translatorFor(ctx))
-      return {value: definitionOf(key).kind === 'roles' ? plain.split('\n') : plain}
+      return {value: ['roles', 'modules'].includes(definitionOf(key).kind) ? plain.split('\n') : plain}
     },
     version: ({rows}) => rows[0]?.version ?? 0,
     view: 'settings/setting/show',

@@ -3,6 +3,26 @@ import type {Role} from '#core'
 import type {Day} from '#thai'
 import {centreSettings} from './centre-settings.ts'
 
+export const startPath = '/start'
+
+/** The form for the holidays of a Buddhist year. */
+export const newHolidayYearPath = (year: number): string => `/settings/holidays/years/new?year=${year}`
+
+/** The modules that an office may switch off. Their names are the messages `setting.module.<name>`. */
+export const optionalModules = [
+  'audit',
+  'quality',
+  'committee',
+  'performance',
+  'integrity',
+  'damrongtham',
+  'duties',
+  'development',
+  'control',
+  'privacy',
+] as const
+export type OptionalModule = (typeof optionalModules)[number]
+
 type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
 type TextSetting = {kind: 'text'; default: string; max: number}
 /** Lines of text in order, of at most `max` characters each. */
@@ -10,7 +30,8 @@ type ListSetting = {kind: 'list'; default: string[]; max: number}
 /** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. `day`: or empty. */
 type WordSetting = {kind: 'switch' | 'time' | 'day'; default: string}
 type RolesSetting = {kind: 'roles'; default: Role[]}
-export type SettingDefinition = RolesSetting | NumberSetting | TextSetting | ListSetting | WordSetting
+type ModulesSetting = {kind: 'modules'; default: OptionalModule[]}
+export type SettingDefinition = RolesSetting | ModulesSetting | NumberSetting | TextSetting | ListSetting | WordSetting
 
 /** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
 export const knownSettings = {
@@ -18,6 +39,7 @@ export const knownSettings = {
   'office.address': {kind: 'text', default: '', max: 200},
   'office.phone': {kind: 'text', default: '', max: 60},
   'office.closesAt': {kind: 'time', default: '16:30'},
+  'modules.off': {kind: 'modules', default: []},
   'report.open': {kind: 'switch', default: 'off'},
   ...centreSettings,
   // targets from slides on individual plans, not checked against the law (DV-02)
@@ -26,6 +48,8 @@ export const knownSettings = {
   // no law sets these
   'development.hoursPerDay': {kind: 'number', default: 6, min: 1, max: 12},
   'development.gapBelow': {kind: 'number', default: 3, min: 1, max: 5},
+  // before this day rules find no breach in what is merely not recorded; the days below take its place
+  'records.office': {kind: 'day', default: ''},
   // since when these records are complete; empty: since the first of them
   'records.personnel': {kind: 'day', default: ''},
   'records.audit': {kind: 'day', default: ''},
@@ -101,13 +125,19 @@ export const knownSettings = {
 export type SettingKey = keyof typeof knownSettings
 type Kind<K extends SettingKey> = (typeof knownSettings)[K]['kind']
 export type SettingValue<K extends SettingKey> =
-  Kind<K> extends 'number' ? number : Kind<K> extends 'list' | 'roles' ? string[] : string
+  Kind<K> extends 'number' ? number : Kind<K> extends 'list' | 'roles' | 'modules' ? string[] : string
 
 export const settingKeys = Object.keys(knownSettings) as SettingKey[]
 
 export const isSettingKey = (key: string): key is SettingKey => Object.hasOwn(knownSettings, key)
 
 export const definitionOf = (key: SettingKey): SettingDefinition => knownSettings[key]
+
+/** The message keys of a field that changes this setting. */
+export const settingField = (key: SettingKey) => ({
+  label: `setting.known.${key}.label`,
+  help: `setting.known.${key}.help`,
+})
 
 export const switched = ['on', 'off'] as const
 

@@ -1,4 +1,4 @@
-import type {Caller, Deps, Module} from '#core'
+import {type Caller, type Deps, type Module, modulesFor} from '#core'
 import type {Task, Tile} from './task.ts'
 
 /** `incomplete`: a module failed. The others' answers are there all the same. */
@@ -8,7 +8,7 @@ export type Collected = {tiles: Tile[]; tasks: Task[]; incomplete: boolean}
 export async function collectTasks(deps: Deps, caller: Caller): Promise<Collected> {
   let incomplete = false
   async function fromModules<T>(ask: (module: Module) => Promise<T[]> | undefined): Promise<T[]> {
-    const answers = await Promise.allSettled(deps.modules.map(async (module) => ask(module)))
+    const answers = await Promise.allSettled(modulesFor(deps, caller).map(async (module) => ask(module)))
     return answers.flatMap((answer) => {
       if (answer.status === 'fulfilled') return answer.value ?? []
       deps.log.error({err: answer.reason, id: caller.requestId}, 'tiles')

@@ -2,7 +2,7 @@
 // else.
 import type {Middleware} from 'koa'
 import {type Deps, isDatabaseUnavailable, isFull, isNoTable, translator} from '#core'
-import {Refusal, statusOf} from '#lib'
+import {Refusal, type Remedy, statusOf} from '#lib'
 import type {Ctx, State} from '../http/context.ts'
 import {loggedPath} from '../http/request.ts'
 import {shownUrl} from './layout.ts'
@@ -16,6 +16,7 @@ type Failure = {
   fields: Record<string, string>
   problems: string[]
   typed?: string | undefined
+  remedy?: Remedy | undefined
 }
 
 export const failures = (deps: Deps): Middleware<State> =>
@@ -38,6 +39,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
     for (const {field, text} of texts)
       fields[field] = field === '' && fields[''] ? `${fields['']} ${text}` : (fields[field] ?? text)
     const problems = [...new Set(texts.map(({text}) => text))]
+    const remedy = error.detail.remedy as Remedy | undefined
     return {
       status: statusOf[error.kind],
       kind: error.kind,
@@ -45,6 +47,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
       fields,
       problems,
       typed: (error.detail.typed as string[] | undefined)?.join('\n\n'),
+      remedy: remedy && {...remedy, label: t(remedy.label)},
     }
   }
   const {status} = error as {status?: number}
@@ -66,7 +69,7 @@ function signInUrl(ctx: Ctx): string {
 }
 
 function answer(ctx: Ctx, deps: Deps, failure: Failure): void {
-  const {status, kind, message, fields, problems, typed = null} = failure
+  const {status, kind, message, fields, problems, typed = null, remedy = null} = failure
   if (status === 503) ctx.set('Retry-After', '5')
   if (wantsJson(ctx)) {
     ctx.status = status
@@ -84,7 +87,17 @@ function answer(ctx: Ctx, deps: Deps, failure: Failure): void {
     ctx,
     deps,
     'error',
-    {title, crumbs: [], status, message, problems, typed, requestId: ctx.state.requestId, retry: status === 503},
+    {
+      title,
+      crumbs: [],
+      status,
+      message,
+      problems,
+      typed,
+      remedy,
+      requestId: ctx.state.requestId,
+      retry: status === 503,
+    },
     status,
   )
 }

@@ -1,5 +1,5 @@
 // The navigation: each module declares its entries, and a person sees all that are his, in the same groups and order.
-import {type Ability, type Actor, type Caller, type Deps, translator} from '#core'
+import {type Ability, type Actor, type Caller, type Deps, modulesFor, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 
@@ -44,7 +44,7 @@ export function entriesFor(
 ) {
   const rank = ({group, order = 99}: NavEntry) => groups.indexOf(group) * 100 + order
   return cachedEntries(ability, '', () =>
-    deps.modules
+    modulesFor(deps, {ability})
       .flatMap((module) => module.nav ?? [])
       .filter((entry) => entry.shows(ability, actor, deps))
       .sort((one, other) => rank(one) - rank(other)),

@@ -10,7 +10,7 @@ test('a new installation tells its administrator all that is left to do, until i
   const next = async (who = admin): Promise<string[]> =>
     (await who.getJson('/')).json().awaits.map(({label}: {label: string}) => label)
   t.deepEqual(await next(), [
-    'กำหนดชื่อสำนักงาน',
+    'กรอกข้อมูลเริ่มต้นของสำนักงาน',
     'สร้างบัญชีผู้ดูแลระบบคนที่สอง',
     'คัดลอกไฟล์กุญแจเข้ารหัสเก็บไว้อีกที่หนึ่ง',
     'กำหนดการสำรองข้อมูล',

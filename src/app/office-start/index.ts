@@ -1,0 +1,17 @@
+import type {Module} from '#core'
+import {renewAbilities} from '#services/accounts'
+
+export const officeStart: Module = {
+  name: 'start',
+  pages: {under: ['start'], read: async () => (await import('./office-start.routes.ts')).startRoutes},
+  listeners: [
+    {
+      hears: ['Setting'],
+      async listen(tx, events) {
+        // every process keeps these two with its abilities
+        if (events.some(({subjectId}) => ['modules.off', 'records.office'].includes(subjectId)))
+          await renewAbilities(tx)
+      },
+    },
+  ],
+}

@@ -1,0 +1,46 @@
+import type {Reader, Tx} from '#core'
+import {conflict} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {seedUnits} from '#modules/personnel'
+import {openRegister, provinceName, unusedRegisters} from '#services/registers'
+import {changeSettings, optionalModules, settingRows} from '#services/settings'
+import type {Day} from '#thai'
+import {lastNumberField, type StartInput} from './office-start.fields.ts'
+
+/** What the office has so far. `version` grows with every change of a setting or of one of these registers. */
+export async function officeSoFar(db: Reader, today: Day) {
+  const provinceId = await provinceUnit(db)
+  const registers = await unusedRegisters(db, provinceId, today)
+  const version = registers.reduce((sum, register) => sum + register.version, (await settingRows(db)).length)
+  return {provinceId, registers, version}
+}
+
+/** Stores what differs from the present state. @throws Refusal conflict when somebody else changed it meanwhile */
+export async function startOffice(tx: Tx, input: StartInput, version: number): Promise<void> {
+  tx.require('change', 'Setting', {})
+  const before = await officeSoFar(tx.db, tx.today)
+  if (before.version !== version) throw conflict('refusal.changed')
+  const provinceId = before.provinceId ?? (await addProvince(tx, input.province ?? ''))
+  const places = input.places?.split('\n').flatMap((line) => line.trim() || []) ?? []
+  await changeSettings(tx, 'ข้อมูลเริ่มต้นของสำนักงาน (setting up the office)', {
+    'office.name': input.office ?? `สำนักงาน${await provinceName(tx.db, provinceId)}`,
+    'office.address': input.address ?? '',
+    'office.phone': input.phone ?? '',
+    // the slash is added with the number
+    'centre.letterPrefix': input.letterPrefix.replace(/\s*\/$/, ''),
+    'centre.places': [...new Set(places)],
+    'records.office': input.recordsBegin ?? '',
+    'modules.off': optionalModules.filter((name) => !input.modules.includes(name)),
+  })
+  for (const {key: code, last} of input.lastNumbers)
+    if (last !== null && last !== before.registers.find((register) => register.code === code)?.lastNumber)
+      await openRegister(tx, provinceId, {code, lastNumber: last, field: lastNumberField(code)})
+}
+
+/** The unit at the top, to which the registers belong. The table of units adds the others below it. */
+async function addProvince(tx: Tx, typed: string): Promise<string> {
+  const name = `จังหวัด${typed.replace(/^(จังหวัด|จ\.)\s*/, '')}`
+  const place = {abbreviation: null, parent: null, reportsTo: null}
+  await seedUnits(tx, [{name, ...place, ministry: 'กระทรวงมหาดไทย', kind: 'province'}])
+  return (await provinceUnit(tx.db)) as string
+}

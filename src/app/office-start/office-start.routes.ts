@@ -1,0 +1,48 @@
+// All that the administrator says of a new office, in one form. It can be opened again to change any of it.
+import {can, type Deps} from '#core'
+import {forbidden} from '#lib'
+import {isSettingStored, modulesOff, optionalModules, readSettings, settingKeys, startPath} from '#services/settings'
+import {type DefinePages, formGroup} from '#web'
+import {officeSoFar, startOffice} from './office-start.actions.ts'
+import {lastNumberField, lastNumberRows, startFields, startProblems} from './office-start.fields.ts'
+
+export const startRoutes: DefinePages = (router, deps) => {
+  formGroup(router, deps, {messages: 'start'})('start', {
+    path: startPath,
+    load(ctx) {
+      if (!can(ctx.state.caller.ability, 'change', 'Setting', {})) throw forbidden()
+      return officeSoFar(deps.db, deps.clock.today())
+    },
+    fields: startFields,
+    adapt: ({provinceId, registers}, ctx) => ({
+      ...(provinceId !== null && {province: null}),
+      lastNumbers: lastNumberRows(registers, ctx.state.lang),
+    }),
+    values: async ({registers}) => ({
+      ...(await storedValues(deps)),
+      ...Object.fromEntries(registers.map(({code, lastNumber}) => [lastNumberField(code), lastNumber || null])),
+    }),
+    version: ({version}) => version,
+    page: (_, t) => ({above: [{label: t('setting.title'), href: '/settings'}], back: '/'}),
+    check: (input) => startProblems(input, deps.clock.today()),
+    run: (tx, _, input, {version}) => startOffice(tx, input, version),
+    redirect: () => '/',
+  })
+}
+
+async function storedValues({db, clock}: Deps) {
+  const today = clock.today()
+  const setting = await readSettings(db, settingKeys, today)
+  const off = await modulesOff(db, today)
+  const isNew = !(await isSettingStored(db, 'office.name'))
+  return {
+    office: isNew ? null : setting('office.name'),
+    address: setting('office.address'),
+    phone: setting('office.phone'),
+    letterPrefix: setting('centre.letterPrefix'),
+    places: setting('centre.places').join('\n'),
+    // an office that has been at work is not led to declare its past unrecorded
+    recordsBegin: setting('records.office') || (isNew ? today : null),
+    modules: optionalModules.filter((name) => !off.includes(name)),
+  }
+}

@@ -1,0 +1,26 @@
+import {canSome, type Module} from '#core'
+import {addMonths, buddhistOffset, shippedYears, yearOf} from '#thai'
+import {holidayYears} from './holiday.store.ts'
+import {newHolidayYearPath} from './setting.ts'
+
+const monthsAhead = 2
+
+/** Working days cannot be counted into a year without a table, so those who can enter it are told in time. */
+export const holidayTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
+  if (!canSome(ability, 'change', 'Holiday')) return []
+  const needed = [clock.today(), addMonths(clock.today(), monthsAhead)].map(yearOf)
+  if (needed.every((year) => shippedYears().includes(year))) return []
+  const known = await holidayYears(db)
+  const missing = needed.find((year) => !known.includes(year))
+  if (missing === undefined) return []
+  const year = missing + buddhistOffset
+  return [
+    {
+      label: {key: 'setting.holiday.tile', values: {year: String(year)}},
+      about: {key: 'setting.holiday.tileAbout'},
+      count: null,
+      href: newHolidayYearPath(year),
+      tone: 'due',
+    },
+  ]
+}

@@ -1,0 +1,165 @@
+import test, {type ExecutionContext} from 'ava'
+import {canSome, type Deps, transact} from '#core'
+import {provinceUnit} from '#modules/compliance'
+import {planJob, runJobs} from '#services/jobs'
+import {nextOrderNumber, takeNumber} from '#services/registers'
+import {changeSettings, letterPrefix, readSetting} from '#services/settings'
+import {type Client, depsOn, serve, testDay} from '../support/app.ts'
+import {committeeIn} from '../support/committees.ts'
+import {consoleCaller} from '../support/console.ts'
+import {linkOffice} from '../support/links.ts'
+import {newOffice, yasothon} from '../support/new-office.ts'
+import {person} from '../support/people.ts'
+import {countQueries} from '../support/queries.ts'
+import {seededUnits} from '../support/units.ts'
+
+const without = (...off: string[]) => ({modules: yasothon.modules.filter((name) => !off.includes(name))})
+const hrefsOn = async (client: Client) =>
+  [...(await client.get('/')).text.matchAll(/href="([^"]+)"/g)].map(([, href]) => href)
+const subjectsJudged = async ({db}: Deps) =>
+  (await db.selectFrom('ruleResult').select('subject').distinct().execute()).map(({subject}) => subject)
+
+async function officeWithUnits(t: ExecutionContext) {
+  const office = await newOffice(t)
+  return {...office, province: (await seededUnits(office.deps)).named('จังหวัดมุกดาหาร').id}
+}
+
+test('one form names the province and sets its letters, districts and numbers; Today leads to it until then', async (t) => {
+  const {deps, admin, start} = await newOffice(t)
+  t.true((await hrefsOn(admin)).includes('/start'))
+  t.regex((await admin.get('/start')).text, /value="15\/0?1\/2570"/)
+  t.is((await start({'last-order': '๑๒๐'})).status, 200)
+  t.is(await readSetting(deps.db, 'office.name', testDay), 'สำนักงานจังหวัดยโสธร')
+  t.is(await letterPrefix(deps.db, testDay), 'ยส 0017.1')
+  t.deepEqual(await readSetting(deps.db, 'centre.places', testDay), ['เมืองยโสธร ในเมือง ตาดทอง', 'กุดชุม'])
+  const province = (await provinceUnit(deps.db)) ?? ''
+  t.is(await nextOrderNumber(deps.db, province, 2570), 121)
+  const next = await hrefsOn(admin)
+  t.false(next.includes('/start'))
+  t.true(next.includes('/personnel/units/import'))
+
+  const stored = () => deps.db.selectFrom('setting').select('id').execute()
+  const before = await stored()
+  t.is((await start({province: 'ร้อยเอ็ด', 'last-order': '102'})).status, 200)
+  t.deepEqual(await stored(), before)
+  t.is(await nextOrderNumber(deps.db, province, 2570), 103)
+  t.deepEqual(await deps.db.selectFrom('unit').select('name').execute(), [{name: 'จังหวัดยโสธร'}])
+})
+
+test('the start page names all that is wrong at once, and notices what another has saved meanwhile', async (t) => {
+  const {start} = await newOffice(t)
+  const wrong = await start({
+    province: '',
+    letterPrefix: '',
+    'last-letter': 'สิบ',
+    recordsBegin: '15/1/2571',
+    ...without('audit'),
+  })
+  t.is(wrong.status, 422)
+  t.deepEqual(Object.keys(wrong.json().error.fields).sort(), [
+    'last-letter',
+    'letterPrefix',
+    'modules',
+    'province',
+    'recordsBegin',
+  ])
+  await start()
+  t.is((await start({version: '0'})).status, 409)
+})
+
+test('a register that has given a number is out of the administrator’s reach', async (t) => {
+  const {deps, admin, start, province} = await officeWithUnits(t)
+  const holder = {subject: null, subjectId: null, label: 'คำสั่งแรก', on: testDay}
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await takeNumber(tx, deps, {provinceId: province, code: 'order'}, {manner: 'next'}, holder)
+  })
+  t.notRegex((await admin.get('/start')).text, /last-order/)
+  await start({'last-order': '500'})
+  t.is(await nextOrderNumber(deps.db, province, 2570), 2)
+})
+
+test('a module that is off has no menu, page, record or rule in any process, and comes back whole', async (t) => {
+  const {deps, admin, start, province} = await officeWithUnits(t)
+  const committee = await committeeIn(deps, province)
+  const other = await serve(t, depsOn(deps.db, {keys: deps.keys}))
+  const {cookie, caller} = await person(deps, {roles: ['committee-secretary'], unitId: province})
+  const secretary = other.as(cookie)
+  const seen = async () => {
+    await runJobs(deps)
+    return [
+      (await hrefsOn(secretary)).includes('/committees'),
+      (await secretary.get(`/committees/${committee}`)).status === 200,
+      canSome(await deps.abilityOf(caller.actor), 'read', 'Committee'),
+      (await subjectsJudged(deps)).includes('committee'),
+    ]
+  }
+  await start()
+  t.deepEqual(await seen(), [true, true, true, true])
+  await start(without('committee'))
+  t.deepEqual(await seen(), [false, false, false, false])
+  t.regex((await secretary.get('/meetings')).text, /ปิดการใช้งานส่วนนี้/)
+  t.regex((await admin.get('/meetings')).text, /href="\/start"/)
+  await start()
+  t.deepEqual(await seen(), [true, true, true, true])
+})
+
+test('a module that is off does no nightly work and takes nothing from the public', async (t) => {
+  const {deps, nobody, start} = await officeWithUnits(t)
+  await transact(deps, await consoleCaller(deps), (tx) => changeSettings(tx, 'เปิดรับเรื่อง', {'centre.open': 'on'}))
+  const seen = async () => {
+    const id = await planJob(deps.db, {kind: 'damrongtham.remind'})
+    await runJobs(deps)
+    const {result} = await deps.db.selectFrom('job').select('result').where('id', '=', id).executeTakeFirstOrThrow()
+    return [
+      result !== '{}',
+      (await nobody.get('/tell')).status,
+      (await nobody.get('/sign-in')).text.includes('"/tell"'),
+    ]
+  }
+  t.deepEqual(await seen(), [true, 200, true])
+  await start(without('damrongtham'))
+  t.deepEqual(await seen(), [false, 404, false])
+})
+
+test('a module goes off with the one it needs, and knowing so costs a page no query', async (t) => {
+  const {deps, admin, as, province} = await officeWithUnits(t)
+  const auditor = await as('chief-auditor', province)
+  const queries = countQueries(deps)
+  const queriesOfPage = async () => {
+    await auditor.getJson('/settings/holidays')
+    queries.reset()
+    await auditor.getJson('/settings/holidays')
+    return queries.count()
+  }
+  const before = await queriesOfPage()
+  t.is((await admin.post('/settings/modules.off', {value: ['audit'], reason: 'ยังไม่ใช้'})).status, 303)
+  t.is(await queriesOfPage(), before)
+  t.deepEqual(await deps.modulesOff(), ['audit', 'quality'])
+  t.deepEqual(
+    (await hrefsOn(auditor)).filter((href) => href?.startsWith('/audit')),
+    [],
+  )
+})
+
+test('a paper of a module that is off waits out of the signer’s sight', async (t) => {
+  const {chief, sorted, bySystem} = await linkOffice(t)
+  const {id, version} = await (await (await sorted()).proposed()).paper()
+  const switchOff = (off: string[]) => bySystem((tx) => changeSettings(tx, 'ทดลอง', {'modules.off': off}))
+  const sign = async () =>
+    (await chief.post(`/decisions/${id}/signature`, {version: String(version), outcome: 'approve'})).status
+  await switchOff(['damrongtham'])
+  t.false((await chief.get('/decisions')).text.includes(id))
+  t.is(await sign(), 404)
+  await switchOff([])
+  t.is(await sign(), 303)
+})
+
+test('the administrator corrects a mistyped province, and renames no other unit', async (t) => {
+  const {deps, admin, start, addUnits} = await newOffice(t)
+  await start({province: 'ยโสทร'})
+  const naming = {name: 'จังหวัดยโสธร', ministry: 'กระทรวงมหาดไทย', manner: 'correction', version: '1'}
+  t.is((await admin.post(`/personnel/units/${await provinceUnit(deps.db)}/naming`, naming)).status, 303)
+  const {units, named} = await addUnits()
+  t.is(units.filter(({kind}) => kind === 'province').length, 1)
+  t.is((await admin.post(`/personnel/units/${named('สำนักงานจังหวัดยโสธร').id}/naming`, naming)).status, 403)
+})

@@ -1,0 +1,102 @@
+import test from 'ava'
+import type {Ability, Deps} from '#core'
+import type {Facts, Rule} from '#core/rules'
+import {clockOn} from '#lib'
+import {writeWorkbook} from '#lib/sheets'
+import {checkAll} from '#modules/compliance'
+import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {judge} from '#modules/compliance/judging.ts'
+import {periodsByRule} from '#modules/compliance/law.ts'
+import {readingOf} from '#modules/compliance/reading.ts'
+import {mendOf} from '#modules/compliance/result.page.ts'
+import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
+import {importOfficials} from '#modules/personnel'
+import {runJobs} from '#services/jobs'
+import {holidayCalendar} from '#services/settings'
+import {generatedHeadings, generateOfficials} from '../../../bench/officials-generator.ts'
+import {testDay, testDeps} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {recordsBegin} from '../../support/live.ts'
+import {newOffice} from '../../support/new-office.ts'
+import {person} from '../../support/people.ts'
+import {seededUnits} from '../../support/units.ts'
+
+const breached = async ({db}: Deps) =>
+  (await db.selectFrom('ruleResult').select('ruleId').distinct().where('outcome', '=', 'breached').execute()).map(
+    ({ruleId}) => ruleId,
+  )
+
+const independence = 'internal-auditors/independence-confirmed-yearly'
+
+test('Yasothon begins in January with 400 officials and an audit unit, and is in breach of nothing for a year', async (t) => {
+  const {deps, as, start, addUnits} = await newOffice(t)
+  await start()
+  const {units, named} = await addUnits()
+  const rows = generateOfficials(400, units)
+  const workbook = await writeWorkbook({sheet: 'บุคลากร', headings: generatedHeadings, rows})
+  t.is((await importOfficials(deps, await consoleCaller(deps), workbook)).created, 400)
+  await runJobs(deps)
+  t.deepEqual(await breached(deps), [])
+  const auditor = await as('chief-auditor', named('จังหวัดยโสธร').id)
+  t.regex(
+    (await auditor.get('/compliance/results?outcome=undecided')).text,
+    /ยังไม่ได้บันทึก.*เริ่มบันทึกในระบบเมื่อ 15 มกราคม พ.ศ. 2570/,
+  )
+
+  await checkAll({...deps, clock: clockOn('2028-01-14')})
+  t.false((await breached(deps)).includes(independence))
+  await checkAll({...deps, clock: clockOn('2028-01-15')})
+  t.true((await breached(deps)).includes(independence))
+})
+
+test('a module’s own first day takes the place of the office’s', async (t) => {
+  const {deps, start, addUnits} = await newOffice(t)
+  await start()
+  await addUnits()
+  await runJobs(deps)
+  await recordsBegin(deps, 'records.audit', '2024-10-01')
+  await runJobs(deps)
+  t.true((await breached(deps)).includes(independence))
+})
+
+test('what is missing from before the records is not recorded; what they show, or lack since, is a breach', async (t) => {
+  const deps = await testDeps(t)
+  const catalogue = catalogueOf(deps)
+  const calendar = await holidayCalendar(deps.db)
+  async function outcomeOf(id: string, facts: Facts, beginsOn: string) {
+    const rules = [...catalogue.rules.values()].filter((rule) => rule.id.endsWith(`/${id}`))
+    const subject = ruleSubjectsOf(deps.modules).find((each) => each.subject.name === rules[0]?.subject.name)
+    if (!subject) throw new Error(`no rule ${id}`)
+    const law = {deps, asOf: testDay, catalogue, calendar, numbers: [], periods: periodsByRule(rules, [])}
+    const recordsBegin = new Map([[subject.subject.name, beginsOn]])
+    return (await judge({...law, recordsBegin}, subject, rules, [{id: '1', label: '', unitId: null, facts}]))[0]
+      ?.outcome
+  }
+  const plan = {fiscalYearStartsOn: '2026-10-01', approvedOn: null}
+  const charter = {approvedOn: '2026-09-20', approvedBy: 'governor', publishedToAuditeesOn: null}
+  const finding = {issuedOn: '2025-03-01', closedOn: null, lastFollowedUpOn: '2026-06-01'}
+  for (const [id, facts, beginsOn, expected] of [
+    ['annual-plan-approved-in-september', plan, '2026-10-01', 'undecided'],
+    ['annual-plan-approved-in-september', plan, '2026-09-30', 'breached'],
+    ['annual-plan-approved-in-september', {...plan, approvedOn: '2026-10-15'}, testDay, 'breached'],
+    ['annual-plan-approved-in-september', {...plan, approvedOn: '2026-09-15'}, testDay, 'met'],
+    ['charter-approved-and-published', charter, '2026-09-21', 'undecided'],
+    ['charter-approved-and-published', charter, '2026-09-20', 'breached'],
+    ['finding-followed-up', finding, '2026-11-17', 'undecided'],
+    ['finding-followed-up', finding, '2026-11-16', 'breached'],
+  ] as const)
+    t.is(await outcomeOf(id, facts, beginsOn), expected, `${id} ${JSON.stringify(facts)} from ${beginsOn}`)
+})
+
+test('a result that lacks only a table of holidays leads to it, or says whom to ask', async (t) => {
+  const deps = await testDeps(t)
+  const rule = catalogueOf(deps).rules.get(independence) as Rule
+  const grounds = JSON.stringify({missing: {facts: [], holidayYears: [2035]}})
+  const row = {subject: 'audit-unit', subjectId: '1', unitId: null, outcome: 'undecided', grounds, asOf: testDay}
+  const remedyWith = (ability: Ability) =>
+    mendOf(readingOf(deps, ability, 'th'), rule, row as Parameters<typeof mendOf>[2])
+  t.is(remedyWith((await consoleCaller(deps)).ability).mend?.href, '/settings/holidays/years/new?year=2578')
+  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const {caller} = await person(deps, {roles: ['chief-auditor'], unitId})
+  t.regex(remedyWith(caller.ability).ask ?? '', /ตารางวันหยุดราชการ/)
+})

@@ -1,0 +1,35 @@
+import {readFileSync} from 'node:fs'
+import type {ExecutionContext} from 'ava'
+import type {Role} from '#core'
+import {shippedUnits} from '#modules/personnel'
+import {optionalModules} from '#services/settings'
+import {serve, testDeps} from './app.ts'
+import {person} from './people.ts'
+import {seededUnits} from './units.ts'
+
+export const yasothon = {
+  province: 'ยโสธร',
+  address: 'ศาลากลางจังหวัดยโสธร ถนนแจ้งสนิท ยส 35000',
+  phone: '0 4500 0000',
+  letterPrefix: 'ยส 0017.1/',
+  places: 'เมืองยโสธร ในเมือง ตาดทอง\nกุดชุม',
+  recordsBegin: '15/1/2570',
+  modules: [...optionalModules],
+}
+
+/** An empty installation with its administrator. `start` sends the start page as Yasothon would. */
+export async function newOffice(t: ExecutionContext, options: {today?: string} = {}) {
+  const deps = await testDeps(t, options)
+  const nobody = await serve(t, deps)
+  const as = async (role: Role, unitId: string | null) =>
+    nobody.as((await person(deps, {roles: [role], unitId})).cookie)
+  const admin = await as('administrator', null)
+  async function start(fields: Record<string, string | string[]> = {}) {
+    const version = String((await admin.getJson('/start')).json().form.version)
+    return admin.postJson('/start', {...yasothon, version, ...fields})
+  }
+  /** The usual units, under Yasothon's name. */
+  const addUnits = () =>
+    seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,'))
+  return {deps, nobody, as, admin, start, addUnits}
+}
