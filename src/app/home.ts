@@ -1,8 +1,9 @@
 // The first page, 'Today'. It collects the tiles and tasks of all modules through their hooks.
 
-import type {Deps, Module} from '#core'
+import {type Ability, type Caller, type Deps, type Module, modulesFor} from '#core'
 import {decisionsPath, requestsToSign} from '#services/approvals'
-import {collectTasks} from '#services/tasks'
+import {readSetting} from '#services/settings'
+import {collectTasks, openFirstSteps} from '#services/tasks'
 import {type Ctx, entriesFor, show, translatorFor, wantsJson} from '#web'
 import {fieldsForPrograms} from './home-json.ts'
 import {rememberCounts, showCounts} from './task-counts.ts'
@@ -18,6 +19,16 @@ export const home: Module = {
   nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line'], shows: () => true}],
 }
 
+/** By ability, because abilities are built anew when that day is set. */
+const newOffices = new WeakMap<Ability, boolean>()
+
+/** An office that has named the day on which its records begin. Others were at work before there were first steps. */
+async function isNewOffice({db, clock}: Deps, {ability}: Caller): Promise<boolean> {
+  const isNew = newOffices.get(ability) ?? (await readSetting(db, 'records.office', clock.today())) !== ''
+  newOffices.set(ability, isNew)
+  return isNew
+}
+
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
   const found = await collectTasks(deps, caller)
@@ -25,7 +36,9 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const [toSign = null] = signs ? await requestsToSign(deps, caller) : []
   const entries = entriesFor(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
-  const page = todayPage({...found, toSign, entries}, reader)
+  const firstSteps = await openFirstSteps(deps, caller, () => isNewOffice(deps, caller), reader.t)
+  const hasYearCalendar = modulesFor(deps, caller).some(({name}) => name === 'duties')
+  const page = {...todayPage({...found, toSign, entries, firstSteps}, reader), hasYearCalendar}
   if (wantsJson(ctx)) return show(ctx, deps, 'home', {...page, ...(await fieldsForPrograms(ctx, deps, found))})
   rememberCounts(ctx, deps, found)
   show(ctx, deps, 'home', page)

@@ -4,7 +4,7 @@
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'
 import type {BriefingNews} from '#services/briefing'
-import {type Collected, type ToDo, toDo, waits} from '#services/tasks'
+import {type Collected, type openFirstSteps, type ToDo, toDo, waits} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, formatNumber, type Lang, weekdayOf} from '#thai'
 import {entryAt, type NavEntry} from '#web'
 
@@ -14,7 +14,11 @@ const most = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
 const weeksShown = 4
 
 type Reader = {actor: Actor; today: Day; lang: Lang; t: Translate}
-type Found = Collected & {toSign: BriefingNews | null; entries: readonly NavEntry[]}
+type Found = Collected & {
+  toSign: BriefingNews | null
+  entries: readonly NavEntry[]
+  firstSteps: Awaited<ReturnType<typeof openFirstSteps>>
+}
 
 export const dayText = (day: Day, lang: Lang, t: Translate): string =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
@@ -30,7 +34,7 @@ const rank = ({dueOn, tone, cameOn}: ToDo) => dueOn ?? `${tone === 'breached' ? 
 
 export function todayPage(found: Found, reader: Reader) {
   const {actor, today, lang, t} = reader
-  const {tiles, toSign, entries, incomplete} = found
+  const {tiles, toSign, entries, firstSteps, incomplete} = found
   const text = ({key, values}: Message) => t(key, values)
   const placeOf = (href: string) => entryAt(href.replace(/[?#].*/, ''), entries)?.label
   const rowOf = ({label, about, href, count}: Pick<ToDo, 'label' | 'about' | 'href' | 'count'>) => {
@@ -39,8 +43,9 @@ export function todayPage(found: Found, reader: Reader) {
     return {label: text(label), note, href, count: count === null ? null : formatNumber(count)}
   }
 
+  const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
   const all = toDo(found)
-    .filter(({href}) => href !== toSign?.href)
+    .filter(({href, count}) => href !== toSign?.href && !(count === null && openSteps.includes(href)))
     .sort((one, other) => rank(one).localeCompare(rank(other)))
   const first = all.flatMap((each) => {
     if (!each.dueOn || each.dueOn > today) return []
@@ -86,10 +91,11 @@ export function todayPage(found: Found, reader: Reader) {
         .slice(0, most.toSign)
         .map((row) => ({label: text(row.text), note: text(row.note), href: row.href})),
     },
+    firstSteps,
     first: folded(first, most.first),
     queues: folded(queues, most.queues),
     coming: folded(coming, most.coming),
-    isIdle: first.length + waiting === 0,
+    isIdle: first.length + waiting + firstSteps.length === 0,
     weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
     figures: folded(figures, most.figures),
     notes: [...tiles.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === null)].map(rowOf),

@@ -91,6 +91,7 @@ export const audit: Module = {
     population: lazy(async () => (await import('./paper/sample.actions.ts')).populationIntake),
   },
   calendar: {deadline: auditDeadline, entries: lazy(async () => (await import('./calendar.ts')).auditEntries)},
+  firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   tasks: lazy(async () => (await import('./tiles.ts')).tasks),
   briefing: lazy(async () => (await import('./briefing.store.ts')).briefingNews),

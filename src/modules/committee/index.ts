@@ -67,6 +67,7 @@ export const committee: Module = {
   },
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject],
   panels: lazy(async () => (await import('./panels.ts')).panels),
+  firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   calendar: {entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
   briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),

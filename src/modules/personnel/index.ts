@@ -171,6 +171,7 @@ export const personnel: Module = {
   },
   offers: {Order: offeredOrders},
   calendar: {deadline: plainDeadline},
+  firstSteps: lazy(async () => (await import('./hr-first-steps.ts')).hrFirstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   tasks: lazy(async () => (await import('./liaison/tasks.ts')).letterTasks),
   listeners: [

@@ -1,0 +1,41 @@
+import {type Ability, canSome} from '#core'
+import type {FirstSteps} from '#services/tasks'
+import {auditorsPath} from './auditor/auditor.ts'
+import {chartersPath} from './charter/audit-charter.ts'
+import {engagementsPath} from './engagement/engagement.ts'
+import {plansPath} from './plan/annual-audit-plan.ts'
+import {riskPath} from './risk/risk-assessment.ts'
+import {universePath} from './universe/auditable.ts'
+
+const steps: FirstSteps['steps'] = [
+  {
+    messages: 'auditStart.auditors',
+    href: auditorsPath,
+    doneBy: (db) =>
+      db
+        .selectFrom('official')
+        .innerJoin('unit', 'unit.id', 'official.unitId')
+        .select('official.id')
+        .where('unit.kind', '=', 'audit-unit'),
+  },
+  {
+    messages: 'auditStart.charter',
+    href: chartersPath,
+    doneBy: (db) => db.selectFrom('auditCharter').select('id').where('approvedOn', 'is not', null),
+  },
+  {messages: 'auditStart.universe', href: universePath, doneBy: (db) => db.selectFrom('auditable').select('id')},
+  {
+    messages: 'auditStart.risk',
+    href: riskPath,
+    doneBy: (db) => db.selectFrom('riskAssessment').select('id').where('completedOn', 'is not', null),
+  },
+  {
+    messages: 'auditStart.plan',
+    href: plansPath,
+    doneBy: (db) => db.selectFrom('annualAuditPlan').select('id').where('approvedOn', 'is not', null),
+  },
+  {messages: 'auditStart.engagement', href: engagementsPath, doneBy: (db) => db.selectFrom('engagement').select('id')},
+]
+
+export const firstSteps = async (ability: Ability): Promise<FirstSteps | null> =>
+  canSome(ability, 'draft', 'AnnualAuditPlan') ? {title: 'auditStart.title', steps} : null

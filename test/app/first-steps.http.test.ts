@@ -1,0 +1,62 @@
+import test from 'ava'
+import {shippedYears} from '#thai'
+import type {Client} from '../support/app.ts'
+import {committeeIn, memberOf} from '../support/committees.ts'
+import {newOffice} from '../support/new-office.ts'
+import {officialIn} from '../support/officials.ts'
+import {countQueries} from '../support/queries.ts'
+
+type Step = {href: string; isDone: boolean}
+const stepsOf = async (client: Client): Promise<Step[]> =>
+  (await client.getJson('/')).json().firstSteps.flatMap(({rows}: {rows: Step[]}) => rows)
+const ticksOf = async (client: Client) => (await stepsOf(client)).map(({isDone}) => Number(isDone)).join('')
+
+test('auditor, HR and secretary of a new office each get their own first steps, and all of them open', async (t) => {
+  const {deps, as, start, addUnits} = await newOffice(t)
+  const {named} = await addUnits()
+  const province = named('จังหวัดยโสธร').id
+  const people = [
+    await as('auditor', province),
+    await as('hr-officer', province),
+    await as('committee-secretary', province),
+  ]
+  const ticks = async () => Promise.all(people.map(ticksOf))
+  t.deepEqual(await ticks(), ['', '', ''], 'an office that names no first day has been at work')
+  await start()
+  t.deepEqual(await ticks(), ['000000', '100', '000'])
+  t.is(await ticksOf(await as('governor', province)), '')
+  for (const client of people)
+    for (const {href} of await stepsOf(client)) t.is((await client.get(href)).status, 200, href)
+  await officialIn(deps, named('หน่วยงานตรวจสอบภายใน').id)
+  t.deepEqual(await ticks(), ['100000', '110', '000'])
+})
+
+test('first steps tick themselves off, vanish when all are done, and then cost no query', async (t) => {
+  const {deps, as, start, addUnits} = await newOffice(t)
+  await start()
+  const province = (await addUnits()).named('จังหวัดยโสธร').id
+  const secretary = await as('committee-secretary', province)
+  const committeeId = await committeeIn(deps, province)
+  await memberOf(deps, committeeId)
+  t.is(await ticksOf(secretary), '110')
+  await secretary.post('/meetings', {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ศาลากลาง'})
+  const queries = countQueries(deps)
+  t.is(await ticksOf(secretary), '')
+  const whileOpen = queries.count()
+  queries.reset()
+  await ticksOf(secretary)
+  t.true(queries.count() < whileOpen)
+})
+
+test('whoever keeps the holidays is told of a missing table two months ahead, until it is entered', async (t) => {
+  const last = Math.max(...shippedYears())
+  const year = String(last + 544)
+  const isTold = async (client: Client) => (await client.get('/')).text.includes(`ตารางวันหยุดราชการปี ${year}`)
+  t.false(await isTold((await newOffice(t, {today: `${last}-10-31`})).admin))
+  const {admin, as} = await newOffice(t, {today: `${last}-11-01`})
+  t.true(await isTold(admin))
+  t.false(await isTold(await as('governor', null)))
+  const table = {year, days: `1/1/${year} วันขึ้นปีใหม่`, reason: 'ตามประกาศ'}
+  t.is((await admin.post('/settings/holidays/years', table)).status, 303)
+  t.false(await isTold(admin))
+})
