@@ -1,5 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {changeSetting} from '#services/settings'
+import {changeSetting, changeSettings} from '#services/settings'
+import {places} from '../../src/example/settings.ts'
 import type {Answer, Client} from './app.ts'
 import {centreOffice} from './centre.ts'
 
@@ -12,6 +13,7 @@ type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem'
 export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
   for (const key of ['centre.open', 'report.open'] as const) await bySystem((tx) => changeSetting(tx, key, change))
+  await bySystem((tx) => changeSettings(tx, 'ตำบลของผู้ร้อง', {'centre.places': places}))
   const visitorOf = (answer: Answer) => nobody.as(answer.headers.getSetCookie()[0]?.split(';')[0] ?? null)
   const rowOf = (id: string) => deps.db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 

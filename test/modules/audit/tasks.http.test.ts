@@ -122,7 +122,7 @@ onceOf(test)('every task stands in the list exactly once, whatever its day', (t)
     fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
       const labels = {label: {key: 'home.title'}, about: {key: 'home.title'}}
       const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
-      const found = {tasks, tiles: [], entries: [], toSign: null, incomplete: false}
+      const found = {tasks, tiles: [], entries: [], firstSteps: [], toSign: null, incomplete: false}
       const {first, queues, coming} = todayPage(found, {actor: nobody, today, lang: 'th', t: translator('th')})
       const shown = [first, queues, coming].flatMap(({rows, more}) => [...rows, ...more])
       t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())

@@ -48,6 +48,7 @@ test('an error page is valid HTML and says the reference', async (t) => {
         layout: layout('th'),
         title: 'ขัดข้อง',
         typed: null,
+        remedy: null,
         crumbs: [],
         status: 503,
         problems: ['โปรดระบุวันที่'],
