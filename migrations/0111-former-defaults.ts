@@ -11,8 +11,8 @@ const places = [
 ]
 
 const formerDefaults = [
-  {id: '01MAMB00000000000000001130', setting_key: 'centre.letterPrefix', value: JSON.stringify('มห 0017.1')},
-  {id: '01MAMB00000000000000001131', setting_key: 'centre.places', value: JSON.stringify(places)},
+  {id: '01MAMB00000000000000001110', setting_key: 'centre.letterPrefix', value: JSON.stringify('มห 0017.1')},
+  {id: '01MAMB00000000000000001111', setting_key: 'centre.places', value: JSON.stringify(places)},
 ]
 
 /**
@@ -28,6 +28,9 @@ export async function up(db: AnyDatabase) {
     set_at: new Date().toISOString(),
     reason: 'ค่าเริ่มต้นของรุ่นก่อน (default of earlier versions)',
   }
+  // an interrupted migration runs again
+  const ids = formerDefaults.map(({id}) => id)
+  if (await db.selectFrom('setting').select('id').where('id', 'in', ids).executeTakeFirst()) return
   await db
     .insertInto('setting')
     .values(formerDefaults.map((row) => ({...row, ...stored})))

@@ -3,6 +3,7 @@ import {migrate} from '#core'
 import {newId} from '#lib'
 import {letterPrefix, readSetting} from '#services/settings'
 import {knownSettings} from '#services/settings/setting.ts'
+import {up} from '../../../migrations/0111-former-defaults.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {formats, releasedDatabase} from '../../support/released.ts'
 
@@ -23,6 +24,8 @@ for (const format of formats)
       .values({id: newId(), version: 1, ...own, ...by})
       .execute()
     await migrate(db)
+    // as after an interruption
+    await up(db)
     t.is(await letterPrefix(db, '2027-01-31'), 'มห 0017.1')
     t.is(await letterPrefix(db, '2027-02-01'), 'ยส 0017.1')
     t.is((await readSetting(db, 'centre.places', '2020-01-01')).length, 7)
