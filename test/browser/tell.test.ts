@@ -14,8 +14,9 @@ const go = (page: Page, name: string) => page.getByRole('link', {name}).first().
 /** Sends a matter without scripts, and opens it as the head of the centre, both on a phone. */
 async function sent(title: string) {
   const {as, visitor, url} = house()
-  const form = {value: 'on', reason: 'เปิดรับเรื่อง'}
-  await (await as('admin')).request.post('/settings/centre.open', {form, headers: {origin: url}})
+  const {request} = await as('admin')
+  for (const [key, value] of Object.entries({'centre.open': 'on', 'centre.places': 'ดอนตาล: ป่าไร่'}))
+    await request.post(`/settings/${key}`, {form: {value, reason: 'เปิดรับเรื่อง'}, headers: {origin: url}})
   const villager = await visitor({viewport, scripts: 'aborted'})
   await villager.goto('/sign-in')
   await go(villager, 'ร้องทุกข์ต่อศูนย์ดำรงธรรม')
