@@ -19,7 +19,7 @@ export type Client = {
   getJson(path: string): Promise<Answer>
   post(path: string, fields?: Record<string, string | string[]>, headers?: Record<string, string>): Promise<Answer>
   postJson(path: string, fields?: object): Promise<Answer>
-  upload(path: string, fields: Record<string, string>, files: SentFile | SentFile[]): Promise<Answer>
+  upload(path: string, fields: Record<string, string | string[]>, files: SentFile | SentFile[]): Promise<Answer>
 }
 
 type SentFile = {field: string; name: string; bytes: Uint8Array}
@@ -74,7 +74,7 @@ export function clientOf(url: string, agent: Agent, cookie: string | null): Clie
     postJson: (path, fields = {}) => ask(path, JSON.stringify(fields), {...json, 'content-type': 'application/json'}),
     upload: async (path, fields, files) => {
       const body = new FormData()
-      for (const [name, value] of Object.entries(fields)) body.append(name, value)
+      for (const [name, value] of Object.entries(fields)) for (const each of [value].flat()) body.append(name, each)
       for (const file of [files].flat())
         body.append(file.field, new Blob([file.bytes as Uint8Array<ArrayBuffer>]), file.name)
       const encoded = new Response(body)

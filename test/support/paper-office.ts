@@ -92,7 +92,7 @@ export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string,
   return client.post(`${paper}/signature`, {words: '', returnTo: '', ...input, version})
 }
 
-type Penned = Signed & {signer: Staff; signedOn: string}
+type Penned = Signed & {signer: Pick<Staff, 'accountId'>; signedOn: string}
 type Scan = {name: string; bytes: Uint8Array}
 
 /** Records a signature by hand, as the front office does; null for `scan` sends none. */

@@ -157,6 +157,7 @@ export const personnel: Module = {
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject],
   issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
+  officeHolders: lazy(async () => (await import('./office-holders.store.ts')).officeHolders),
   livePages: {
     structure: lazy(async () => (await import('./live/live.ts')).structure),
     'hr-plan': lazy(async () => (await import('./live/live.ts')).hrPlan),

@@ -3,7 +3,7 @@ import {type DefineAbilities, type Office, offices} from '#core'
 declare module '#core' {
   interface Permissions {
     DecisionStep: 'read' | 'decide' | 'follow' | 'record'
-    Decision: 'read' | 'recall'
+    Decision: 'read' | 'recall' | 'record'
   }
 }
 
@@ -17,7 +17,8 @@ const reachOf = (office: Office, units: string[], provinces: string[]): string[]
 /**
  * The holder of an office decides the requests that reach it from his units; a delegate does so within his order, and
  * whoever acts for an office in its place. Whoever signed a request may read it for good. The front office records what
- * was signed on paper but never decides. Nobody signs his own request.
+ * was signed on paper but never decides. Nobody signs his own request, but he may record what others signed, with
+ * the scan as proof.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces, mandates}) => {
   if (actor.kind !== 'account') return
@@ -41,5 +42,6 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, pr
     allow(['follow', 'record'], 'DecisionStep', {...throughFrontOffice, unitId: {$in: units('front-office')}})
   allow('read', 'DecisionStep', {signedBy: me})
   allow(['read', 'recall'], 'Decision', {proposedBy: me})
+  if (!actor.token) allow('record', 'Decision', {proposedBy: me})
   forbid(['decide', 'record'], 'DecisionStep', {proposedBy: me})
 }

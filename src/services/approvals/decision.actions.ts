@@ -1,6 +1,5 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
-import type {Day} from '#thai'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
   decisionsOf,
@@ -14,7 +13,8 @@ import {
   updateDecision,
 } from './decision.store.ts'
 import {approvalKind, currentStep, hashOf} from './decision.ts'
-import {entitled, entitlement} from './entitled.ts'
+import {entitlement} from './entitled.ts'
+import {penHolders} from './holders.ts'
 import {headNames, officeNames} from './office-names.ts'
 import {close, settle} from './settle.ts'
 import {postOf} from './signature.ts'
@@ -27,7 +27,7 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
  * Creates an approval request and freezes its content. Offices that only give an opinion and have nobody to give it are
  * skipped, which the route shows. The record's module must check beforehand that it may be proposed. Returns the
  * request's id.
- * @throws Refusal invalid at `route` when nobody can decide; conflict when the record has an open request already
+ * @throws Refusal invalid at `route` when whoever could decide is shut out; conflict when the record has an open request already
  */
 export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
   const kind = await approvalKind(deps.modules, matter)
@@ -71,26 +71,29 @@ export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, not
   return decision.id
 }
 
-/** An opinion may be skipped, but not a decision or a side's signature. @throws Refusal invalid at `route` */
+/**
+ * An office of which nobody is known can still sign on paper. One whose known holders are all shut out, as the proposer
+ * is, cannot. @throws Refusal invalid at `route`
+ */
 async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[]): Promise<void> {
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
-    if ((await entitled(deps, tx.db, step, tx.today)).length > 0) continue
-    const post = postOf(step.office, await officeNames(deps, tx.db, step.unitId))
+    if ((await penHolders(deps, tx.db, step, tx.today)).length > 0) continue
+    const {office, unitId, matter, amount} = step
+    const known = await penHolders(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, tx.today)
+    if (known.length === 0) continue
+    const post = postOf(office, await officeNames(deps, tx.db, unitId))
     throw invalidField('route', 'decision.problem.vacant', {post})
   }
 }
 
 /** Locks the request and loads its current step. @throws Refusal not-found; conflict when somebody else was first */
-async function atStep(tx: Tx, id: string, version: number, act: 'decide' | 'record') {
+export async function openRequest(tx: Tx, id: string, version: number) {
   const known = await knownDecision(tx.db, tx.ability, id)
   const decision = known && (await lockedDecision(tx.db, id))
   if (!decision) throw notFound()
   const steps = await stepsOf(tx.db, id)
   const step = currentStep(steps)
   if (decision.state !== 'open' || !step || decision.version !== version) throw overtaken(steps)
-  if (decision.proposedBy === tx.actor.accountId && step.proposedBy === decision.proposedBy)
-    throw forbidden('decision.problem.ownPaper')
-  tx.require(act, 'DecisionStep', step)
   return {decision, steps, step}
 }
 
@@ -103,34 +106,15 @@ function overtaken(steps: DecisionStepTable[]): Refusal {
 
 /** Records an opinion or a decision given on the page. @throws Refusal not-found, forbidden, conflict, invalid */
 export async function sign(tx: Tx, deps: Deps, id: string, signature: Signature): Promise<void> {
-  const found = await atStep(tx, id, signature.version, 'decide')
+  const found = await openRequest(tx, id, signature.version)
+  if (found.step.proposedBy !== null && found.step.proposedBy === tx.actor.accountId)
+    throw forbidden('decision.problem.ownPaper')
+  tx.require('decide', 'DecisionStep', found.step)
   const problems = signatureProblems(signature, found.step)
   if (problems.length > 0) throw invalid(problems)
   const signer = await entitlement(deps, tx.db, tx.actor, found.step)
   if (!signer) throw forbidden()
   await settle(tx, deps, found, signature, {signer, signedOn: tx.today, onPaper: false})
-}
-
-type OnPaper = Signature & {signer: string; signedOn: Day}
-
-/**
- * Records what was signed with a pen, entered by the front office. The day of the signature counts.
- * @throws Refusal invalid when the day lies in the future or before the request reached this step, or when the signer
- * was not entitled on that day
- */
-export async function recordOnPaper(tx: Tx, deps: Deps, id: string, input: OnPaper): Promise<DecisionTable> {
-  const found = await atStep(tx, id, input.version, 'record')
-  const problems = signatureProblems(input, found.step)
-  const earliest = found.step.sinceOn ?? found.decision.proposedOn
-  if (input.signedOn < earliest)
-    problems.push({field: 'signedOn', message: {key: 'decision.problem.beforeProposal', values: {day: earliest}}})
-  if (input.signedOn > tx.today) problems.push({field: 'signedOn', message: {key: 'decision.problem.notYet'}})
-  if (problems.length > 0) throw invalid(problems)
-  const able = await entitled(deps, tx.db, found.step, input.signedOn)
-  const signer = able.find(({accountId}) => accountId === input.signer)
-  if (!signer) throw invalidField('signer', 'decision.problem.notEntitled')
-  await settle(tx, deps, found, input, {signer, signedOn: input.signedOn, onPaper: true})
-  return found.decision
 }
 
 /** Lets the proposer take his request back before it is decided. */

@@ -22,7 +22,7 @@ const withReasons: readonly Outcome[] = ['disagree', 'decline', 'reject', 'retur
 
 /** Problems of a signature at this step that the schema cannot find. */
 export function signatureProblems(
-  {outcome, words: text, returnTo}: Signature,
+  {outcome, words: text, returnTo}: Omit<Signature, 'version'>,
   step: Pick<DecisionStepTable, 'kind' | 'place'>,
 ): Problem[] {
   const problems: Problem[] = []

@@ -10,7 +10,8 @@ import {type FormState, formModel, type Panel, widgetsOf} from '#web'
 import {signatureFields} from './decision.fields.ts'
 import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outcomesOf} from './decision.ts'
 import type {Entitled} from './entitled.ts'
-import {shownDocument} from './paper.ts'
+import type {PenHolder} from './holders.ts'
+import {shownBlocks, shownDocument} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export type Known = DecisionTable & {readable: boolean}
@@ -45,7 +46,7 @@ export const stateBadge = (state: DecisionTable['state'], t: Translate) => ({
   label: t(`decision.state.${state}`),
 })
 
-type Route = {steps: readonly DecisionStepTable[]; able: readonly Entitled[]; readable: boolean}
+type Route = {steps: readonly DecisionStepTable[]; able: readonly PenHolder[]; readable: boolean}
 
 /**
  * The steps of the route. `able` are those who may sign the current one. A signer's remarks are shown only to those who
@@ -76,10 +77,11 @@ function badgeOf(step: DecisionStepTable, t: Translate) {
   return {tone, label: t(`decision.step.${step.state}`)}
 }
 
-function waitsFor({sinceOn}: DecisionStepTable, able: readonly Entitled[], today: Day, t: Translate): string {
+function waitsFor({sinceOn}: DecisionStepTable, able: readonly PenHolder[], today: Day, t: Translate): string {
   const count = daysBetween(sinceOn ?? today, today)
   const names = able.map(({name}) => name).join(', ')
   if (names === '') return t('decision.vacantNow')
+  if (!able.some(({onScreen}) => onScreen)) return t('decision.waitsOnPaper', {names})
   return count > 0 ? t('decision.waitsFor', {names, count}) : t('decision.waitsToday', {names})
 }
 
@@ -120,12 +122,12 @@ export const signatureWidgets = (step: DecisionStepTable, steps: readonly Decisi
 type DecisionPageData = {
   decision: Known
   steps: DecisionStepTable[]
-  able: Entitled[]
+  able: PenHolder[]
   /** In what capacity the reader may sign now; null when he may not. */
   mine: Entitled | null
   /** The request that has waited longest for the reader, when this one needs nothing from him. */
   next: {title: string; href: string} | null
-  may: {recall: boolean; record: boolean}
+  may: {recall: boolean; record: boolean; addScan: boolean; takeBack: boolean}
   kindLabel: string
   subjectHref: string | null
   files: object[]
@@ -141,6 +143,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
   const items = stepItems({steps, able, readable: decision.readable}, today, t)
+  const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
   return {
     title: decision.title,
@@ -156,6 +159,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
         : null,
     note: decision.readable ? decision.note : null,
     document: decision.readable ? shownDocument(contentOf(decision)) : null,
+    attached: decision.readable ? shownBlocks(contentOf(decision).attached ?? []) : [],
     subjectHref: read.subjectHref,
     hash: decision.contentHash.slice(0, 16),
     steps: items,
@@ -173,6 +177,10 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     line: may.recall || may.record ? linePath('paper', decisionsPath) : null,
     recall: may.recall ? `${path}/recall` : null,
     record: may.record ? `${path}/paper` : null,
+    addScan: may.addScan ? `${path}/scans/new` : null,
+    takeBack: may.takeBack ? `${path}/mistake` : null,
+    lacksScan,
+    hasScans: read.files.length > 0 || lacksScan || may.addScan,
     print: decision.readable ? `${path}/print` : null,
     files: read.files,
     panels: read.panels,

@@ -141,6 +141,15 @@ export const dropSteps = (db: Writer, decisionId: string) =>
     .where('state', 'in', ['coming', 'current'])
     .execute()
 
+/** Removes the rounds that began after this step was signed. */
+export const deleteLaterRounds = (db: Writer, {decisionId, round}: DecisionStepTable) =>
+  db.deleteFrom('decisionStep').where('decisionId', '=', decisionId).where('round', '>', round).execute()
+
+export async function accountOfOfficial(db: Reader, officialId: string): Promise<string | null> {
+  const open = db.selectFrom('account').select('id').where('officialId', '=', officialId).where('closedAt', 'is', null)
+  return (await open.executeTakeFirst())?.id ?? null
+}
+
 export const saveReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
 

@@ -6,6 +6,10 @@ import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
 export const decisionPath = (id: string): string => `${decisionsPath}/${id}`
+export const folderPath = `${decisionsPath}/folder`
+
+/** Each request of a folder keeps the scan, and all are recorded in one transaction. */
+export const mostInFolder = 20
 
 const outcomes = {
   opinion: ['agree', 'disagree', 'return'],

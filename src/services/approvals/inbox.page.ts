@@ -3,7 +3,7 @@ import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {pagerOf, withQuery} from '#web'
 import {outcomeTones, stateBadge} from './decision.page.ts'
-import {type approvalKinds, decisionPath, decisionsPath} from './decision.ts'
+import {type approvalKinds, decisionPath, decisionsPath, folderPath} from './decision.ts'
 import {perPage} from './inbox.store.ts'
 import type {RequestedAct} from './paper.ts'
 import type {DecisionTable, Outcome} from './tables.ts'
@@ -20,6 +20,7 @@ export type ListedRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' 
   stepId?: string
   outcome?: Outcome | null
   signedOn?: string | null
+  onPaper?: number
 }
 
 type InboxPageData = {
@@ -43,6 +44,7 @@ export function inboxPage(
   const last = page.at(-1)
   const path = listPath(name)
   const next = page.length < rows.length && last ? withQuery(path, {after: last.stepId ?? last.id}) : null
+  const inFolder = name === 'proposed' || name === 'paper' ? page.filter(({state}) => state === 'open') : []
   const whole = after === null && next === null
   return {
     title,
@@ -56,6 +58,8 @@ export function inboxPage(
     total: counted ?? (whole ? page.length : null),
     pager: pagerOf(after === null ? null : path, next),
     sign: name === 'waiting' && page.length > 1 ? {action: `${decisionsPath}/signatures`, submission: newId()} : null,
+    folder:
+      inFolder.length > 1 ? {record: folderPath, print: name === 'proposed' ? `${folderPath}/print` : null} : null,
     empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
   }
 }
@@ -90,6 +94,8 @@ function itemOf(
     since: row.sinceOn,
     badge: badgeFor(row, list, t),
     signedOn: row.signedOn ?? null,
+    isOpen: row.state === 'open',
+    onPaper: row.onPaper === 1,
     read: read.has(row.id),
   }
 }

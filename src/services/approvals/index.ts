@@ -8,10 +8,11 @@ import {listPath} from './inbox.page.ts'
 import {countPending, countReturned, countWaiting, noRequests} from './inbox.store.ts'
 import {records} from './records.ts'
 
-export {propose, recordOnPaper, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
+export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
 export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState} from './decision.ts'
+export type {HoldersSought, OfficeHolder} from './holders.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
   type ApprovalKind,
@@ -36,6 +37,7 @@ export {type SignedSide, signedSides} from './signed-sides.ts'
 export {type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 
+export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)
 export const requestsToSign = lazy(async () => (await import('./inbox.briefing.ts')).requestsToSign)
 
 const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {

@@ -1,32 +1,109 @@
-// The form in which the front office records what was signed on paper.
-import {z} from 'zod'
-import type {Translate} from '#core'
+// The form in which signatures on paper are recorded: a part for each office, and one scan.
+import {type Ability, type Deps, mandateKinds, type Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
-import {field, type Upload} from '#web'
+import {type FormModel, field} from '#web'
+import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
-import {signatureWidgets} from './decision.page.ts'
-import type {Entitled} from './entitled.ts'
-import type {DecisionStepTable} from './tables.ts'
+import {allOutcomes, currentRound, currentStep} from './decision.ts'
+import {type PenHolder, penHoldersSince} from './holders.ts'
+import {mayRecord, scans, typedSigner} from './on-paper.actions.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-/** The kinds of file accepted for a scanned or photographed signature. */
-export const scans = ['pdf', 'png', 'jpg'] as const
-
-export const paperFields = {
-  signer: field.reference({kind: 'radios', label: 'decision.paper.signer'}),
-  signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.signedOnHelp'}),
-  ...signatureFields,
-  scan: field.custom(
-    {kind: 'file', label: 'decision.paper.scan', help: 'decision.paper.scanHelp', accept: acceptedFiles(scans)},
-    field.file({optional: true}).schema.pipe(z.custom<Upload>((upload) => upload !== null, 'decision.problem.scan')),
-  ),
+export const scanField = {
+  label: 'decision.paper.scan',
+  help: 'decision.paper.scanHelp',
+  accept: acceptedFiles(scans),
 }
 
-/** `able`: everybody who could sign on some day since the request reached this step. */
-export function paperWidgets(step: DecisionStepTable, steps: DecisionStepTable[], able: Entitled[], t: Translate) {
-  const options = able.map(({accountId, name, capacity, mandate}) => ({
-    value: accountId,
+/** Who signed. The last three are read only for a signer whose name is typed. */
+const signerFields = {
+  signer: field.reference({kind: 'radios', label: 'decision.paper.signer', optional: true}),
+  signerName: field.text(200, {label: 'decision.paper.signerName', optional: true}),
+  signerCapacity: field.select(['holder', ...mandateKinds], 'decision.capacity', {
+    label: 'decision.paper.signerCapacity',
+    optional: true,
+    blank: null,
+  }),
+  signerPost: field.text(200, {
+    label: 'decision.paper.signerPost',
+    help: 'decision.paper.signerPostHelp',
+    optional: true,
+  }),
+}
+
+/** An office that may not have signed yet: without a day nothing is recorded for it. */
+export const officeFields = {
+  ...signerFields,
+  signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.laterHelp', optional: true}),
+}
+
+const words = {
+  ...signatureFields.words,
+  widget: {...signatureFields.words.widget, label: 'decision.paper.words', rows: 2},
+}
+
+export const nameIn = (part: string, key: string | number): string => `${part}-${key}`
+
+export const laterOffices = (places: readonly number[]) =>
+  field.rows({
+    keys: places.map(String),
+    nameOf: nameIn,
+    fieldsOf: () => ({
+      ...officeFields,
+      outcome: field.parsedBy(signatureFields.outcome, optionalChoice(allOutcomes)),
+      words,
+    }),
+  })
+
+export const paperFields = {
+  ...signerFields,
+  signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.signedOnHelp'}),
+  ...signatureFields,
+  words,
+  later: laterOffices([]),
+  scan: field.file({...scanField, optional: true}),
+}
+
+/** A step that can be recorded now, with everybody who could sign it since the request set out for it. */
+export type Stop = {step: DecisionStepTable; able: PenHolder[]}
+
+/** The current step and those after it, as far as this reader may record them. An opinion of nobody will be skipped. */
+export async function stopsOf(deps: Deps, ability: Ability, decision: DecisionTable, steps: DecisionStepTable[]) {
+  const current = currentStep(steps)
+  const stops: Stop[] = []
+  if (!current) return stops
+  for (const step of currentRound(steps).filter(({place}) => place >= current.place)) {
+    const able = await penHoldersSince(deps, deps.db, {...step, sinceOn: current.sinceOn}, deps.clock.today())
+    if (step !== current && step.kind === 'opinion' && able.length === 0) continue
+    if (!mayRecord(ability, decision, step)) break
+    stops.push({step, able})
+  }
+  return stops
+}
+
+/** The choice of signer, with the fields' names as `named` gives them. */
+export function signerWidgets(able: readonly PenHolder[], named: (part: string) => string, t: Translate) {
+  const listed = able.map(({id, name, capacity, mandate}) => ({
+    value: id,
     label: name,
     ...(capacity !== 'holder' && {help: `${mandate?.position ?? ''} ${t(`decision.capacity.${capacity}`)}`}),
   }))
-  return {signer: {options}, ...signatureWidgets(step, steps, t), words: {label: 'decision.paper.words'}}
+  return {
+    [named('signer')]: {options: [...listed, {value: typedSigner, label: t('decision.paper.typed')}], optional: false},
+    [named('signerName')]: {optional: false},
+    [named('signerCapacity')]: {optional: false},
+  }
 }
+
+/** Nobody is chosen beforehand where there are several. */
+export const usualSigner = (able: readonly PenHolder[]) => (able.length > 1 ? null : (able[0]?.id ?? typedSigner))
+
+const typedParts = ['signerName', 'signerCapacity', 'signerPost']
+
+/** One office's part of the form, for the template. */
+export function sectionOf({list}: FormModel, title: string, named: (part: string) => string) {
+  const of = (parts: string[]) => ({list: list.filter(({name}) => parts.some((part) => named(part) === name))})
+  return {title, who: of(['signer']), typed: of(typedParts), what: of(['signedOn', 'outcome', 'returnTo', 'words'])}
+}
+
+export const fieldsNamed = ({list}: FormModel, wanted: string) => ({list: list.filter(({name}) => name === wanted)})

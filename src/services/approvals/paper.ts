@@ -1,6 +1,6 @@
 // An approval request: what a module provides for it, and the document format that all requests share.
-import type {Deps, Office, Reader, Translate, Tx} from '#core'
-import type {DocumentTemplate, Note} from '#services/documents'
+import type {Caller, Deps, Office, Reader, Translate, Tx} from '#core'
+import type {DocumentTemplate, Note, Sheet} from '#services/documents'
 import type {Day} from '#thai'
 
 export type DocumentCell = {text: string; number: boolean}
@@ -13,7 +13,13 @@ export type DocumentBlock =
   | {kind: 'table'; head: DocumentCell[]; rows: DocumentCell[][]}
 
 /** What is frozen when a request is proposed, shown to those who decide, and printed. */
-export type DocumentBody = {opening: string; blocks: DocumentBlock[]; closing: string}
+export type DocumentBody = {
+  opening: string
+  blocks: DocumentBlock[]
+  closing: string
+  /** The text of the paper that a memorandum asks to have signed. In print its clean copy takes its place. */
+  attached?: DocumentBlock[]
+}
 
 /** The blocks for the partials. Each table cell also names its column, because on a phone a cell stands alone. */
 export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
@@ -26,7 +32,10 @@ export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
       : block,
   )
 
-export const shownDocument = ({blocks, ...document}: DocumentBody) => ({...document, blocks: shownBlocks(blocks)})
+export const shownDocument = ({blocks, attached, ...document}: DocumentBody) => ({
+  ...document,
+  blocks: shownBlocks(blocks),
+})
 
 export type ApprovalRequest = {
   /** The unit that the request belongs to; it determines who may decide. */
@@ -99,12 +108,19 @@ export type ApprovalKind = {
   isSecret?(db: Reader, subjectId: string): Promise<boolean>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
+  /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */
+  toSign?(db: Reader, subjectId: string, signature: string[], caller: Caller): Promise<Sheet | null>
   /** A note on how certain its legal basis is. It is shown beside the open request and is not signed. */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** Brings the record into the state that follows from the decision. */
   ended(tx: Tx, subjectId: string, ended: Ended, deps: Deps): Promise<void>
+  /**
+   * Undoes `ended`, when its signature was recorded wrongly from paper. Without it such a request stays ended.
+   * @throws Refusal conflict when something has followed that cannot be undone
+   */
+  reopen?(tx: Tx, subjectId: string): Promise<void>
 }
 
 export const heading = (text: string): DocumentBlock => ({kind: 'heading', text})

@@ -3,8 +3,8 @@
 import {qrPicture} from '#services/documents'
 import {formatDay} from '#thai'
 import {contentOf, currentRound, decisionPath} from './decision.ts'
-import {type DocumentBody, shownDocument} from './paper.ts'
-import {type Names, postOf} from './signature.ts'
+import {type DocumentBody, lines, shownBlocks, shownDocument} from './paper.ts'
+import {type Names, postOf, withoutName} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const outcomeLabels = {
@@ -44,8 +44,9 @@ export function printPage({decision, steps, names, from, origin}: PrintPageData)
       day: decision.proposedOn,
       to: last ? postOf(last.office, names) : '',
       from,
-      document: contentOf(decision),
+      document: withNote(contentOf(decision), decision.note),
     }),
+    attached: shownBlocks(contentOf(decision).attached ?? []),
     back: decisionPath(decision.id),
     signer: decision.proposedByName,
     slip: route.map((step) => slipOf(step, names)),
@@ -55,6 +56,13 @@ export function printPage({decision, steps, names, from, origin}: PrintPageData)
       qr: qrPicture(`${origin}${decisionPath(decision.id)}`),
     },
   }
+}
+
+/** Whoever decides on paper reads the proposer's note nowhere else. It stands before the request and its heading. */
+function withNote(document: DocumentBody, note: string | null): DocumentBody {
+  const {blocks} = document
+  const at = blocks.at(-1)?.kind === 'heading' ? blocks.length - 1 : blocks.length
+  return {...document, blocks: blocks.toSpliced(at, 0, ...lines(note && `ความเห็นของผู้เสนอ: ${note}`))}
 }
 
 /** `letter`: the letter's number, left blank to be written in by hand until it is known. */
@@ -79,9 +87,7 @@ function slipOf(step: DecisionStepTable, names: Names) {
     outcome: step.outcome ? outcomeLabels[step.outcome] : null,
     words: step.words,
     lines:
-      signed && step.signature
-        ? (JSON.parse(step.signature) as string[])
-        : ['(                                              )', postOf(step.office, names)],
+      signed && step.signature ? (JSON.parse(step.signature) as string[]) : [withoutName, postOf(step.office, names)],
     when: step.signedOn ? formatDay(step.signedOn, 'th', 'long') : null,
     how: signed ? (step.onPaper === 1 ? 'ลงนามบนกระดาษ' : 'ลงนามในระบบ') : null,
   }

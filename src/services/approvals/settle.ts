@@ -1,6 +1,6 @@
 // What follows from a signature: the request goes to the next office, returns to an earlier one, or ends.
 
-import type {Deps, Tx} from '#core'
+import type {Deps, Mandate, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
@@ -8,6 +8,7 @@ import type {Signature} from './decision.fields.ts'
 import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.store.ts'
 import {approvalKind, contentOf, currentRound, hashOf, isIssuedState, namesOf, readsTheSame} from './decision.ts'
 import type {Entitled} from './entitled.ts'
+import {isSameName} from './holders.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
 import {postOf, signatureLines} from './signature.ts'
@@ -15,7 +16,12 @@ import {eventOf, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export type Found = {decision: DecisionTable; steps: DecisionStepTable[]; step: DecisionStepTable}
-type Pen = {signer: Entitled; signedOn: Day; onPaper: boolean}
+/** Who signs. He may have no account, and the order that he acts by may be unknown here. */
+export type Signing = Pick<Entitled, 'name' | 'capacity'> & {
+  accountId: string | null
+  mandate: (Pick<Mandate, 'kind' | 'position'> & {id: string | null}) | null
+}
+type Pen = {signer: Signing; signedOn: Day; onPaper: boolean}
 
 const endings: Partial<Record<Outcome, Ending>> = {
   approve: 'approved',
@@ -78,15 +84,17 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
 }
 
 /** Nobody signs for both sides, whatever offices he holds or stands in for. @throws Refusal forbidden */
-function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: Entitled): void {
+function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: Signing): void {
   const sides = currentRound(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
-  if (sides.some(({signedBy}) => signedBy === signer.accountId)) throw forbidden('decision.problem.bothSides')
+  const isHe = ({signedBy, signedByName}: DecisionStepTable) =>
+    signedBy && signer.accountId ? signedBy === signer.accountId : isSameName(signedByName ?? '', signer.name)
+  if (sides.some(isHe)) throw forbidden('decision.problem.bothSides')
 }
 
 /** Makes sure that what is decided is what was proposed, apart from names that changed. @throws Refusal conflict */
 async function assertUnchanged(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const kind = await approvalKind(deps.modules, decision.matter)
-  const now = await kind.draw(tx.db, decision.subjectId, namesOf(decision))
+  const now = await kind.draw(tx.db, decision.subjectId, namesOf(decision) ?? {})
   const frozen = {...decision, document: contentOf(decision)}
   if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))
     throw conflict('decision.problem.changedSince')

@@ -16,6 +16,9 @@ export function postOf(post: Office, {office, unit, unitHead}: Names): string {
   return post === 'head-of-office' ? `หัวหน้า${office}` : (unitHead ?? `หัวหน้า${unit}`)
 }
 
+/** Room for a name that is written in by hand. */
+export const withoutName = `(${' '.repeat(46)})`
+
 const labels: Record<Exclude<Capacity, 'holder'>, string> = {
   delegated: 'ปฏิบัติราชการแทน',
   'acting-for': 'รักษาราชการแทน',

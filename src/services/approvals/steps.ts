@@ -4,7 +4,7 @@ import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {updateStep} from './decision.store.ts'
-import {entitled} from './entitled.ts'
+import {penHolders} from './holders.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** A request's event in the trail. */
@@ -14,6 +14,21 @@ export const eventOf = (verb: string, {id, unitId}: DecisionTable) => ({
   subjectId: id,
   unitId,
 })
+
+export const unsigned = {
+  outcome: null,
+  words: null,
+  returnedTo: null,
+  signedBy: null,
+  signedByName: null,
+  capacity: null,
+  mandateId: null,
+  signature: null,
+  signedOn: null,
+  onPaper: 0,
+  recordedAt: null,
+  recordedByName: null,
+}
 
 export const newStep = (
   decision: DecisionTable,
@@ -29,18 +44,7 @@ export const newStep = (
   ...step,
   since: null,
   sinceOn: null,
-  outcome: null,
-  words: null,
-  returnedTo: null,
-  signedBy: null,
-  signedByName: null,
-  capacity: null,
-  mandateId: null,
-  signature: null,
-  signedOn: null,
-  onPaper: 0,
-  recordedAt: null,
-  recordedByName: null,
+  ...unsigned,
 })
 
 /** Begins the next step on this day, skipping opinions that nobody can give. Returns the step it stops at. */
@@ -51,7 +55,7 @@ export async function moveOn(
   on: Day,
 ): Promise<DecisionStepTable | null> {
   for (const step of coming) {
-    const passed = step.kind === 'opinion' && (await entitled(deps, tx.db, step, tx.today)).length === 0
+    const passed = step.kind === 'opinion' && (await penHolders(deps, tx.db, step, tx.today)).length === 0
     await updateStep(tx.db, step.id, {state: passed ? 'passed-over' : 'current', since: tx.now, sinceOn: on})
     if (!passed) return step
   }

@@ -5,6 +5,7 @@ import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem} fro
 import {actorOfAccount} from '#services/accounts'
 import {entryForMail} from '#services/calendar'
 import {type Enclosure, fileName, isSecret, wordFile, wordType, write} from '#services/documents'
+import {type FileTable, fileName as storedName, wholeFile} from '#services/files'
 import {planJob} from '#services/jobs'
 import {addressesOf, hasMail, mailLink, mostMailBytes, queueMail} from '#services/mail'
 import {type Delivery, deliveriesOf, insertDispatch} from './dispatch.store.ts'
@@ -47,8 +48,15 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input:
     files.set(sheet, bytes)
     return {name: fileName(title), type: wordType, bytes: await bytes}
   }
+  const storedFile = async (file: FileTable) => ({
+    name: storedName(deps, file),
+    type: file.mediaType,
+    bytes: Buffer.from((await wholeFile(deps, file.id)).buffer),
+  })
   for (const {name: recipient, address, accountId, content} of addressees) {
-    const attachments = await Promise.all(content.enclosures.map(fileOf))
+    const {enclosures, files: stored = []} = content
+    if (stored.reduce((sum, {size}) => sum + size, 0) > mostMailBytes) throw conflict('dispatch.problem.large')
+    const attachments = await Promise.all([...enclosures.map(fileOf), ...stored.map(storedFile)])
     if (attachments.reduce((sum, {bytes}) => sum + bytes.length, 0) > mostMailBytes)
       throw conflict('dispatch.problem.large')
     const from = deps.config.mail?.from.address ?? 'mukda@localhost'
@@ -109,14 +117,21 @@ async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: 
 /** The content without its secret enclosures; null when nothing is left. */
 function mailable(content: Content | null): Content | null {
   const enclosures = content?.enclosures.filter((each) => !isSecret(each)) ?? []
-  return content && (enclosures.length > 0 || content.entry) ? {...content, enclosures} : null
+  if (!content || (enclosures.length === 0 && !content.entry)) return null
+  // the files may belong to what was left out
+  return {...content, enclosures, ...(enclosures.length < content.enclosures.length && {files: []})}
 }
 
-const textOf = (deps: Deps, {subject, text, enclosures, href}: Content, signsIn: boolean, sender: string): string =>
+const textOf = (
+  deps: Deps,
+  {subject, text, enclosures, files = [], href}: Content,
+  signsIn: boolean,
+  sender: string,
+): string =>
   [
     subject,
     text,
-    enclosures.length > 0 && thai('dispatch.text.enclosed', {count: enclosures.length}),
+    enclosures.length > 0 && thai('dispatch.text.enclosed', {count: enclosures.length + files.length}),
     signsIn && href && `${thai('dispatch.text.open')}\n${mailLink(deps, href)}`,
     thai('dispatch.text.sender', {sender}),
   ]

@@ -2,6 +2,7 @@
 import type {Ability, Caller, Deps, Tx} from '#core'
 import type {CalendarEntry} from '#services/calendar'
 import type {Enclosure} from '#services/documents'
+import type {FileTable} from '#services/files'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -40,6 +41,8 @@ export type Content = {
   subject: string
   text?: string
   enclosures: Enclosure[]
+  /** Stored files that go with the letter as they are, such as a photograph. They never go without it. */
+  files?: readonly FileTable[]
   entry?: CalendarEntry
   href?: string
   /** The administrator must not learn who gets it. */

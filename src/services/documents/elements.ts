@@ -2,7 +2,7 @@
 
 /** The classes allowed on each element. An element that is missing here cannot be in a document. */
 export const documentElements: Readonly<Record<string, readonly string[]>> = {
-  main: ['sheet', 'thai-digits'],
+  main: ['sheet', 'thai-digits', 'together'],
   h1: ['visually-hidden'],
   header: ['memo', 'letter', 'sheet-head'],
   article: ['paper'],

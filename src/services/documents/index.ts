@@ -9,8 +9,8 @@ export {unarchivedIn} from './issued.store.ts'
 export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
 export {qrPicture} from './qr.ts'
 export {readSheet, write} from './sheet-html.ts'
-export {emptyLayout, fileName, type Note, showDocument, wordType} from './show-document.ts'
-export {filledIn, withheld} from './withheld.ts'
+export {emptyLayout, fileName, type Note, type Sheet, showDocument, showTogether, wordType} from './show-document.ts'
+export {filledIn, modelReadBy, withheld} from './withheld.ts'
 
 export const wordFile = lazy(async () => (await import('./word/word.ts')).wordFile)
 

@@ -8,7 +8,15 @@ import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {type DocumentPage, emptyLayout, type Note, pathWith, sendDocument, showDocument} from './show-document.ts'
+import {
+  bareLayout,
+  type DocumentPage,
+  emptyLayout,
+  type Note,
+  pathWith,
+  sendDocument,
+  showDocument,
+} from './show-document.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
@@ -40,7 +48,8 @@ type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
 export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: Issued) {
   const drawn = await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined)
   if (!drawn) throw notFound()
-  const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...emptyLayout}, 'th')))
+  const layout = issued.afterwards ? emptyLayout : await bareLayout(tx.db, tx.today)
+  const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...layout}, 'th')))
   const digest = hash('sha256', sheet)
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
   if (last?.hash === digest) return

@@ -1,9 +1,11 @@
 // Shows a document as a print page or a Word file, in either kind of digits, from one template and one view model.
 
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
 import {withThaiDigits} from './digits.ts'
-import {type DocumentElement, isMarked} from './elements.ts'
+import {type DocumentElement, elementsIn, isMarked} from './elements.ts'
 import {withLabels} from './labels.ts'
 import {readSheet, withSheet} from './sheet-html.ts'
 
@@ -27,6 +29,24 @@ export async function showDocument<Model extends DocumentPage>(
   await sendDocument(ctx, deps, view, model, {notes})
 }
 
+/** A document before it is rendered. */
+export type Sheet = {view: string; model: DocumentPage}
+
+/** Like `showDocument` for the first sheet; the others follow it, each on a new page, and no page is numbered. */
+export async function showTogether(ctx: Ctx, deps: Deps, sheets: readonly [Sheet, ...Sheet[]], notes: Note[] = []) {
+  const [{view, model}, ...others] = sheets
+  if (others.length === 0 || (queryOf(ctx).as !== 'word' && wantsJson(ctx)))
+    return showDocument(ctx, deps, view, model, notes)
+  const layout = await bareLayout(deps.db, deps.clock.today())
+  const read = (sheet: Sheet) => readSheet(deps.render(sheet.view, {...sheet.model, ...layout}, 'th'))
+  const main = read(sheets[0])
+  main.classes.push('together')
+  for (const other of others) main.children.push(pageBreak, ...elementsIn(read(other)).filter(({tag}) => tag !== 'h1'))
+  await sendDocument(ctx, deps, 'issued', model, {main, notes})
+}
+
+const pageBreak: DocumentElement = {tag: 'div', classes: ['page-break'], attributes: {}, children: []}
+
 const secretTitle = 'เอกสารลับ'
 
 /** A note shown beside a document, never within it. */
@@ -42,7 +62,8 @@ export async function sendDocument(
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
   const thai = digits === 'thai'
-  const filled = {...model, layout: layoutModel(ctx, deps), sheet: {...toolsOf(ctx, thai), notes: archived.notes}}
+  const sheet = {...toolsOf(ctx, thai), notes: archived.notes, ...(await contactOn(deps.db, deps.clock.today()))}
+  const filled = {...model, layout: layoutModel(ctx, deps), sheet}
   const rendered = deps.render(view, filled, ctx.state.lang)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
   const isSecret = archived.main ? isMarked(archived.main) : rendered.includes('class="secrecy"')
@@ -67,8 +88,20 @@ export async function sendDocument(
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayout = {
   layout: {lang: 'th', product: '', saved: false, formPage: null},
-  sheet: {word: '', digits: {label: '', href: ''}, notes: []},
+  sheet: {word: '', digits: {label: '', href: ''}, notes: [], address: '', phone: ''},
 }
+
+/** How the office is reached, for the head and foot of its letters. */
+const contactOn = async (db: Reader, day: Day) => ({
+  address: await readSetting(db, 'office.address', day),
+  phone: await readSetting(db, 'office.phone', day),
+})
+
+/** The empty layout with the office's address and telephone on a day. */
+export const bareLayout = async (db: Reader, day: Day) => ({
+  ...emptyLayout,
+  sheet: {...emptyLayout.sheet, ...(await contactOn(db, day))},
+})
 
 /** Links to the Word file and to the same document in the other digits. */
 function toolsOf(ctx: Ctx, thai: boolean) {

@@ -7,6 +7,7 @@ import {readSheet} from '#services/documents'
 import {wordFile} from '#services/documents/word/word.ts'
 import {onceOf} from '../../support/database.ts'
 import {docketOffice} from '../../support/dockets.ts'
+import {inquiryOffice} from '../../support/inquiries.ts'
 import {inLibreOffice, pagesOf} from '../../support/word.ts'
 
 const once = onceOf(test)
@@ -47,6 +48,19 @@ once('a paper is a draft without a day until it is signed, and secret on its way
   t.notRegex(signed, /ร่าง/)
   t.regex(signed, new RegExp(`${officer.name}[\\s\\S]*ผู้เสนอ[\\s\\S]*เห็นชอบตามที่เสนอ[\\s\\S]*${governor.name}`))
   t.deepEqual([marks(draft), marks(signed)], [2, 2])
+})
+
+once('an order goes up under a memorandum with a clean copy to sign, so that nobody signs twice', async (t) => {
+  const {caseOf, order, officer, governor} = await inquiryOffice(t)
+  const {send, page, accusedIds} = await caseOf()
+  await send('inquiry-ordered', {...order, accused: accusedIds})
+  const [{decision}] = (await page(officer)).waiting
+  const {text} = await officer.get(`${decision}/print`)
+  t.regex(text, new RegExp(`ใบสั่งการ.*page-break.*สั่ง ณ วันที่ \\.{20}.*${governor.name}`, 's'))
+  t.notRegex(text, /ร่าง/)
+  t.regex(text, /ข้อเท็จจริง.*ถูกกล่าวหา.*ข้อกฎหมาย.*มาตรา 93.*ข้อพิจารณา.*ข้อเสนอ.*ใบสั่งการ/s)
+  t.is(text.match(/เป็นประธานกรรมการ/g)?.length, 1, 'the memorandum does not repeat the order')
+  t.regex((await governor.get(decision)).text, /คำสั่งที่เสนอให้ลงนาม.*เป็นประธานกรรมการ/s, 'on screen he reads it whole')
 })
 
 once('the cover sheet has the entry and an index of the steps, for those who may read the docket', async (t) => {

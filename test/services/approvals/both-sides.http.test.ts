@@ -38,8 +38,8 @@ test('a side that does not sign says why, and nothing comes of it', async (t) =>
   t.like(office.bought.ended, [{state: 'rejected', words: 'เป้าหมายสูงเกินไป'}])
 })
 
-test('what lacks a side is not proposed', async (t) => {
+test('a side of which nobody is known is not passed over', async (t) => {
   const office = await paperOffice(t)
-  await t.throwsAsync(office.proposed({route: 'sides'}))
-  t.is((await office.deps.db.selectFrom('decision').select('id').execute()).length, 0)
+  const paper = await office.proposed({route: 'sides'})
+  t.is((await sign(office, office.governor, paper, {outcome: 'sign'})).status, 403)
 })

@@ -93,13 +93,12 @@ test('an order ended today still stands for what was signed under it yesterday',
   t.is((await recordPen(office, front, paper, {...pen, signedOn: '14/1/2570'})).status, 303)
 })
 
-test('without a scan, with one too large, or with a program called .pdf nothing is recorded, not even half', async (t) => {
+test('with a scan too large, or with a program called .pdf nothing is recorded, not even half', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   const pen = {signer: office.governor, outcome: 'reject', words: 'ไม่จำเป็น', signedOn: '15/1/2570'}
   const scans = {
-    missing: {scan: null, says: /โปรดแนบภาพสแกน/},
     large: {scan: {...pdf, bytes: Buffer.concat([samples.pdf, Buffer.alloc(40 * 1024 * 1024)])}, says: /25/},
     program: {scan: {...pdf, bytes: samples.exe}, says: /field-error/},
   }

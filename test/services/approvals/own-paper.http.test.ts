@@ -23,18 +23,16 @@ test('whose only decider would be the proposer himself is not proposed', async (
   t.is((await office.deps.db.selectFrom('decision').select('id').execute()).length, 0)
 })
 
-test('nobody records the result of his own paper, nor that he signed it on paper', async (t) => {
+test('the proposer records the result only with the scan, and never that he signed it himself', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
-  const other = await office.staff('front-office', 'หน้าห้องอีกคน')
   const signedOn = '15/1/2570'
   const own = await office.proposed({by: front})
-  const page = await read(front, own)
-  t.is(page.record, null)
-  t.is((await front.client.get(`${own}/paper`)).status, 403)
   t.is((await read(front, '/decisions/paper')).total, 0)
-  t.is((await recordPen(office, front, own, {outcome: 'approve', signer: office.governor, signedOn})).status, 403)
-  t.is((await recordPen(office, other, own, {outcome: 'approve', signer: office.governor, signedOn})).status, 303)
+  const pen = {outcome: 'approve', signer: office.governor, signedOn}
+  t.regex((await recordPen(office, front, own, pen, null)).text, /โปรดแนบภาพสแกน/)
+  t.is((await recordPen(office, front, own, pen)).status, 303)
+  t.like((await read(office.governor, '/decisions/signed')).items, [{href: own, onPaper: true}])
 
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})

@@ -23,18 +23,13 @@ test('an opinion nobody can give is passed over, and the paper says so', async (
   t.is((await sign(office, deputy, paper, {outcome: 'agree'})).status, 303)
 })
 
-test('what nobody can decide is not proposed, and the form says what to do', async (t) => {
+test('a paper goes up although nobody is known in the deciding office', async (t) => {
   const office = await paperOffice(t)
-  await office.staff('deputy-governor', 'รองผู้ว่า')
   const made = await office.chief.client.post('/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   await leaves(office, office.governor)
-  for (const route of ['governor', 'deputy-governor']) {
-    const sent = await office.chief.client.post(`${made.location}/proposal`, {route, note: 'โปรดพิจารณา'})
-    t.is(sent.status, 422, route)
-    t.regex(sent.text, /ยังไม่มีผู้ดำรงตำแหน่งผู้ว่าราชการจังหวัดมุกดาหาร.*ให้บันทึกคำสั่งก่อน/)
-    t.regex(sent.text, /โปรดพิจารณา<\/textarea>/)
-  }
-  t.is((await read(office.chief, made.location ?? '')).badge.label, 'ฉบับร่าง')
+  const sent = await office.chief.client.post(`${made.location}/proposal`, {route: 'governor', note: ''})
+  t.is(sent.status, 303)
+  t.regex((await read(office.chief, sent.location ?? '')).steps[0].waits, /ยังไม่พบผู้ดำรงตำแหน่ง.*บนกระดาษ/)
 })
 
 test('where somebody acts for the vacant post, it is proposed to him', async (t) => {
@@ -51,7 +46,7 @@ test('a post vacated while the paper is there: its page says what to do, and the
   const paper = await office.proposed()
   await leaves(office, office.governor)
   const page = await read(office.clerk, paper)
-  t.regex(page.steps[0].waits, /ตำแหน่งว่าง.*บันทึกคำสั่งรักษาราชการแทน.*เรียกเรื่องคืน/)
+  t.regex(page.steps[0].waits, /ยังไม่พบผู้ดำรงตำแหน่ง/)
   t.is((await sign(office, office.governor, paper, {outcome: 'approve'})).status, 404)
   t.is((await office.clerk.client.post(`${paper}/recall`, {reason: 'รอผู้ว่าคนใหม่', version: '1'})).status, 303)
 })
@@ -63,7 +58,7 @@ test('a decision is never passed over: vacated before the paper came there, it w
   await leaves(office, office.governor)
   t.is((await sign(office, deputy, paper, {outcome: 'agree'})).status, 303)
   const page = await read(office.clerk, paper)
-  t.regex(page.steps[1].waits, /ตำแหน่งว่าง/)
+  t.regex(page.steps[1].waits, /ยังไม่พบผู้ดำรงตำแหน่ง/)
   const next = await office.staff('governor', 'ผู้ว่าคนใหม่')
   t.is((await sign(office, next, paper, {outcome: 'approve'})).status, 303)
 })

@@ -1,10 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
+import {linkMail} from '#modules/damrongtham/link/letter.mail.ts'
+import type {Dispatching} from '#services/dispatch'
 import {wipe} from '#services/disposal'
+import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
+import {changeSetting} from '#services/settings'
 import type {Client} from '../../support/app.ts'
 import {villager} from '../../support/centre.ts'
 import {engagementOffice, stages} from '../../support/engagement-walk.ts'
+import {samples} from '../../support/files.ts'
 import {past} from '../../support/findings.ts'
 import {letter, linkOffice} from '../../support/links.ts'
 import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
@@ -252,6 +257,30 @@ test('a Service Link letter goes without its informant, and not at all once its 
   await mail(t, officer, (await papersOn(officer, other.address))[0]?.href)
   await past(deps, (_, tx) => wipe(tx, {Link: [other.id]}))
   t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
+})
+
+test('a letter keeps the address and telephone of its day, and goes with the files that its module gives', async (t) => {
+  const {deps, officer, sorted} = await linkOffice(t)
+  const smtp = await withMail(t, deps)
+  const set = (key: 'office.address' | 'office.phone', value: string, version = 0) =>
+    past(deps, (_, tx) => changeSetting(tx, key, {value, from: null, to: null, version, reason: 'ตั้งค่า'}))
+  await set('office.address', 'ถนนวิวิธสุรการ มห 49000')
+  await set('office.phone', '0 4261 0000')
+  const link = await (await sorted()).sent()
+  await set('office.phone', '0 4261 9999', 1)
+  const photo = {name: 'สะพาน.png', bytes: samples.png, subject: 'Link', subjectId: link.id}
+  await past(deps, (_, tx) => storeFile(tx, photo))
+  const files = await filesOfRecord(deps.db, 'Link', link.id)
+  const papers: Dispatching['papers'] = async (...asked) =>
+    (await linkMail.papers(...asked)).map((paper) => ({
+      ...paper,
+      contentFor: (reader) => paper.contentFor(reader).then((content) => content && {...content, files}),
+    }))
+  deps.modules = [{name: 'photos', dispatches: {Link: async () => ({papers})}}, ...deps.modules]
+  await mail(t, officer, (await papersOn(officer, link.address))[0]?.href, 'saraban@example.go.th')
+  const [got] = await smtp.deliver()
+  t.regex(await textOf(got), /เอกสารแนบ 2 ไฟล์.*ถนนวิวิธสุรการ มห 49000.*โทร\. 0 4261 0000/s)
+  t.deepEqual(got?.attachments.find(({filename}) => filename === photo.name)?.content, Buffer.from(samples.png))
 })
 
 test('a Service Link letter is mailed without a text that names a petitioner who was joined later', async (t) => {

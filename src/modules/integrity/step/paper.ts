@@ -2,7 +2,7 @@
 
 import {type Reader, type Translate, translator} from '#core'
 import {type DocumentBlock, shownDocument} from '#services/approvals'
-import type {DocumentTemplate} from '#services/documents'
+import type {DocumentTemplate, Sheet} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketPath} from '../docket/docket.ts'
@@ -94,6 +94,16 @@ async function draw(db: Reader, stepId: string) {
   const step = await stepById(db, stepId)
   if (!step?.paper) return null
   return {model: sheetOf(await docketById(db, step.docketId), JSON.parse(step.paper), step), named: []}
+}
+
+/** An order or letter that waits for its signature, without the mark of a draft and with its day left open. */
+export async function stepToSign(db: Reader, stepId: string, lines: string[]): Promise<Sheet | null> {
+  const step = await stepById(db, stepId)
+  const document = step?.paper && (JSON.parse(step.paper) as ArchivedDocument)
+  if (!step || !document || (document.form !== 'order' && document.form !== 'letter')) return null
+  const {typed, recordedByName, letter} = step
+  const unsigned = {typed, recordedByName, letter, signature: JSON.stringify(lines)}
+  return {view: stepTemplate.view, model: sheetOf(await docketById(db, step.docketId), document, unsigned)}
 }
 
 export const stepTemplate: DocumentTemplate = {

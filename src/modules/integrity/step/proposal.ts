@@ -10,7 +10,8 @@ import {stepSubject} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {lockDocket, restand} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
-import {type ArchivedDocument, stepTemplate} from './paper.ts'
+import {coveringMemo} from './covering-memo.ts'
+import {type ArchivedDocument, stepTemplate, stepToSign} from './paper.ts'
 import {follow} from './step.actions.ts'
 import {nextPlace, stepContext} from './step-write.ts'
 
@@ -33,20 +34,25 @@ export const proposedStep: ApprovalKind = {
     })),
   ],
   href: (id) => `/integrity/steps/${id}`,
-  async draw(db, id) {
+  async draw(db, id, frozen) {
     const step = await stepById(db, id)
     if (!step?.paper) return null
     const {unitId, reference} = await docketById(db, step.docketId)
     const {form, to, title, office, blocks, closing, ...paper} = JSON.parse(step.paper) as ArchivedDocument
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
+    const request = {unitId, unitName: office, title: marked, amount: null}
+    // an order that went up without a memorandum is drawn as it was then, so that it can still be signed
+    if (form === 'order' && (frozen === undefined || 'memo' in frozen))
+      return {...request, names: {memo: ''}, document: coveringMemo({...paper, title, blocks, closing})}
     const document = paper.forSigner
       ? {opening: paper.forSigner, blocks: [heading('คำสั่งที่เสนอให้ลงนาม'), text(opening), ...blocks], closing}
       : {opening, blocks, closing}
-    return {unitId, unitName: office, title: marked, amount: null, document}
+    return {...request, document}
   },
   secrecy: 'ลับ',
   printed: stepTemplate,
+  toSign: stepToSign,
   ended,
 }
 

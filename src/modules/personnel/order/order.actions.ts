@@ -60,6 +60,13 @@ export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void
   await orders.change(tx, order, {state, decisionId: ended.decisionId}, ended.state, {after: {day: ended.on}})
 }
 
+/** Makes a decided order wait for its decision again. @throws Refusal conflict once it has its number, or was given up */
+export async function reopenOrder(tx: Tx, id: string): Promise<void> {
+  const order = await orders.locked(tx, id, null)
+  if (!['draft', 'approved', 'rejected'].includes(order.state)) throw conflict('order.problem.pastReopening')
+  await orders.change(tx, order, {state: 'proposed'}, 'proposed')
+}
+
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
 export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Issue): Promise<void> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)

@@ -15,7 +15,7 @@ const area = /(จังหวัด|อำเภอ)$/
 const noHead = /^(รอง|ผู้ช่วย|นักปกครอง|นักบริหาร|(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|งาน))/
 
 /** Registers write the office and the line of work together: `ผู้อำนวยการ (คลังจังหวัด)`. */
-function officeIn(written: string): string {
+export function officeIn(written: string): string {
   const parts = written.split(/[()]/).map((part) => part.trim())
   const title = parts.find((part) => /จังหวัด|อำเภอ/.test(part)) ?? parts[0] ?? ''
   return title.replace(/^ผู้อำนวยการ(เฉพาะด้าน.*|(ระดับ)?(ต้น|สูง))$/, 'ผู้อำนวยการ')
@@ -32,18 +32,21 @@ function placed(title: string, unit: string): string {
   return title
 }
 
+/** Above 0 for a post that can be that of the unit's head; the higher, the likelier. */
+export function headRank(unit: string, post: Titled): number {
+  const title = officeIn(post.title)
+  const isNamedAfter = area.test(title) && unit.includes(title)
+  return title === '' || noHead.test(title) ? 0 : directingRank(post) + (isNamedAfter ? 0.5 : 0)
+}
+
 /**
  * The title of the highest post that directs a unit, or of the post that the unit is named after (`สถิติจังหวัด`). Null
  * where neither the posts nor the unit's name tell.
  */
 export function headTitle(unit: string, posts: readonly Titled[]): string | null {
   const [head] = posts
-    .map((post) => {
-      const title = officeIn(post.title)
-      const isNamedAfter = area.test(title) && unit.includes(title)
-      return {title, rank: directingRank(post) + (isNamedAfter ? 0.5 : 0)}
-    })
-    .filter(({title, rank}) => rank > 0 && title !== '' && !noHead.test(title))
+    .map((post) => ({title: officeIn(post.title), rank: headRank(unit, post)}))
+    .filter(({rank}) => rank > 0)
     .sort((a, b) => b.rank - a.rank)
   if (head) return placed(head.title, unit)
   const [pattern, title] = byName.find(([each]) => each.test(unit)) ?? []

@@ -89,7 +89,7 @@ export const apart = (nodes: readonly DocumentNode[], manner: Manner): Paragraph
     .filter((node) => typeof node !== 'string')
     .flatMap((node, at) => [
       ...(at > 0 ? runsOf({tab: 'plain', size: manner.size}) : []),
-      ...linesOf(node.children, manner).flat(),
+      ...linesOf(node.children, manner).flatMap((line, row) => (row > 0 ? [new TextRun({break: 1}), ...line] : line)),
     ])
 
 function trimmed(line: Piece[], {white}: Manner): Piece[] {

@@ -23,7 +23,7 @@ import {font, linesOf} from './word-runs.ts'
 export async function wordFile(main: DocumentElement, title: string): Promise<Buffer> {
   const thai = hasClass(main, 'thai-digits')
   const mark = elementsIn(main).find(isMark)
-  const margins = {thai, secrecy: mark && textOf(mark)}
+  const margins = {thai, secrecy: mark && textOf(mark), numbered: !hasClass(main, 'together')}
   return Packer.toBuffer(
     new Document({
       title,
@@ -75,7 +75,7 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
 /** The secrecy mark is moved from the text to the header and footer of every page. */
 const isMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
-type Margins = {thai: boolean; secrecy: string | undefined}
+type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean}
 
 type Section = {wide: boolean; parts: DocumentElement[]}
 
@@ -91,7 +91,8 @@ function sectionsOf(main: DocumentElement): Section[] {
   return sections
 }
 
-function sectionOf({wide, parts}: Section, first: boolean, last: boolean, {thai, secrecy}: Margins): ISectionOptions {
+function sectionOf({wide, parts}: Section, first: boolean, last: boolean, margins: Margins): ISectionOptions {
+  const {thai, secrecy, numbered} = margins
   const marked = () => (secrecy ? stamped(secrecy) : [])
   const number = new TextRun({...run, children: ['- ', PageNumber.CURRENT, ' -']})
   return {
@@ -105,7 +106,7 @@ function sectionOf({wide, parts}: Section, first: boolean, last: boolean, {thai,
     },
     headers: {
       default: new Header({
-        children: [...marked(), new Paragraph({alignment: AlignmentType.CENTER, children: [number]})],
+        children: [...marked(), new Paragraph({alignment: AlignmentType.CENTER, children: numbered ? [number] : []})],
       }),
       first: new Header({children: secrecy ? marked() : [new Paragraph({})]}),
     },

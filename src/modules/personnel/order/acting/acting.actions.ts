@@ -33,7 +33,6 @@ export async function actingProblems(
     const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
     if (!kind || !power || !row) return [{key: 'order.problem.powerMissing'}]
-    if (!accountId) return [{key: 'order.problem.noAccount'}]
     const to = lastDay(line, row) ?? '9999-12-31'
     const overlapping = others.filter(({unitId, fromDay}) => unitId === line.toUnitId && fromDay <= to)
     const twice = acting.filter(
@@ -41,7 +40,7 @@ export async function actingProblems(
         each.toUnitId === line.toUnitId && each.action === line.action && powerOf(each)?.office === power.office,
     )
     return [
-      ...overlapProblems(kind, power.office, accountId, overlapping),
+      ...overlapProblems(kind, power.office, accountId ?? '', overlapping),
       ...(kind !== 'delegated' && twice.length > 1 ? [{key: 'order.problem.actingTwice'}] : []),
     ]
   }

@@ -1,6 +1,14 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
 import {type Caller, can, type Reader, translator} from '#core'
-import {type DocumentTemplate, type Drawn, type Named, unarchivedIn, withheld} from '#services/documents'
+import {
+  type DocumentTemplate,
+  type Drawn,
+  modelReadBy,
+  type Named,
+  type Sheet,
+  unarchivedIn,
+  withheld,
+} from '#services/documents'
 import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
@@ -91,6 +99,15 @@ export const orderForm: DocumentTemplate = {
     return order ? drawOrder(db, order, on) : null
   },
   unkept: unarchivedIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
+}
+
+/** The order as it is signed: its number and day are written in by hand. */
+export async function orderToSign(db: Reader, id: string, signature: string[], caller: Caller): Promise<Sheet | null> {
+  const order = await orderById(db, id)
+  if (!order) return null
+  const [name = '', ...post] = signature
+  const {model} = await drawOrder(db, {...order, signedByName: name.slice(1, -1), signedByPost: post.join(' ')})
+  return {view: orderForm.view, model: modelReadBy(model, await paysSeen(db, order, caller))}
 }
 
 const namesNow = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>

@@ -5,10 +5,13 @@ import {
   type ApprovalKind,
   type ApprovalRequest,
   cell,
+  type DocumentBlock,
+  type DocumentBody,
   figure,
   heading,
   nameFreezer,
   lines as paragraphs,
+  text,
 } from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import {postName} from '../../official/official.ts'
@@ -17,12 +20,12 @@ import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
-import {orderEnded} from '../order.actions.ts'
+import {orderEnded, reopenOrder} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
-import {orderPath} from '../order.ts'
+import {orderPath, writtenOrder} from '../order.ts'
 import {renewalText} from '../renewal/renewal.ts'
-import type {OrderLineTable} from '../tables.ts'
-import {joined, newPost, onEveOf} from './paper.page.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {joined, newPost, onEveOf, orderToSign} from './paper.page.ts'
 
 export const orderApproval: ApprovalKind = {
   label: 'order.one',
@@ -41,8 +44,10 @@ export const orderApproval: ApprovalKind = {
   ],
   href: orderPath,
   draw: drawOrder,
+  toSign: orderToSign,
   doubt: warningsBeside,
   ended: orderEnded,
+  reopen: reopenOrder,
 }
 
 /** Official papers are in Thai for every reader. */
@@ -77,35 +82,72 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const showsOldPay = frozen === undefined || 'warnings' in frozen
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
     showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
-  const kind = t(`order.kind.${order.kind}`)
-  const grounds = [
-    ...(order.cites === null ? [] : [{label: 'อาศัยอำนาจตาม', value: order.cites}]),
-    ...(order.resolutionCited === null ? [] : [{label: 'ตาม', value: order.resolutionCited}]),
+  const table: DocumentBlock = {
+    kind: 'table',
+    head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
+    rows: lines.map((line) => [
+      figure(String(line.place)),
+      cell(nameOf(line.officialId)),
+      cell(joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
+      cell(changeText(line, oldOf(line), unitOf(line.toUnitId))),
+    ]),
+  }
+  const warned = warnings.length === 0 ? [] : [heading(t('order.warningsHeading')), ...warnings]
+  // A paper that went up before there was a memorandum is drawn as it was then, so that it can still be signed.
+  const isMemo = frozen === undefined || 'undone' in frozen
+  const document = isMemo
+    ? memoOf(order, {table, count: lines.length, warned, undone: say('undone', await undoneBy(db, order))})
+    : plainRequest(order, [...warned, table])
+  const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
+  return {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, document, names: said}
+}
+
+/** The order that this one corrects or cancels, as it is cited; empty if there is none. */
+async function undoneBy(db: Reader, {correctsOrderId}: OrderTable): Promise<string> {
+  const original = correctsOrderId === null ? undefined : await orderById(db, correctsOrderId)
+  return original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
+}
+
+type Facts = {table: DocumentBlock; count: number; warned: DocumentBlock[]; undone: string}
+
+/** Facts, law, opinion and request. It cites nothing but what the order cites. */
+function memoOf(order: OrderTable, {table, count, warned, undone}: Facts): DocumentBody {
+  const {issuer, subject, cites, resolutionCited} = order
+  const from = `มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`
+  const what =
+    undone === ''
+      ? `เรื่องนี้เป็นการ${t(`order.kind.${order.kind}`)} จำนวน ${count} ราย`
+      : `เรื่องนี้เป็นการ${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'}${undone}`
+  const opinion =
+    warned.length === 0
+      ? 'ตรวจสอบกับทะเบียนประวัติแล้ว ไม่พบข้อขัดข้อง เห็นควรออกคำสั่งตามที่เสนอ'
+      : 'ตรวจสอบกับทะเบียนประวัติแล้ว เห็นควรออกคำสั่งตามที่เสนอ โดยมีข้อที่ควรพิจารณาก่อนลงนาม ดังนี้'
+  return {
+    opening: `ขอเสนอคำสั่ง${issuer} เรื่อง ${subject} เพื่อโปรดพิจารณา ดังนี้`,
+    blocks: [
+      heading('1. ข้อเท็จจริง'),
+      text(joined(what, from, resolutionCited && `ตาม${resolutionCited}`, count > 0 ? 'รายละเอียดดังนี้' : null)),
+      ...(count > 0 ? [table] : []),
+      heading('2. ข้อกฎหมาย'),
+      text(cites === null ? 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ' : `การออกคำสั่งนี้อาศัยอำนาจตาม ${cites}`),
+      heading('3. ข้อพิจารณา'),
+      text(opinion),
+      ...warned,
+      heading('4. ข้อเสนอ'),
+    ],
+    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',
+  }
+}
+
+function plainRequest({kind, subject, effectiveOn, cites, resolutionCited}: OrderTable, blocks: DocumentBlock[]) {
+  const rows = [
+    ...(cites === null ? [] : [{label: 'อาศัยอำนาจตาม', value: cites}]),
+    ...(resolutionCited === null ? [] : [{label: 'ตาม', value: resolutionCited}]),
   ]
   return {
-    unitId: order.unitId,
-    unitName: unitOf(order.unitId),
-    title: `ขออนุมัติออกคำสั่ง ${order.subject}`,
-    amount: null,
-    document: {
-      opening: `ขออนุมัติออกคำสั่ง${kind} เรื่อง ${order.subject} มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`,
-      blocks: [
-        ...(grounds.length === 0 ? [] : [{kind: 'facts' as const, rows: grounds}]),
-        ...(warnings.length === 0 ? [] : [heading(t('order.warningsHeading')), ...warnings]),
-        {
-          kind: 'table',
-          head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
-          rows: lines.map((line) => [
-            figure(String(line.place)),
-            cell(nameOf(line.officialId)),
-            cell(joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
-            cell(changeText(line, oldOf(line), unitOf(line.toUnitId))),
-          ]),
-        },
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
-    },
-    names: said,
+    opening: `ขออนุมัติออกคำสั่ง${t(`order.kind.${kind}`)} เรื่อง ${subject} มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`,
+    blocks: [...(rows.length === 0 ? [] : [{kind: 'facts' as const, rows}]), ...blocks],
+    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
   }
 }
 

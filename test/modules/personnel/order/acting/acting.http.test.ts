@@ -6,7 +6,7 @@ import type {JobRun} from '#services/jobs'
 import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
 import {officialIn} from '../../../../support/official-form.ts'
-import {lastLines, paperOffice, sign} from '../../../../support/paper-office.ts'
+import {lastLines, paperOffice, recordPen, sign} from '../../../../support/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
@@ -161,7 +161,7 @@ test('a unit says who acts for its head today and until when, and who did before
   t.notRegex((await stranger.client.get(`/personnel/units/${unitId}`)).text, /นายสมชาย/)
 })
 
-test('backward days, two who act for one head, somebody without an account and oneself are refused', async (t) => {
+test('backward days, two who act for one head, and oneself are refused', async (t) => {
   const {office, hr, recorded, line, night, deps} = await house(t)
   const {enforced} = await recorded({kind: 'act-for'}, line({untilOn: '9/1/2570'}))
   t.is(enforced.status, 422)
@@ -172,13 +172,37 @@ test('backward days, two who act for one head, somebody without an account and o
   t.regex((await hr.client.get(again.order)).text, /มีผู้ได้รับอำนาจของตำแหน่งนี้อยู่แล้ว/)
   t.is((await recorded({kind: 'act-in', effectiveOn: '1/2/2570'}, line({untilOn: '5/2/2570'}))).enforced.status, 303)
   const other = await officialIn(deps, 2, office.home)
-  const without = await recorded({}, line({officialId: other.id}))
-  t.is(without.enforced.status, 422)
-  t.regex((await hr.client.get(without.order)).text, /ยังไม่มีบัญชีผู้ใช้/)
-  await deps.db.updateTable('account').set({officialId: other.id}).where('id', '=', hr.accountId).execute()
+  const without = await recorded({})
+  await deps.db
+    .updateTable('account')
+    .set({officialId: other.id, accessVersion: 99})
+    .where('id', '=', hr.accountId)
+    .execute()
   const own = await hr.client.post(`${without.order}/lines`, line({officialId: other.id}) as never)
   t.is(own.status, 422)
   t.is((await hr.client.get(`${without.order}/lines/new`)).status, 200)
+})
+
+test('somebody without an account signs on paper within the days and the limit of his order', async (t) => {
+  const {office, deps, recorded, line} = await house(t)
+  const other = await officialIn(deps, 2, office.home)
+  const {enforced} = await recorded(
+    {effectiveOn: '12/1/2570'},
+    line({officialId: other.id, limit: '1,000', untilOn: '13/1/2570'}),
+  )
+  t.is(enforced.status, 303)
+  const within = await office.proposed({unit: office.id(treasury), amount: 100_000})
+  const beyond = await office.proposed({unit: office.id(treasury), amount: 100_001})
+  await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
+  const on = async (paper: string, signedOn: string) =>
+    (await recordPen(office, office.clerk, paper, {signer: {accountId: other.id}, outcome: 'approve', signedOn})).status
+  t.regex((await office.clerk.client.get(`${within}/paper`)).text, new RegExp(other.id))
+  t.deepEqual(
+    [await on(beyond, '12/1/2570'), await on(within, '11/1/2570'), await on(within, '14/1/2570')],
+    [422, 422, 422],
+  )
+  t.is(await on(within, '13/1/2570'), 303)
+  t.is((await lastLines(office, within))[1], 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
 })
 
 test('who leaves service acts for nobody from that day on', async (t) => {

@@ -1,6 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
+import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
+import {hashOf} from '#services/approvals'
 import {wordType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
+import {samples} from '../../../../support/files.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
 import {office} from '../../../../support/personnel-file.ts'
@@ -46,6 +49,60 @@ test('an order over one person says it in a sentence, over several in a list tha
   t.regex(several, /นักจัดการงานทั่วไป/)
   const word = await hr.get(`${at}/print?as=word`)
   t.is(word.headers.get('content-type'), wordType)
+})
+
+test('an order goes up under a memorandum, with the clean order behind it for the governor to sign', async (t) => {
+  const {hr, drafted, moved, official} = await house(t)
+  const at = await drafted()
+  await moved(at, (await official(1)).id)
+  const {location} = await hr.post(`${at}/proposal`, {route: 'governor', note: 'เพื่อทดแทนอัตราว่าง'})
+  const {text} = await hr.get(`${location}/print`)
+  const parts = ['ข้อเท็จจริง', 'จำนวน 1 ราย', 'ข้อกฎหมาย', 'มาตรา 53', 'ข้อพิจารณา', 'ทดแทนอัตราว่าง', 'ข้อเสนอ', 'ใบสั่งการ']
+  t.regex(text, new RegExp([...parts, 'page-break', 'คำสั่งจังหวัดมุกดาหาร', 'สั่ง ณ วันที่', '<p>\\(\\S'].join('.*'), 's'))
+  t.notRegex(text, /ร่าง/)
+  t.is((await hr.get(`${location}/print?as=word`)).headers.get('content-type'), wordType)
+})
+
+test('an order that went up as a plain request can still be signed', async (t) => {
+  const {deps, hr, governor, drafted, moved, official} = await house(t)
+  const at = await drafted()
+  await moved(at, (await official(1)).id)
+  const {location} = await hr.post(`${at}/proposal`, {route: 'governor', note: ''})
+  const plain = await orderApproval.draw(deps.db, at.split('/').at(-1) ?? '', {warnings: ''})
+  if (!plain) throw new Error('no paper')
+  t.regex(plain.document.opening, /^ขออนุมัติออกคำสั่งย้าย เรื่อง/)
+  const frozen = {
+    content: JSON.stringify(plain.document),
+    contentHash: hashOf(plain),
+    names: JSON.stringify(plain.names),
+  }
+  await deps.db.updateTable('decision').set(frozen).execute()
+  t.is((await governor.post(`${location}/signature`, {outcome: 'approve', version: '1'})).status, 303)
+})
+
+test('an approval recorded wrongly from paper is taken back until the order has its number', async (t) => {
+  const {deps, hr, drafted, moved, official} = await house(t)
+  const at = await drafted()
+  await moved(at, (await official(1)).id)
+  const {location} = await hr.post(`${at}/proposal`, {route: 'governor', note: ''})
+  const version = async (table: 'decision' | 'personnelOrder' = 'decision') =>
+    String((await deps.db.selectFrom(table).select('version').executeTakeFirstOrThrow()).version)
+  const pen = {signer: 'typed', signerName: 'นายวิชัย มั่นคง', signedOn: '15/1/2570', words: 'ตามนี้'}
+  const record = async (outcome: string) =>
+    hr.upload(
+      `${location}/paper`,
+      {...pen, outcome, version: await version()},
+      {field: 'scan', name: 'ก.pdf', bytes: samples.pdf},
+    )
+  const stepId = (await hr.getJson(location ?? '')).json().steps[0].id
+  const takeBack = async () => hr.post(`${location}/mistake`, {stepId, reason: 'เลือกผิด', version: await version()})
+  await record('reject')
+  t.is((await takeBack()).location?.split('?')[0], `${location}/paper`)
+  t.is((await record('approve')).status, 303)
+  const issue = {manner: 'next', orderedOn: '15/1/2570', signedByName: pen.signerName, signedByPost: 'ผู้ว่าราชการจังหวัด'}
+  t.is((await hr.post(`${at}/issue`, {...issue, version: await version('personnelOrder')})).status, 303)
+  t.regex((await takeBack()).text, /คำสั่งนี้ออกเลข/)
+  t.is((await hr.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว')
 })
 
 test('a draft is HR’s alone to print, and another office’s order is its own paper', async (t) => {

@@ -1,0 +1,114 @@
+// Who holds an office by the register, or acts for it by an order, whether or not he has an account.
+import {sql} from 'kysely'
+import type {Office, Reader} from '#core'
+import type {HoldersSought, OfficeHolder} from '#services/approvals'
+import {type Day, fullName} from '#thai'
+import {standingOn} from './official/moment/moment.store.ts'
+import {leftService, suspended} from './official/official-status.ts'
+import {actsAs, powerOf} from './order/acting/acting.ts'
+import {headRank, officeIn, type Titled} from './position/head-title.ts'
+import {type DirectoryUnit, directoryOn} from './unit/unit-directory.ts'
+import {isGroup} from './unit/unit-kind.ts'
+
+const titles: Record<Office, RegExp> = {
+  governor: /^ผู้ว่าราชการ/,
+  'deputy-governor': /^รองผู้ว่าราชการ/,
+  'head-of-office': /^(หัวหน้า|ผู้อำนวยการ)สำนักงานจังหวัด/,
+  'unit-head': /^(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|หน่วย)/,
+}
+
+/** Above 0 if the post is that of the office. Where several in a unit are, the highest holds it. */
+function rankOf(office: Office, unit: DirectoryUnit, post: Titled): number {
+  const title = officeIn(post.title)
+  if (office === 'unit-head' && !isGroup(unit)) return headRank(unit.name, post)
+  if (titles[office].test(title)) return 10
+  // the Chief may stand in the register as a director, and nothing more
+  const directs = office === 'head-of-office' && unit.kind === 'provincial-office' && title === 'ผู้อำนวยการ'
+  return directs ? headRank(unit.name, post) : 0
+}
+
+export async function officeHolders(db: Reader, sought: HoldersSought): Promise<OfficeHolder[]> {
+  const {office, unitId, from, to} = sought
+  const directory = await directoryOn(db)
+  const unit = directory.get(unitId)
+  if (!unit) return []
+  const isTop = ({kind}: DirectoryUnit) => kind === 'province' || kind === 'provincial-office'
+  const units = [...directory.values()].filter((each) =>
+    office === 'unit-head'
+      ? !isTop(each) && (each.id === unit.id || each.id === unit.officeId)
+      : isTop(each) && each.provinceId === unit.provinceId,
+  )
+  const chiefsUnit = units.find(({kind}) => kind === 'provincial-office')?.id ?? unit.provinceId
+  const found: OfficeHolder[] = []
+  // the head of a group comes before the head of its office
+  for (const each of units.toReversed()) {
+    const over = office === 'unit-head' ? each.id : office === 'head-of-office' ? chiefsUnit : unit.provinceId
+    for (const day of new Set([to, from]))
+      for (const holder of await byPost(db, office, each, day)) found.push({...holder, unitId: over, mandate: null})
+  }
+  return [...found, ...(await byOrder(db, sought, unit.provinceId))]
+}
+
+/** The post is that of the register of posts, or else the position in the official's own file. */
+async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day) {
+  const postings = await db
+    .selectFrom('officialPosting as posting')
+    .leftJoin('position', 'position.id', 'posting.positionId')
+    .select(['officialId', 'positionId', 'positionTitle', 'posting.positionType', 'positionLevel', 'position.title'])
+    .where('posting.unitId', '=', unit.id)
+    .where('posting.supersededAt', 'is', null)
+    .execute()
+  const registered = new Map(postings.map(({positionId, title}) => [positionId, title]))
+  const rank = (row: Pick<(typeof postings)[number], 'positionId' | 'positionTitle'> & Omit<Titled, 'title'>) =>
+    Math.max(
+      ...[registered.get(row.positionId), row.positionTitle].map((title) =>
+        rankOf(office, unit, {...row, title: title ?? ''}),
+      ),
+    )
+  const ever = postings.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
+  const there = (await servingOn(db, ever, day)).filter((row) => row.unitId === unit.id && rank(row) > 0)
+  const highest = Math.max(...there.map(rank))
+  return there.filter((row) => rank(row) === highest).map((row) => ({officialId: row.id, name: fullName(row)}))
+}
+
+async function servingOn(db: Reader, ids: string[], day: Day) {
+  if (ids.length === 0) return []
+  const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).orderBy('sortKey').execute()
+  return (await standingOn(db, rows, day)).filter(({status}) => status !== leftService && status !== suspended)
+}
+
+/** An acting order gives a mandate only to an account, so for everybody else the order itself is read. */
+async function byOrder(db: Reader, {office, from, to}: HoldersSought, provinceId: string): Promise<OfficeHolder[]> {
+  const undone = db
+    .selectFrom('personnelOrder')
+    .select(sql<string>`coalesce(corrects_order_id, '')`.as('id'))
+    .where('kind', 'in', ['correct', 'cancel'])
+    .where('issued', '=', 1)
+    .where('effectiveOn', '<=', from)
+  const lines = await db
+    .selectFrom('personnelOrder as paper')
+    .innerJoin('personnelOrderLine as line', 'line.orderId', 'paper.id')
+    .select(['line.id', 'officialId', 'action', 'details', 'toUnitId', 'effectiveOn'])
+    .where('paper.kind', 'in', ['act-in', 'act-for', 'delegate', 'correct'])
+    .where('paper.unitId', '=', provinceId)
+    .where('issued', '=', 1)
+    .where('effectiveOn', '<=', to)
+    .where((where) => where('untilOn', 'is', null).or('untilOn', '>=', from))
+    .where('paper.id', 'not in', undone)
+    .where('line.id', 'not in', db.selectFrom('mandate').select('id'))
+    .orderBy('line.id')
+    .execute()
+  const found: OfficeHolder[] = []
+  for (const line of lines) {
+    const {id, officialId, toUnitId, effectiveOn} = line
+    const kind = actsAs(line.action)
+    const power = powerOf(line)
+    if (!kind || power?.office !== office || toUnitId === null) continue
+    const {position, matters, limit, agencies} = power
+    const reach = {matters: matters.length > 0 ? matters : null, agencyIds: agencies.length > 0 ? agencies : [toUnitId]}
+    const mandate = {id, kind, office, position, limit, ...reach}
+    for (const row of await servingOn(db, [officialId], effectiveOn > from ? effectiveOn : from))
+      found.push({officialId, name: fullName(row), unitId: toUnitId, mandate})
+  }
+  return found
+}

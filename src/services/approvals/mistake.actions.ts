@@ -1,0 +1,58 @@
+// Takes back a signature that was recorded wrongly from paper, so that it can be recorded as it stands there.
+import type {Ability, Deps, Tx} from '#core'
+import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {
+  decisionsOf,
+  deleteLaterRounds,
+  knownDecision,
+  lockedDecision,
+  stepsOf,
+  updateDecision,
+  updateStep,
+} from './decision.store.ts'
+import {approvalKind} from './decision.ts'
+import {mayRecord} from './on-paper.actions.ts'
+import {eventOf, unsigned} from './steps.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+/** The latest signatures, as far back as all are from paper and this reader's to record. Nobody undoes one given on screen. */
+export function mistakable(ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]) {
+  if (decision.state === 'recalled' || decision.state === 'withdrawn') return []
+  const done = steps.filter(({state}) => state === 'done')
+  return done.slice(done.findLastIndex((step) => step.onPaper === 0 || !mayRecord(ability, decision, step)) + 1)
+}
+
+type Mistake = {stepId: string; reason: string; version: number}
+
+/**
+ * The request waits at that step again, and the signatures after it are taken back too. The trail keeps them all.
+ * @throws Refusal not-found, forbidden, invalid; conflict when something followed that cannot be undone
+ */
+export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Mistake): Promise<void> {
+  const decision = (await knownDecision(tx.db, tx.ability, id)) && (await lockedDecision(tx.db, id))
+  if (!decision) throw notFound()
+  if (decision.version !== version) throw conflict('decision.problem.movedOn')
+  const steps = await stepsOf(tx.db, id)
+  const open = mistakable(tx.ability, decision, steps)
+  if (open.length === 0) throw forbidden()
+  const step = open.find((each) => each.id === stepId)
+  if (!step) throw invalidField('stepId', 'form.choiceUnknown')
+  if (decision.state !== 'open') await reopenRecord(tx, deps, decision)
+  await deleteLaterRounds(tx.db, step)
+  for (const later of steps.filter(({round, place}) => round === step.round && place > step.place))
+    await updateStep(tx.db, later.id, {...unsigned, state: 'coming', since: null, sinceOn: null})
+  await updateStep(tx.db, step.id, {...unsigned, state: 'current', since: tx.now})
+  await updateDecision(tx.db, decision, {state: 'open', closedAt: null, closedOn: null})
+  for (const {office, outcome, signedByName, capacity, signedOn} of open.slice(open.indexOf(step))) {
+    const before = {office, outcome, signedBy: signedByName, capacity, signedOn}
+    tx.record({...eventOf('signature-taken-back', decision), before, reason})
+  }
+}
+
+async function reopenRecord(tx: Tx, deps: Deps, {id, matter, subject, subjectId}: DecisionTable): Promise<void> {
+  const {reopen} = await approvalKind(deps.modules, matter)
+  const [latest] = await decisionsOf(tx.db, subject, subjectId)
+  if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
+  if (!reopen) throw conflict('decision.problem.tookEffect')
+  await reopen(tx, subjectId)
+}

@@ -1,0 +1,127 @@
+// Records what was signed with a pen. The day of the signature counts, not the day on which it is typed.
+import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
+import {forbidden, invalid, notFound, type Problem} from '#lib'
+import {storeFile} from '#services/files'
+import type {Day} from '#thai'
+import type {Upload} from '#web'
+import {openRequest} from './decision.actions.ts'
+import {type Signature, signatureProblems} from './decision.fields.ts'
+import {knownDecision, lockedDecision, stepsOf} from './decision.store.ts'
+import {currentRound, currentStep} from './decision.ts'
+import {isSameName, penHolders} from './holders.ts'
+import {isSecretRequest} from './secret-paper.ts'
+import {type Signing, settle} from './settle.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+/** The kinds of file accepted for a scanned or photographed signature. */
+export const scans = ['pdf', 'png', 'jpg'] as const
+
+/** The value of `signer` for somebody whose name is typed. */
+export const typedSigner = 'typed'
+
+/** One signature as it stands on the paper. */
+export type Pen = Omit<Signature, 'version'> & {
+  signer: string | null
+  signedOn: Day
+  signerName?: string | null
+  signerCapacity?: MandateKind | 'holder' | null
+  signerPost?: string | null
+}
+
+/** `pens`: the signatures by the place of their step. `fieldOf` names the form's field for a part of one. */
+type Trip = {
+  version: number
+  pens: ReadonlyMap<number, Pen>
+  scan: Upload | null
+  fieldOf(part: string, step: DecisionStepTable): string
+}
+
+/** An office that records for a signer may do so without a scan; whoever proposed the request only with one. */
+export const mayRecord = (ability: Ability, decision: DecisionTable, step: DecisionStepTable): boolean =>
+  can(ability, 'record', 'DecisionStep', step) || can(ability, 'record', 'Decision', decision)
+
+/**
+ * Records the signatures of one trip, from the current step on, all or none.
+ * @throws Refusal invalid: a day in the future or before the request came to the step, a signer who was not entitled on
+ * that day, an office left out, a scan that is needed
+ */
+export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Promise<DecisionTable> {
+  const {decision, steps, step: first} = await openRequest(tx, id, trip.version)
+  const signed = currentRound(steps).filter(({place}) => place >= first.place && trip.pens.has(place))
+  if (signed.length === 0 || !signed.every((step) => mayRecord(tx.ability, decision, step))) throw forbidden()
+  const signatures = await checked(tx, deps, {decision, signed, earliest: first.sinceOn ?? decision.proposedOn}, trip)
+  for (const {step, pen, signer} of signatures) {
+    const now = {decision: (await lockedDecision(tx.db, id)) ?? decision, steps: await stepsOf(tx.db, id)}
+    if (currentStep(now.steps)?.id !== step.id)
+      throw invalid([{field: trip.fieldOf('signedOn', step), message: {key: 'decision.problem.notReached'}}])
+    const signature = {...pen, version: now.decision.version}
+    await settle(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true})
+  }
+  if (trip.scan) await storeScan(tx, deps, decision, trip.scan)
+  return decision
+}
+
+/** The same for the current step alone, without a scan. */
+export async function recordOnPaper(tx: Tx, deps: Deps, id: string, {version, ...pen}: Pen & {version: number}) {
+  const {step} = await openRequest(tx, id, version)
+  return recordTrip(tx, deps, id, {version, pens: new Map([[step.place, pen]]), scan: null, fieldOf: (part) => part})
+}
+
+type Signed = {decision: DecisionTable; signed: DecisionStepTable[]; earliest: Day}
+
+async function checked(tx: Tx, deps: Deps, {decision, signed, earliest}: Signed, {pens, scan, fieldOf}: Trip) {
+  const problems: Problem[] = []
+  const signatures: {step: DecisionStepTable; pen: Pen; signer: Signing}[] = []
+  let day = earliest
+  for (const step of signed) {
+    const pen = pens.get(step.place) as Pen
+    const found = signatureProblems(pen, step)
+    const wrong = (field: string, key: string) =>
+      found.push({field, message: {key: `decision.problem.${key}`, values: {day}}})
+    if (pen.signedOn < day) wrong('signedOn', 'beforeProposal')
+    else if (pen.signedOn > tx.today) wrong('signedOn', 'notYet')
+    else day = pen.signedOn
+    const able = await penHolders(deps, tx.db, step, day)
+    const listed = able.find(({id}) => id === pen.signer)
+    const signer = pen.signer === typedSigner ? typed(pen) : listed
+    if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
+    else signatures.push({step, pen, signer})
+    if (signer && !listed) {
+      const own = [tx.actor.name, ...(step.proposedBy === null ? [] : [decision.proposedByName])]
+      if (signer.name === '') wrong('signerName', 'noName')
+      else if (able.some(({name}) => isSameName(name, signer.name))) wrong('signerName', 'listed')
+      else if (own.some((name) => isSameName(name, signer.name))) wrong('signerName', 'ownName')
+      if (signer.mandate?.position === '') wrong('signerPost', 'noPost')
+    }
+    problems.push(...found.map(({field, message}) => ({field: fieldOf(field, step), message})))
+  }
+  const needsScan = (step: DecisionStepTable) =>
+    !can(tx.ability, 'record', 'DecisionStep', step) || pens.get(step.place)?.signer === typedSigner
+  if (!scan && signed.some(needsScan)) problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
+  if (problems.length > 0) throw invalid(problems)
+  return signatures
+}
+
+function typed({signerName, signerCapacity, signerPost}: Pen): Signing {
+  const capacity = signerCapacity ?? 'holder'
+  const mandate = capacity === 'holder' ? null : {id: null, kind: capacity, position: signerPost ?? ''}
+  return {accountId: null, name: signerName ?? '', capacity, mandate}
+}
+
+/** A scan may follow at any time once somebody has signed, from whoever proposed the request or records for a step. */
+export const mayAddScan = (ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]): boolean =>
+  steps.some((step) => step.state === 'done' && mayRecord(ability, decision, step))
+
+/** @throws Refusal not-found, forbidden; invalid for other kinds of file */
+export async function addScan(tx: Tx, deps: Deps, id: string, scan: Upload): Promise<void> {
+  const decision = (await knownDecision(tx.db, tx.ability, id)) && (await lockedDecision(tx.db, id))
+  if (!decision) throw notFound()
+  if (!mayAddScan(tx.ability, decision, await stepsOf(tx.db, id))) throw forbidden()
+  await storeScan(tx, deps, decision, scan)
+}
+
+async function storeScan(tx: Tx, {modules, keys}: Deps, decision: DecisionTable, {name, bytes}: Upload) {
+  const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
+  const isSecret = await isSecretRequest({db: tx.db, modules}, decision)
+  await storeFile(tx, {...owner, name, bytes, kinds: scans, field: 'scan', ...(isSecret && {sealWith: keys})})
+}

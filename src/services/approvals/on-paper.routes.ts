@@ -1,0 +1,128 @@
+// The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
+import {can, type Deps} from '#core'
+import {conflict, forbidden} from '#lib'
+import {type Ctx, field, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {signatureWidgets, usualAnswer} from './decision.page.ts'
+import {stepsOf} from './decision.store.ts'
+import {approvalKinds, decisionPath, outcomesOf} from './decision.ts'
+import {mistakable, takeBack} from './mistake.actions.ts'
+import {addScan, mayAddScan, type Pen, recordTrip} from './on-paper.actions.ts'
+import {
+  fieldsNamed,
+  laterOffices,
+  nameIn,
+  paperFields,
+  type Stop,
+  scanField,
+  sectionOf,
+  signerWidgets,
+  stopsOf,
+  usualSigner,
+} from './paper-form.ts'
+import {type RequestForms, requestOf, requestView, whileAllowed} from './request-forms.ts'
+import type {DecisionStepTable} from './tables.ts'
+
+const one = decisionPath(':id')
+
+/** The fields of the current step have no number. */
+const namedAt = (stops: readonly Stop[], step: DecisionStepTable) => (part: string) =>
+  step.place === stops[0]?.step.place ? part : nameIn(part, step.place)
+
+export function onPaperRoutes(form: RequestForms, deps: Deps): void {
+  const guarded = whileAllowed(deps)
+  async function load(ctx: Ctx) {
+    const decision = await requestOf(ctx, deps)
+    return {decision, steps: await stepsOf(deps.db, decision.id), ability: ctx.state.caller.ability}
+  }
+  form('paper', {
+    ...guarded,
+    path: `${one}/paper`,
+    async load(ctx: Ctx) {
+      const {decision, steps, ability} = await load(ctx)
+      const stops = await stopsOf(deps, ability, decision, steps)
+      const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
+      return {decision, steps, stops, needsScan, allowed: stops.length > 0}
+    },
+    fields: paperFields,
+    adapt: ({stops}) => ({later: laterOffices(stops.slice(1).map(({step}) => step.place))}),
+    widgets: ({steps, stops, needsScan}, t) =>
+      Object.assign(
+        {scan: needsScan ? {optional: false} : {help: 'decision.paper.scanLater'}},
+        ...stops.map(({step, able}) => {
+          const named = namedAt(stops, step)
+          const {outcome, returnTo} = signatureWidgets(step, steps, t)
+          return {...signerWidgets(able, named, t), [named('outcome')]: outcome, [named('returnTo')]: returnTo}
+        }),
+      ),
+    values: ({stops}) =>
+      Object.assign(
+        {...usualAnswer},
+        ...stops.map(({step, able}) => ({
+          [namedAt(stops, step)('signer')]: usualSigner(able),
+          [nameIn('outcome', step.place)]: outcomesOf(step.kind)[0],
+        })),
+      ),
+    view: ({allowed}) => (allowed ? 'approvals/paper/record' : requestView),
+    async model(record, shown, ctx) {
+      const {stops} = record
+      const t = translatorFor(ctx)
+      const sections = stops.map(({step}) =>
+        sectionOf(shown.form, t(`decision.office.${step.office}`), namedAt(stops, step)),
+      )
+      const page = await guarded.model(record, shown, ctx)
+      return record.allowed ? {...page, first: null, sections, last: fieldsNamed(shown.form, 'scan')} : page
+    },
+    check: ({later = []}) =>
+      later.flatMap(({key, signedOn, outcome}) =>
+        signedOn && !outcome ? [problemAt(nameIn('outcome', key), 'form.choiceRequired')] : [],
+      ),
+    async run(tx, {decision, stops}, {later, scan, ...first}, {version}) {
+      const pens = new Map<number, Pen>(stops[0] && [[stops[0].step.place, first]])
+      for (const {key, signedOn, outcome, ...rest} of later)
+        if (signedOn && outcome) pens.set(Number(key), {...rest, ...usualAnswer, signedOn, outcome})
+      await recordTrip(tx, deps, decision.id, {version, pens, scan, fieldOf: (part, at) => namedAt(stops, at)(part)})
+    },
+    flash: 'decision.said.recorded',
+  })
+  form('addScan', {
+    path: `${one}/scans/new`,
+    postTo: `${one}/scans`,
+    async load(ctx: Ctx) {
+      const {decision, steps, ability} = await load(ctx)
+      if (!mayAddScan(ability, decision, steps)) throw forbidden()
+      return {decision}
+    },
+    fields: {scan: field.file(scanField)},
+    run: (tx, {decision}, {scan}) => addScan(tx, deps, decision.id, scan),
+  })
+  form('mistake', {
+    ...guarded,
+    path: `${one}/mistake`,
+    async load(ctx: Ctx) {
+      const {decision, steps, ability} = await load(ctx)
+      const signed = mistakable(ability, decision, steps)
+      return {decision, signed, allowed: signed.length > 0}
+    },
+    async requireOpen({decision: {state, matter}, allowed}) {
+      const kind = (await approvalKinds(deps.modules)).get(matter)
+      if (allowed && state !== 'open' && !kind?.reopen) throw conflict('decision.problem.tookEffect')
+    },
+    fields: {
+      stepId: field.reference({kind: 'radios', label: 'decision.mistake.step', help: 'decision.mistake.stepHelp'}),
+      reason: field.textarea(2000, {label: 'decision.mistake.reason', rows: 2}),
+    },
+    widgets: ({signed}, t) => ({
+      stepId: {
+        options: signed.map(({id, office, outcome, signedByName, signedOn}) => ({
+          value: id,
+          label: `${t(`decision.office.${office}`)}: ${t(`decision.outcome.${outcome}`)}`,
+          help: t('decision.mistake.recorded', {name: signedByName ?? '', day: signedOn ?? ''}),
+        })),
+      },
+    }),
+    values: ({signed}) => ({stepId: signed.at(-1)?.id}),
+    run: (tx, {decision}, input, {version}) => takeBack(tx, deps, decision.id, {...input, version}),
+    redirect: (_, {decision}) => `${decisionPath(decision.id)}/paper`,
+  })
+}

@@ -1,0 +1,61 @@
+// What is printed of a request: the memorandum with its slip and, while it waits, the paper that is to be signed.
+import type {Deps} from '#core'
+import {notFound} from '#lib'
+import {type Note, type Sheet, showTogether} from '#services/documents'
+import {type Ctx, queryOf, translatorFor} from '#web'
+import type {Known} from './decision.page.ts'
+import {stepsOf} from './decision.store.ts'
+import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
+import {type PenHolder, penHolders} from './holders.ts'
+import {letterheadOf, officeNames} from './office-names.ts'
+import {printPage} from './print.page.ts'
+import {requestOf, sinceDecided} from './request-forms.ts'
+import {postOf, signatureLines, withoutName} from './signature.ts'
+
+export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const decision = await requestOf(ctx, deps)
+  if (!decision.readable) throw notFound()
+  const {sheets, others} = await sheetsOf(ctx, deps, decision)
+  await showTogether(ctx, deps, sheets, [...(await sinceDecided(ctx, deps, decision)), ...others])
+}
+
+/** Whoever acts for an office does so because its holder is away. Among several of a kind nobody is guessed. */
+function likelySigner(able: readonly PenHolder[]): PenHolder | undefined {
+  const acting = able.filter(({capacity}) => capacity === 'acting-for' || capacity === 'acting-in')
+  const likely = acting.length > 0 ? acting : able.filter(({capacity}) => capacity === 'holder')
+  return likely.length === 1 ? likely[0] : undefined
+}
+
+/** `others`: links to the same paper made out for another signer (`?signer=`). */
+export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
+  const {id, unitId, proposedOn, matter, subjectId, state} = decision
+  const frozen = namesOf(decision)
+  const now = await officeNames(deps, deps.db, unitId)
+  const steps = await stepsOf(deps.db, id)
+  const kind = (await approvalKinds(deps.modules)).get(matter)
+  const model = printPage({
+    decision,
+    steps,
+    names: frozen?.office && frozen.unit ? {...frozen, office: frozen.office, unit: frozen.unit} : now,
+    from: frozen?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
+    origin: deps.config.publicUrl ?? ctx.origin,
+  })
+  const memo = {view: 'approvals/paper/print', model: {...model, secrecy: kind?.secrecy ?? null}}
+  const sheets: [Sheet, ...Sheet[]] = [memo]
+  const last = currentRound(steps).at(-1)
+  if (state !== 'open' || !last || !kind?.toSign) return {sheets, others: []}
+  const able = await penHolders(deps, deps.db, last, deps.clock.today())
+  const signer = able.find((each) => each.id === queryOf(ctx).signer) ?? likelySigner(able)
+  const signature = signer
+    ? signatureLines(signer.name, last.office, signer.mandate, now)
+    : [withoutName, postOf(last.office, now)]
+  const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller)
+  if (!clean) return {sheets, others: []}
+  memo.model.attached = []
+  sheets.push(clean)
+  const linkFor = ({id: signerId, name}: PenHolder): Note => ({
+    text: translatorFor(ctx)('decision.forSigner', {name}),
+    href: `${decisionPath(id)}/print?signer=${signerId}`,
+  })
+  return {sheets, others: able.filter((each) => each !== signer).map(linkFor)}
+}

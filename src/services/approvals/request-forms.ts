@@ -1,0 +1,116 @@
+// What the forms of an approval request share: finding it, and its page, to which a form gives way.
+import {can, type Deps, recordKinds, recordSeen} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import type {Note} from '#services/documents'
+import {filesFor} from '#services/files'
+import {readableOf, timelineFor} from '#services/history'
+import {
+  type Ctx,
+  type FormState,
+  formGroup,
+  type Panel,
+  panelsOf,
+  type Routes,
+  type ShownForm,
+  translatorFor,
+} from '#web'
+import {noteReading} from './decision.actions.ts'
+import {decisionPage, type Known} from './decision.page.ts'
+import {hasRead, isAbout, knownDecision, stepsOf} from './decision.store.ts'
+import {approvalKinds, currentStep, decisionPath, decisionsPath, isIssuedState} from './decision.ts'
+import {entitlement} from './entitled.ts'
+import {penHolders} from './holders.ts'
+import {waiting} from './inbox.store.ts'
+import {mistakable} from './mistake.actions.ts'
+import {mayAddScan, mayRecord} from './on-paper.actions.ts'
+import type {ApprovalKind} from './paper.ts'
+
+export const requestView = 'approvals/paper/show'
+
+export const requestForms = (router: Routes, deps: Deps) =>
+  formGroup<{decision: Known}>(router, deps, {
+    messages: 'decision',
+    keyOf: (name) => `decision.${name}`,
+    above: ({decision}, t) => [
+      {label: t('decision.nav'), href: decisionsPath},
+      {label: decision.title, href: decisionPath(decision.id)},
+    ],
+  })
+
+export type RequestForms = ReturnType<typeof requestForms>
+
+/** `allowed`: the reader may use the form now. */
+type Guarded = {decision: Known; allowed: boolean}
+
+/** When somebody else acted first, the form gives way to the request as it is now, with what was typed. */
+export const whileAllowed = (deps: Deps) => ({
+  version: ({decision}: Guarded) => decision.version,
+  view: ({allowed}: Guarded) => (allowed ? 'form' : requestView),
+  model({decision, allowed}: Guarded, {state, page}: ShownForm, ctx: Ctx) {
+    if (allowed) return page()
+    if (!state.refused) throw forbidden()
+    return requestPage(ctx, deps, decision, state)
+  },
+})
+
+export const mayRecall = (ctx: Ctx, decision: Known): boolean =>
+  decision.state === 'open' && can(ctx.state.caller.ability, 'recall', 'Decision', decision)
+
+/** The request named in the path, if this reader may know of it. */
+export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
+  const {id = ''} = ctx.params
+  const known = idPattern.test(id) ? await knownDecision(deps.db, ctx.state.caller.ability, id) : undefined
+  if (!known) throw notFound()
+  return known
+}
+
+async function panelsBeside(ctx: Ctx, deps: Deps, kind: ApprovalKind, id: string): Promise<Panel[]> {
+  const text = await kind.doubt?.(deps.db, id, translatorFor(ctx))
+  const panels = await panelsOf(deps, ctx.state.caller, {subject: kind.subject, id}, ctx.state.lang)
+  return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
+}
+
+export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formState: FormState) {
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const steps = await stepsOf(deps.db, decision.id)
+  const step = currentStep(steps)
+  const today = deps.clock.today()
+  const mine = step ? await entitlement(deps, deps.db, caller.actor, step) : null
+  const next = mine ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
+  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
+  const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
+  const page = decisionPage(
+    {
+      decision,
+      steps,
+      able: step ? await penHolders(deps, deps.db, step, today) : [],
+      mine,
+      next: next ? {title: next.title, href: decisionPath(next.id)} : null,
+      may: {
+        recall: mayRecall(ctx, decision),
+        record: step !== undefined && mayRecord(caller.ability, decision, step),
+        addScan: mayAddScan(caller.ability, decision, steps),
+        takeBack: mistakable(caller.ability, decision, steps).length > 0,
+      },
+      kindLabel: kind ? t(kind.label) : decision.matter,
+      subjectHref:
+        kind && subjects && (await isAbout(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
+      files: decision.readable ? await filesFor(deps, 'Decision', decision.id, t) : [],
+      panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision.subjectId) : [],
+      since: await sinceDecided(ctx, deps, decision),
+      history: await timelineFor(deps, caller, 'Decision', decision.id, lang),
+      formState,
+    },
+    today,
+    t,
+  )
+  if (mine && !(await hasRead(deps.db, mine.accountId, [decision.id])).has(decision.id))
+    await recordSeen(deps, caller, (tx) => noteReading(tx, decision))
+  return page
+}
+
+export async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
+  if (!readable || !isIssuedState(state)) return []
+  return (await approvalKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
+}

@@ -1,0 +1,68 @@
+import test, {type ExecutionContext} from 'ava'
+import {approvalKinds} from '#services/approvals'
+import {readSheet, wordFile} from '#services/documents'
+import {read} from '../../support/paper-office.ts'
+import {idOf, penOffice, scan, wrongIn} from '../../support/pen-office.ts'
+import {documentOf} from '../../support/word.ts'
+
+async function folder(t: ExecutionContext) {
+  const office = await penOffice(t)
+  const papers = [await office.waiting(), await office.waiting({route: 'long', matter: 'hiring'})]
+  const query = papers.map((paper) => `papers=${idOf(paper)}`).join('&')
+  const signed = {
+    papers: papers.map((paper) => `${idOf(paper)}.1`),
+    'signer-head-of-office': office.chiefId,
+    'signedOn-head-of-office': '11/1/2570',
+    'signer-governor': office.governorId,
+    'signedOn-governor': '12/1/2570',
+  }
+  const send = (more = {}, by = office.clerk) => by.client.upload('/decisions/folder', {...signed, ...more}, scan)
+  const states = async () =>
+    (await office.deps.db.selectFrom('decision').select('state').orderBy('id').execute()).map(({state}) => state)
+  return {...office, papers, query, send, states}
+}
+
+test('several papers are printed as one file, and recorded at once with one scan', async (t) => {
+  const {clerk, papers, query, send, states} = await folder(t)
+  t.truthy((await read(clerk, '/decisions/proposed')).folder)
+  const {text} = await clerk.client.get(`/decisions/folder/print?${query}`)
+  t.is(text.match(/บันทึกข้อความ/g)?.length, 2)
+  const word = await documentOf(await wordFile(readSheet(text), 'แฟ้ม'))
+  t.is(word.replaceAll('\u200b', '').match(/ใบสั่งการ/g)?.length, 2)
+  t.is((await clerk.client.get(`/decisions/folder?${query}`)).status, 200)
+  t.is((await send()).status, 303)
+  t.deepEqual(await states(), ['approved', 'approved'])
+  for (const paper of papers) t.is((await read(clerk, paper)).files.length, 1)
+})
+
+test('a folder is recorded whole or not at all, and names the paper that fails', async (t) => {
+  const {clerk, papers, send, states, record, chiefId} = await folder(t)
+  const refused = await send({'signedOn-head-of-office': '13/1/2570'})
+  t.deepEqual(wrongIn(refused), ['papers', 'signedOn-governor'])
+  t.true(refused.text.includes(`: ${(await read(clerk, papers[1] ?? '')).title} `))
+  t.deepEqual(wrongIn(await send({'signedOn-governor': ''})), ['papers', 'signedOn-governor'])
+  t.deepEqual(wrongIn(await send({papers: []})), ['papers'])
+  await record(papers[1] ?? '', {signer: chiefId, outcome: 'agree', signedOn: '11/1/2570'})
+  t.regex((await send()).text, /บางเรื่องเปลี่ยนแปลงไปก่อนแล้ว/)
+  t.deepEqual(await states(), ['open', 'open'])
+})
+
+test('a folder holds no secret paper and none of somebody else, and the front office prints none', async (t) => {
+  const {deps, clerk, auditor, staff, query, send, states} = await folder(t)
+  const front = await staff('front-office', 'หน้าห้อง')
+  for (const {client} of [auditor, front]) t.is((await client.get(`/decisions/folder/print?${query}`)).status, 303)
+  t.is((await send({}, auditor)).status, 422)
+  Object.assign((await approvalKinds(deps.modules)).get('purchase') ?? {}, {
+    isSecret: async (_: unknown, id: string) => id === secret,
+  })
+  const {subjectId: secret} = await deps.db
+    .selectFrom('decision')
+    .select('subjectId')
+    .orderBy('id')
+    .executeTakeFirstOrThrow()
+  const {text} = await clerk.client.get(`/decisions/folder/print?${query}`)
+  t.is(text.match(/บันทึกข้อความ/g)?.length, 1)
+  t.regex(text, /มี 1 เรื่องที่ไม่ได้รวมไว้/)
+  t.is((await send()).status, 422)
+  t.deepEqual(await states(), ['open', 'open'])
+})

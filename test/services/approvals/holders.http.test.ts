@@ -1,0 +1,126 @@
+import test from 'ava'
+import type {Office} from '#core'
+import {signersOf} from '#services/approvals'
+import {lastLines, read, sign} from '../../support/paper-office.ts'
+import {penOffice, scan, wrongIn} from '../../support/pen-office.ts'
+
+const approved = {outcome: 'approve', signedOn: '12/1/2570'}
+
+test('governor, deputy, Chief and heads are found by their posts, and nobody else is', async (t) => {
+  const {deps, id, home, holder} = await penOffice(t)
+  const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
+  await holder('รองหนึ่ง', 'รองผู้ว่าราชการจังหวัด', id('จังหวัดมุกดาหาร'), {positionType: 'บริหาร'})
+  await holder('รองเก่า', 'รองผู้ว่าราชการจังหวัด', home, {status: 'พ้นจากราชการ'})
+  await holder('คลัง', 'คลังจังหวัด', treasury)
+  await holder('ผู้น้อย', 'ผู้อำนวยการ', treasury, {positionLevel: 'ต้น'})
+  await holder('กลุ่ม', 'หัวหน้ากลุ่มงานอำนวยการ', id('กลุ่มงานอำนวยการ'), {positionType: 'วิชาการ'})
+  const names = async (office: Office, unitId = treasury) =>
+    (await signersOf(deps, deps.db, {offices: [office], unitId, matter: 'purchase'})).map(({lines}) => lines[0])
+  t.deepEqual(await names('governor'), ['(นายวิชัย ใจดี)'])
+  t.deepEqual(await names('deputy-governor'), ['(นายรองหนึ่ง ใจดี)'])
+  t.deepEqual(await names('head-of-office', home), ['(นายสมศรี ใจดี)'])
+  t.deepEqual(await names('unit-head'), ['(นายคลัง ใจดี)'])
+  t.deepEqual(await names('unit-head', id('กลุ่มงานอำนวยการ')), ['(นายกลุ่ม ใจดี)'])
+})
+
+test('the opinion of a Chief without an account is waited for, and one trip is recorded in one form', async (t) => {
+  const office = await penOffice(t)
+  const {clerk, chiefId, governorId} = office
+  const paper = await office.waiting({route: 'long'})
+  t.regex((await read(clerk, paper)).steps[1].waits, /นายสมศรี ใจดี ลงนามบนกระดาษ/)
+  const trip = {
+    signer: chiefId,
+    outcome: 'agree',
+    signedOn: '11/1/2570',
+    'signer-4': governorId,
+    'outcome-4': 'approve',
+  }
+  const wrong = await office.record(paper, {...trip, signer: governorId, 'signedOn-4': '10/1/2570'})
+  t.deepEqual(wrongIn(wrong), ['signedOn-4', 'signer'])
+  const back = {outcome: 'return', returnTo: '0', words: 'แก้ไข', 'signedOn-4': '12/1/2570'}
+  t.deepEqual(wrongIn(await office.record(paper, {...trip, ...back})), ['signedOn-4'], 'it never came to him')
+  t.is((await office.record(paper, {...trip, 'signedOn-4': '12/1/2570'})).status, 303)
+  t.like(office.bought.ended.at(-1), {state: 'approved', on: '2027-01-12'})
+  t.deepEqual(office.bought.ended.at(-1)?.signature, ['(นายวิชัย ใจดี)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
+  t.is((await read(clerk, paper)).files.length, 1)
+})
+
+test('a holder with an account but no role sees what was recorded for him, and never signs his own paper', async (t) => {
+  const office = await penOffice(t)
+  const own = await office.staff(null, 'บัญชีของผู้ว่า', {officialId: office.governorId})
+  await t.throwsAsync(office.proposed({by: own}))
+  const paper = await office.waiting()
+  t.is((await office.record(paper, {...approved, signer: own.accountId})).status, 303)
+  t.like((await read(own, '/decisions/signed')).items, [{href: paper, onPaper: true}])
+})
+
+test('a signer whom nobody knows is typed, with a scan, and is neither the proposer nor in the list', async (t) => {
+  const office = await penOffice(t)
+  const front = await office.staff('front-office', 'หน้าห้อง')
+  const paper = await office.waiting()
+  const typed = {...approved, signer: 'typed', signerName: 'นางมาลี มั่นคง', signerCapacity: 'acting-for'}
+  const refused = async (more: object) => wrongIn(await office.record(paper, {...typed, ...more}, front))
+  for (const signerName of ['', 'เสมียนตรา', 'หน้าห้อง', 'วิชัย  ใจดี'])
+    t.deepEqual(await refused({signerName}), ['signerName', 'signerPost'], signerName)
+  const whole = {...typed, signerPost: 'ปลัดจังหวัดมุกดาหาร'}
+  t.deepEqual(wrongIn(await front.client.post(`${paper}/paper`, {...whole, version: '1'})), ['scan'])
+  t.is((await office.record(paper, whole, front)).status, 303)
+  t.deepEqual((await lastLines(office, paper)).slice(0, 2), ['(นางมาลี มั่นคง)', 'ปลัดจังหวัดมุกดาหาร รักษาราชการแทน'])
+})
+
+test('two people without an account sign for the two sides, but one does not sign for both', async (t) => {
+  const office = await penOffice(t)
+  const paper = await office.waiting({route: 'sides'})
+  const sides = {
+    signer: office.chiefId,
+    outcome: 'sign',
+    signedOn: '11/1/2570',
+    'outcome-2': 'sign',
+    'signedOn-2': '12/1/2570',
+  }
+  t.is((await office.record(paper, {...sides, 'signer-2': 'typed', 'signerName-2': 'นายสมศรี ใจดี'})).status, 403)
+  t.is((await office.record(paper, {...sides, 'signer-2': office.governorId})).status, 303)
+})
+
+test('the front office records without a scan, which it or the proposer adds later', async (t) => {
+  const office = await penOffice(t)
+  const front = await office.staff('front-office', 'หน้าห้อง')
+  const paper = await office.waiting()
+  t.is((await front.client.upload(`${paper}/scans`, {}, scan)).status, 403, 'nothing is signed yet')
+  t.is((await front.client.post(`${paper}/paper`, {...approved, signer: office.governorId, version: '1'})).status, 303)
+  t.true((await read(office.clerk, paper)).lacksScan)
+  t.is((await office.auditor.client.upload(`${paper}/scans`, {}, scan)).status, 404)
+  for (const {client} of [front, office.clerk]) t.is((await client.upload(`${paper}/scans`, {}, scan)).status, 303)
+  t.like(await read(office.clerk, paper), {lacksScan: false, files: {length: 2}})
+})
+
+test('a signature recorded wrongly is taken back with a reason, but never one behind a signature on screen', async (t) => {
+  const office = await penOffice(t)
+  const {clerk, chiefId} = office
+  const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
+  const paper = await office.waiting({route: 'long'})
+  const steps = async () => (await read(clerk, paper)).steps
+  const takeBack = async (at: number, by = clerk, reason = 'พิมพ์ผิด') =>
+    by.client.post(`${paper}/mistake`, {stepId: (await steps())[at].id, reason, version: await office.versionOf(paper)})
+  const agreed = {signer: chiefId, outcome: 'agree', signedOn: '13/1/2570'}
+  await office.record(paper, agreed)
+  await office.record(paper, {
+    signer: deputy.accountId,
+    outcome: 'return',
+    returnTo: '2',
+    words: 'ทบทวน',
+    signedOn: '14/1/2570',
+  })
+  t.is((await takeBack(1, clerk, '')).status, 422)
+  t.is((await takeBack(1, deputy)).status, 403)
+  t.is((await takeBack(1)).status, 303)
+  t.like(await steps(), {length: 4, 1: {current: true, who: null}, 2: {current: false, who: null}})
+  t.is((await read(deputy, '/decisions/signed')).total, 0)
+  t.regex((await clerk.client.get(paper)).text, /ถอนผลการลงนามที่บันทึกผิด.*พิมพ์ผิด/s)
+  t.is((await office.record(paper, {...agreed, signedOn: '11/1/2570'})).status, 303)
+  await sign(office, deputy, paper, {outcome: 'agree'})
+  t.is((await takeBack(1)).status, 403)
+  await office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'})
+  t.is((await takeBack(1)).status, 422)
+  t.regex((await takeBack(3)).text, /มีผลกับต้นเรื่องแล้ว/, 'a purchase cannot be opened again')
+})
