@@ -21,6 +21,7 @@ import {dispatch} from '#services/dispatch'
 import {documents} from '#services/documents'
 import {exports} from '#services/exports'
 import {files} from '#services/files'
+import {fromPaper} from '#services/from-paper'
 import {health} from '#services/health'
 import {history} from '#services/history'
 import {imports} from '#services/imports'
@@ -50,6 +51,7 @@ export const modules: Module[] = [
   jobs,
   mail,
   files,
+  fromPaper,
   exports,
   imports,
   settings,

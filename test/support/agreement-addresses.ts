@@ -28,6 +28,8 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
     'POST /agreements/:id/terms': gives,
     'GET /agreements/:id/proposal': gives,
     'POST /agreements/:id/proposal': gives,
+    'GET /agreements/:id/from-paper': gives,
+    'POST /agreements/:id/from-paper': gives,
     'GET /agreements/:id/signature': gives,
     'POST /agreements/:id/signature': gives,
     'GET /agreements/:id/change': gives,

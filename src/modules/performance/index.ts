@@ -44,6 +44,7 @@ export const performance: Module = {
     [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,
   },
+  paperActs: {'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned},
   records: {...agreementRecords, ...appraisalRecords},
   imports: {agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject],

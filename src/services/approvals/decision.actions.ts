@@ -1,5 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
+import {approveEarlier, type EarlierApproval} from './approved-earlier.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
   decisionsOf,
@@ -21,7 +22,14 @@ import {postOf} from './signature.ts'
 import {eventOf, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-type Proposal = {matter: string; subjectId: string; route: string | null; note: string | null}
+/** `earlier`: it was signed on paper already, so it goes to nobody and is decided at once. */
+type Proposal = {
+  matter: string
+  subjectId: string
+  route: string | null
+  note: string | null
+  earlier?: EarlierApproval | undefined
+}
 
 /**
  * Creates an approval request and freezes its content. Offices that only give an opinion and have nobody to give it are
@@ -29,7 +37,8 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
  * request's id.
  * @throws Refusal invalid at `route` when whoever could decide is shut out; conflict when the record has an open request already
  */
-export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
+export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
+  const {matter, subjectId, route, note, earlier} = proposal
   const kind = await approvalKind(deps.modules, matter)
   const drawn = await kind.draw(tx.db, subjectId)
   if (!drawn) throw notFound()
@@ -51,23 +60,28 @@ export async function propose(tx: Tx, deps: Deps, {matter, subjectId, route, not
     proposedBy: tx.actor.accountId,
     proposedByName: tx.actor.name,
     proposedAt: tx.now,
-    proposedOn: tx.today,
+    proposedOn: earlier?.doneOn ?? tx.today,
     state: 'open',
     closedAt: null,
     closedOn: null,
     version: 1,
   }
   await insertDecision(tx.db, decision)
-  const steps = template.steps.map((step, at) => {
+  // who gave an opinion on an earlier paper is not known
+  const asked = earlier ? template.steps.filter(({kind}) => kind !== 'opinion') : template.steps
+  const steps = asked.map((step, at) => {
     // the author may sign for his own side; the last signature is the other side's
-    const own = step.kind === 'signature' && at + 1 < template.steps.length
+    const own = step.kind === 'signature' && at + 1 < asked.length
     const kind = step.kind === 'decision' ? (drawn.asks ?? step.kind) : step.kind
     return newStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
   })
   await insertSteps(tx.db, steps)
-  await assertDecidable(tx, deps, steps)
-  await moveOn(tx, deps, steps, tx.today)
   tx.record({...eventOf('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
+  if (earlier) await approveEarlier(tx, deps, {decision, steps}, earlier)
+  else {
+    await assertDecidable(tx, deps, steps)
+    await moveOn(tx, deps, steps, tx.today)
+  }
   return decision.id
 }
 

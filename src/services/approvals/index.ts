@@ -8,6 +8,12 @@ import {listPath} from './inbox.page.ts'
 import {countPending, countReturned, countWaiting, noRequests} from './inbox.store.ts'
 import {records} from './records.ts'
 
+export {
+  approvalFields,
+  correctEarlierApproval,
+  type EarlierApproval,
+  withdrawEarlierApproval,
+} from './approved-earlier.ts'
 export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'

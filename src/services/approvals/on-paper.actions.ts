@@ -2,6 +2,7 @@
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, notFound, type Problem} from '#lib'
 import {storeFile} from '#services/files'
+import {scanKinds} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {openRequest} from './decision.actions.ts'
@@ -12,9 +13,6 @@ import {isSameName, penHolders} from './holders.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {type Signing, settle} from './settle.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
-
-/** The kinds of file accepted for a scanned or photographed signature. */
-export const scans = ['pdf', 'png', 'jpg'] as const
 
 /** The value of `signer` for somebody whose name is typed. */
 export const typedSigner = 'typed'
@@ -123,5 +121,5 @@ export async function addScan(tx: Tx, deps: Deps, id: string, scan: Upload): Pro
 async function storeScan(tx: Tx, {modules, keys}: Deps, decision: DecisionTable, {name, bytes}: Upload) {
   const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
   const isSecret = await isSecretRequest({db: tx.db, modules}, decision)
-  await storeFile(tx, {...owner, name, bytes, kinds: scans, field: 'scan', ...(isSecret && {sealWith: keys})})
+  await storeFile(tx, {...owner, name, bytes, kinds: scanKinds, field: 'scan', ...(isSecret && {sealWith: keys})})
 }

@@ -1,18 +1,19 @@
 // The form in which signatures on paper are recorded: a part for each office, and one scan.
 import {type Ability, type Deps, mandateKinds, type Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
+import {scanKinds} from '#services/from-paper'
 import {type FormModel, field} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
 import {allOutcomes, currentRound, currentStep} from './decision.ts'
 import {type PenHolder, penHoldersSince} from './holders.ts'
-import {mayRecord, scans, typedSigner} from './on-paper.actions.ts'
+import {mayRecord, typedSigner} from './on-paper.actions.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 export const scanField = {
   label: 'decision.paper.scan',
   help: 'decision.paper.scanHelp',
-  accept: acceptedFiles(scans),
+  accept: acceptedFiles(scanKinds),
 }
 
 /** Who signed. The last three are read only for a signer whose name is typed. */

@@ -41,7 +41,14 @@ export function widgetsOf(fields: Present, messages: string, t: Translate, chang
   const hidden: FieldDefinition[] = []
   for (const [name, {widget}] of flattened(fields)) {
     if (changes[name] === null) continue
-    const {label = `${messages}.field.${name}`, help, options, kind, ...rest} = {...widget, ...changes[name]}
+    const {
+      label = `${messages}.field.${name}`,
+      help,
+      options,
+      kind,
+      usualWithin: _,
+      ...rest
+    } = {...widget, ...changes[name]}
     const list = kind === 'hidden' ? hidden : visible
     list.push({
       name,

@@ -11,6 +11,8 @@ export type Widget = Omit<FieldDefinition, 'name' | 'kind' | 'label' | 'help' | 
   label?: string
   help?: string | true
   options?: readonly Option[] | ((t: Translate) => readonly Option[])
+  /** For a date: a day that is more than so many days from today is asked back once. */
+  usualWithin?: number
 }
 
 export type Field<T = unknown> = {widget: Widget; schema: z.ZodType<T>; rows?: Rows<Record<string, Field>>}

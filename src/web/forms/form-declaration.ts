@@ -1,8 +1,9 @@
 // What a module declares of its forms. `formGroup` serves them.
-import type {Translate, Tx} from '#core'
+import type {Reader, Translate, Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Crumb, Page} from '../rendering/page.ts'
+import type {Consequence} from './ask-back.ts'
 import type {Adapted, Fields, Input, WidgetChanges} from './field-set.ts'
 import type {FormModel} from './form.ts'
 import type {FormPlace, formPage} from './form-page.ts'
@@ -84,6 +85,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   uncheckedIf?: keyof NoInfer<F>
   /** Rules over several fields. A field that is wrong in itself is undefined here. */
   check?(input: Partial<Input<NoInfer<F>>>, record: R, ctx: Ctx): Awaitable<readonly Problem[]>
+  /** What depends on the record. It is read before and after `run`, and what differs is shown before anything is saved. */
+  follows?(db: Reader, record: R, t: Translate): Promise<readonly Consequence[]>
   /** Where saving leads, if not back. */
   redirect?(result: NoInfer<Result>, record: R, ctx: Ctx): string
   /** The message shown there, or its key, if it is not the group's. Null for none. */

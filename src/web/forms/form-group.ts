@@ -5,6 +5,7 @@ import {invalid, newId} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {done, show, translatorFor} from '../rendering/page.ts'
+import {canBeAsked, confirmation, differences, farDays, hasUsualDays, requireConfirmed} from './ask-back.ts'
 import {
   type Fields,
   type Input,
@@ -34,6 +35,7 @@ export const formGroup =
     form: Form<R, F, Result>,
   ): void => {
     const key = group.keyOf?.(name) ?? `${group.messages}.form.${name}`
+    const messages = form.messages ?? group.messages
     const postTo = form.postTo ?? String(form.path)
     const load = async (ctx: Ctx) => (await (form.load ?? group.load)?.(ctx)) as R
     const fieldsFor = async (record: R, ctx: Ctx) => ({...form.fields, ...(await form.adapt?.(record, ctx))}) as Present
@@ -63,7 +65,8 @@ export const formGroup =
       if (state.values === null) await form.requireOpen?.(record, ctx)
       const t = translatorFor(ctx)
       const changes = await form.widgets?.(record, t, ctx, state)
-      const {visible, hidden} = widgetsOf(await fieldsFor(record, ctx), form.messages ?? group.messages, t, changes)
+      const fields = await fieldsFor(record, ctx)
+      const {visible, hidden} = widgetsOf(fields, messages, t, changes)
       const stored = await form.values?.(record, ctx)
       const suggested = state.values === null ? await form.suggest?.(record, ctx) : null
       const values = typedValues([...visible, ...hidden], {...stored, ...suggested}, ctx.state.lang)
@@ -72,6 +75,7 @@ export const formGroup =
       const versioned = version === undefined ? {} : {version}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
+        if (form.follows || hasUsualDays(fields)) carried.push(confirmation(state))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
         return formPage(place, visible, state, t, values)
       }
@@ -89,7 +93,8 @@ export const formGroup =
 
     async function submit(ctx: Ctx): Promise<Done | null> {
       const record = await load(ctx)
-      const read = readInput<Input<F>>(await fieldsFor(record, ctx), ctx.state)
+      const fields = await fieldsFor(record, ctx)
+      const read = readInput<Input<F>>(fields, ctx.state)
       const isUnchecked = form.uncheckedIf && read.partial[form.uncheckedIf]
       const problems = isUnchecked ? [] : read.problemsWith((await form.check?.(read.partial, record, ctx)) ?? [])
       const {data: version = 0, success} = versionSchema.safeParse(ctx.state.body.version)
@@ -99,15 +104,26 @@ export const formGroup =
         return read.partial as Input<F>
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
+      const t = translatorFor(ctx)
+      const isAsked = canBeAsked(ctx) && problems.length === 0
+      const stored = isAsked ? await form.values?.(record, ctx) : null
+      const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today: deps.clock.today()}, t) : []
+      const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
       let result!: Result
-      const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, translatorFor(ctx))
-      if ('handle' in form) result = await form.handle(record, input(), submission)
+      const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, t)
+      if ('handle' in form) {
+        requireConfirmed(ctx, far)
+        result = await form.handle(record, input(), submission)
+      }
       // Refused inside the transaction, so that a form that is sent twice leads to where it led the first time.
       const location =
         'handle' in form
           ? locate()
           : await transact(deps, callerOf(ctx), async (tx) => {
+              const before = await follows(tx.db)
               result = await form.run(tx, record, input(), submission)
+              // The change is tried out to see what follows from it; a question rolls it back.
+              requireConfirmed(ctx, [...far, ...differences(before, await follows(tx.db), t)])
               return locate()
             })
       if (form.respond) {

@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {Crumb} from '../rendering/page.ts'
+import {questionsNotice} from './ask-back.ts'
 import {type FieldDefinition, type FormValues, formModel} from './form.ts'
 import type {FormState} from './form-route.ts'
 
@@ -48,6 +49,7 @@ export function formPage(
       title: t(formState.refused.key, formState.refused.values),
       text: others.length > 0 ? t('form.theirs') : null,
       items: others,
+      ...questionsNotice(formState, t),
     },
     form: formModel(definition, formState.values ?? values ?? {}, formState.problems, t),
   }

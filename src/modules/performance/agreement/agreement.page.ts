@@ -94,8 +94,9 @@ const openChange = ({changes}: AgreementRead) => changes.find(({state}) => state
 
 const isHalfSigned = (read: AgreementRead): boolean => (openChange(read) ?? read.row).state === 'half-signed'
 
-function menuOf(read: AgreementRead, drafts: boolean, {t}: PageReader) {
+function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) {
   const {row, draft} = read
+  const isUnsigned = row.state === 'draft' && can(ability, 'propose', 'Agreement', row)
   const path = agreementPath(row.id)
   const item = (label: string, action: string, icon: string) => ({label: t(label), href: `${path}/${action}`, icon})
   const form = (name: string, icon: string, action = name) => item(`agreement.${name}.title`, action, icon)
@@ -103,6 +104,7 @@ function menuOf(read: AgreementRead, drafts: boolean, {t}: PageReader) {
     ...(drafts && draft ? [item('agreementImport.indicators', 'imports/indicators', 'upload')] : []),
     ...(drafts && draft && draft.indicators.length > 1 ? [form('weights', 'scale')] : []),
     ...(drafts && draft ? [form(draft.change ? 'changeTerms' : 'terms', 'pencil', 'terms')] : []),
+    ...(isUnsigned ? [form('fromPaper', 'upload', 'from-paper')] : []),
     ...(drafts && row.state === 'signed' && !openChange(read) ? [form('change', 'pencil')] : []),
     item('print.print', 'print', 'printer'),
     item('dashboard.comparison.title', 'years', 'chart'),

@@ -41,7 +41,7 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   return propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: input.note})
 }
 
-function lacking(row: AgreementTable, {scale, indicators}: Edition): Problem[] {
+export function lacking(row: AgreementTable, {scale, indicators}: Edition): Problem[] {
   const {side} = frameworkOf(row.framework, row.fiscalYear).receiver
   const unnamed = row.makerName === '' || (side !== 'outside' && row.receiverName === '')
   return [

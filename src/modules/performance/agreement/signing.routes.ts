@@ -1,10 +1,12 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
 import type {Deps, Tx} from '#core'
+import {conflict} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {decisionPath} from '#services/approvals'
+import {approvalFields, decisionPath} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {type Ctx, field, formGroup, type Routes} from '#web'
+import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
 import {frameworkOf} from '../framework/framework.ts'
 import {cancelAgreement} from './agreement.actions.ts'
@@ -14,6 +16,7 @@ import {agreementPath, agreementSubject, periodsOf} from './agreement.ts'
 import {crumbsTo} from './agreement-crumbs.ts'
 import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {beginChange, withdrawChange} from './change.actions.ts'
+import {recordSignedAgreement} from './from-paper.actions.ts'
 import {proposeAgreement, recordOutsideSignature} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
 
@@ -65,6 +68,30 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     },
     redirect: decisionPath,
     flash: 'agreement.said.proposed',
+  })
+  form('fromPaper', {
+    path: `${one}/from-paper`,
+    load: proposable,
+    requireOpen(row) {
+      if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
+    },
+    fields: {
+      ...approvalFields,
+      makerSignedOn: field.date({
+        label: 'agreement.fromPaper.makerSignedOn',
+        help: 'agreement.fromPaper.makerSignedOnHelp',
+        optional: true,
+      }),
+    },
+    widgets: () => ({signer: {label: 'agreement.fromPaper.signer'}}),
+    values: (row) => ({signer: row.receiverName}),
+    version: (row) => row.version,
+    check: ({doneOn, makerSignedOn}) =>
+      doneOn && makerSignedOn && makerSignedOn > doneOn
+        ? [problemAt('makerSignedOn', 'agreement.fromPaper.makerLater')]
+        : [],
+    run: (tx, {id}, input, {version}) => recordSignedAgreement(tx, deps, id, {...input, version}),
+    flash: 'agreement.said.signed',
   })
   form('outside', {
     path: `${one}/signature`,

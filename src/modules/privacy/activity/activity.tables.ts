@@ -62,6 +62,7 @@ const ownActivities = {
     mail: 'logs',
     mail_address: himself,
     decision: 'work',
+    paper_record: 'work',
     dispatch: 'logs',
     monday_wish: himself,
   },

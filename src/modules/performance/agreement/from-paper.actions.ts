@@ -1,0 +1,78 @@
+// An agreement that both sides signed on paper before it was typed.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, invalid, invalidField} from '#lib'
+import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {archiveIssued} from '#services/documents'
+import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import type {Day} from '#thai'
+import {frameworkOf} from '../framework/framework.ts'
+import {indicatorsOf} from '../indicator/indicator.store.ts'
+import {agreementSheet} from '../paper/agreement.paper.ts'
+import {deleteReport, reportsOf} from '../report/report.store.ts'
+import type {AgreementTable} from '../tables.ts'
+import {agreementById, agreements} from './agreement.store.ts'
+import {agreementMatter, agreementSubject} from './agreement.ts'
+import {changesOf} from './change.store.ts'
+import {editionOf} from './change.ts'
+import {signingRoute} from './parties.ts'
+import {lacking, recordOutsideSignature} from './signing.actions.ts'
+
+/** `doneOn` and `signer` are those of the receiving side, which signs last. */
+type Signed = Paper & {signer: string; signerPost: string | null; makerSignedOn: Day | null; version: number}
+
+const isOutside = (row: AgreementTable) => frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
+
+/** @throws Refusal invalid, with everything that is missing; conflict unless it is a draft */
+export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
+  const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
+  if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
+  const problems = lacking({...row, receiverName: input.signer}, editionOf(row, await indicatorsOf(tx.db, id)))
+  if (problems.length > 0) throw invalid(problems)
+  await markFromPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
+  const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
+  const receiverName = row.receiverName || input.signer
+  await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
+  const route = await signingRoute(deps, tx.db, row)
+  const earlier = isOutside(row) ? maker : {...input, firstSide: maker}
+  await propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
+  if (!isOutside(row)) return
+  const {version} = await agreements.locked(tx, id, null)
+  await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
+}
+
+export const agreementSigned: PaperAct = {
+  label: 'agreement.fromPaper.act',
+  subject: agreementSubject,
+  async mayKeep(db, ability, {subjectId}) {
+    const row = await agreementById(db, subjectId)
+    return row !== undefined && can(ability, 'propose', 'Agreement', row)
+  },
+  async correct(tx, entry, facts, deps) {
+    const row = await agreements.locked(tx, entry.subjectId, null)
+    if ((await changesOf(tx.db, row.id)).some(({state}) => state !== 'withdrawn'))
+      throw conflict('agreement.fromPaper.inUse')
+    const {doneOn} = facts
+    // a side that signed on the same day moves with it
+    const makerSignedOn = row.makerSignedOn === entry.doneOn ? doneOn : (row.makerSignedOn ?? doneOn)
+    if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
+    const receiverName = row.receiverName === entry.signer ? (facts.signer ?? row.receiverName) : row.receiverName
+    await agreements.change(tx, row, {makerSignedOn, receiverSignedOn: doneOn, signedOn: doneOn, receiverName})
+    const last = isOutside(row) ? {doneOn: makerSignedOn, signer: null} : facts
+    await correctEarlierApproval(tx, deps, entry, last)
+    await archiveIssued(tx, deps, agreementSheet, row.id, {on: doneOn})
+  },
+  async withdraw(tx, entry, reason) {
+    const row = await agreements.locked(tx, entry.subjectId, null)
+    const reports = await reportsOf(tx.db, row.id)
+    const isUsed = reports.some(({version}) => version > 1) || (await changesOf(tx.db, row.id)).length > 0
+    if (row.state !== 'signed' || isUsed) throw conflict('agreement.fromPaper.inUse')
+    await withdrawEarlierApproval(tx, entry, reason)
+    for (const {id} of reports) await deleteReport(tx.db, id)
+    const draft = {state: 'draft', makerSignedOn: null, receiverSignedOn: null, signedOn: null} as const
+    await agreements.change(tx, row, draft, 'changed', {reason})
+  },
+  async follows(db, {subjectId}, t) {
+    const row = await agreementById(db, subjectId)
+    return [{label: t('agreement.one'), value: row ? t(`agreement.state.${row.state}`) : null}]
+  },
+}

@@ -1,0 +1,124 @@
+// A paper that was signed before anybody typed it: its request is stored as decided, on the true day.
+import type {Deps, Tx} from '#core'
+import {conflict} from '#lib'
+import {archiveIssued} from '#services/documents'
+import {assertPast, type PaperFacts, paperFields, requiredScans} from '#services/from-paper'
+import type {Day} from '#thai'
+import {field} from '#web'
+import {decisionsOf, stepsOf, updateDecision, updateStep} from './decision.store.ts'
+import {approvalKind, isIssuedState} from './decision.ts'
+import {officeNames} from './office-names.ts'
+import {close} from './settle.ts'
+import {signatureLines} from './signature.ts'
+import {eventOf} from './steps.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+/** The fields of a form that records an approval from paper. The scan is required: nothing else shows that it was given. */
+export const approvalFields = {
+  doneOn: paperFields.doneOn,
+  paperNumber: paperFields.paperNumber,
+  signer: paperFields.signer,
+  signerPost: field.text(200, {label: 'decision.earlier.post', help: 'decision.earlier.postHelp', optional: true}),
+  scans: requiredScans,
+}
+
+/** `signerPost`: the signer's own post and the form of his mandate, if he signed in the place of the office's holder. */
+type Pen = {doneOn: Day; signer: string; signerPost?: string | null}
+
+/** `firstSide`: who signed first, where two sides sign. */
+export type EarlierApproval = Pen & {firstSide?: Pen}
+
+const outcomes = {
+  signature: 'sign',
+  information: 'note',
+  orders: 'order',
+  decision: 'approve',
+  opinion: 'agree',
+} as const
+const endings = {sign: 'approved', note: 'noted', order: 'ordered', approve: 'approved', agree: 'approved'} as const
+
+/** Signs the steps of a request that has just been stored, and ends it. */
+export async function approveEarlier(
+  tx: Tx,
+  deps: Deps,
+  {decision, steps}: {decision: DecisionTable; steps: DecisionStepTable[]},
+  approval: EarlierApproval,
+): Promise<void> {
+  assertPast(tx, approval.doneOn)
+  const names = await officeNames(deps, tx.db, decision.unitId)
+  const kind = await approvalKind(deps.modules, decision.matter)
+  for (const step of steps) {
+    const isLast = step === steps.at(-1)
+    const {doneOn: on, signer, signerPost} = isLast ? approval : (approval.firstSide ?? approval)
+    const signature = signatureLines(signer, step.office, null, names).toSpliced(
+      1,
+      0,
+      ...(signerPost ? [signerPost] : []),
+    )
+    const outcome = outcomes[step.kind]
+    await updateStep(tx.db, step.id, {
+      state: 'done',
+      since: tx.now,
+      sinceOn: on,
+      outcome,
+      signedByName: signer,
+      capacity: 'holder',
+      signature: JSON.stringify(signature),
+      signedOn: on,
+      onPaper: 1,
+      recordedAt: tx.now,
+      recordedByName: tx.actor.name,
+    })
+    const after = {office: step.office, outcome, signedBy: signer, signedOn: on}
+    tx.record({...eventOf('signed-on-paper', decision), after})
+    if (!isLast) continue
+    const state = endings[outcome]
+    const ended = {decisionId: decision.id, state, on, office: step.office, words: null, signature}
+    await kind.ended(tx, decision.subjectId, ended, deps)
+    if (kind.printed) await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on})
+    await close(tx, decision, state, on)
+  }
+}
+
+type Approved = {subject: string; subjectId: string}
+
+/** @throws Refusal conflict when the record has gone up again since */
+async function lastApproval(tx: Tx, {subject, subjectId}: Approved) {
+  const [decision] = await decisionsOf(tx.db, subject, subjectId)
+  const step = decision && (await stepsOf(tx.db, decision.id)).at(-1)
+  if (!decision || !step?.onPaper || step.signedBy !== null || !isIssuedState(decision.state))
+    throw conflict('decision.earlier.superseded')
+  return {decision, step}
+}
+
+/**
+ * Corrects the day and the signer of a record's approval from paper. Write the day into the record first: its archived
+ * paper gets a new edition. @throws Refusal conflict
+ */
+export async function correctEarlierApproval(
+  tx: Tx,
+  deps: Deps,
+  record: Approved,
+  facts: Pick<PaperFacts, 'doneOn' | 'signer'>,
+): Promise<void> {
+  const {decision, step} = await lastApproval(tx, record)
+  const {doneOn: on} = facts
+  const signer = facts.signer ?? step.signedByName
+  const signature = JSON.stringify(JSON.parse(step.signature ?? '[]').with(0, `(${signer})`))
+  await updateStep(tx.db, step.id, {signedByName: signer, signature, signedOn: on, sinceOn: on})
+  await updateDecision(tx.db, decision, {proposedOn: on, closedOn: on})
+  tx.record({
+    ...eventOf('signed-on-paper', decision),
+    before: {signedBy: step.signedByName, signedOn: step.signedOn},
+    after: {signedBy: signer, signedOn: on},
+  })
+  const {printed} = await approvalKind(deps.modules, decision.matter)
+  if (printed) await archiveIssued(tx, deps, printed, decision.subjectId, {on})
+}
+
+/** Withdraws an approval that was recorded from paper by mistake. The module resets its record. @throws Refusal conflict */
+export async function withdrawEarlierApproval(tx: Tx, record: Approved, reason: string): Promise<void> {
+  const {decision} = await lastApproval(tx, record)
+  await updateDecision(tx.db, decision, {state: 'withdrawn'})
+  tx.record({...eventOf('withdrawn', decision), reason})
+}

@@ -1,0 +1,27 @@
+// Acts that were done on paper before anybody typed them: their true day, number, signer and scans.
+import {canSome, type Module} from '#core'
+import {lazy} from '#lib'
+import {lateEntriesPath} from './paper-record.ts'
+
+export {assertPast, markFromPaper, noteLateEntry, withdrawMarks} from './paper-record.actions.ts'
+export {paperFields, requiredScans, scanKinds} from './paper-record.fields.ts'
+export {paperEntriesOf} from './paper-record.store.ts'
+export type {Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
+
+export const fromPaper: Module = {
+  name: 'from-paper',
+  pages: {under: ['recorded-later'], read: async () => (await import('./paper-record.routes.ts')).paperRecordRoutes},
+  abilities({allow, has}) {
+    if (has('chief-auditor', 'auditor', 'governor')) allow('list', 'PaperRecord')
+  },
+  panels: lazy(async () => (await import('./paper-record.panel.ts')).paperPanels),
+  nav: [
+    {
+      label: 'paperRecord.many',
+      href: lateEntriesPath,
+      group: 'office',
+      order: 5,
+      shows: (ability) => canSome(ability, 'list', 'PaperRecord'),
+    },
+  ],
+}

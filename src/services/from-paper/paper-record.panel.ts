@@ -1,0 +1,32 @@
+// The mark on a record's page: what was recorded from paper, when and by whom, with its scans.
+import {translator} from '#core'
+import {filesFor} from '#services/files'
+import type {PanelsFor} from '#web'
+import {paperEntriesOf, readableEntries} from './paper-record.store.ts'
+import {entryPath, paperAct, scansOf} from './paper-record.ts'
+
+export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
+  const {db} = deps
+  const entries = await paperEntriesOf(db, {subject: record.subject, id: record.id})
+  // some pages show a record in part to people who may not read its history and files
+  if (entries.length === 0 || (await readableEntries(deps, db, ability, entries)).size === 0) return []
+  const t = translator(lang)
+  const files = await filesFor(deps, record.subject, record.id, t)
+  const acts = entries.map(async (entry) => {
+    const act = await paperAct(deps.modules, entry.act)
+    const isKept = await act.mayKeep?.(db, ability, entry)
+    const {doneOn, paperNumber, signer, recordedOn, recordedByName} = entry
+    return {
+      label: t(act.label),
+      doneOn,
+      paperNumber,
+      signer,
+      recordedOn,
+      recordedBy: recordedByName,
+      scans: files.filter(({id}) => scansOf(entry).includes(id)),
+      correct: isKept ? `${entryPath(entry.id)}/correction` : null,
+      withdraw: isKept && act.withdraw ? `${entryPath(entry.id)}/withdrawal` : null,
+    }
+  })
+  return [{view: 'from-paper/_panel', model: {acts: await Promise.all(acts)}}]
+}

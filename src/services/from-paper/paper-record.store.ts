@@ -1,0 +1,73 @@
+import {
+  type Ability,
+  cachedQuery,
+  type Deps,
+  inBatches,
+  lockRow,
+  type Reader,
+  recordKinds,
+  visible,
+  type Writer,
+} from '#core'
+import {readableOf} from '#services/history'
+import type {PaperRecordTable} from './paper-record.ts'
+
+export const insertEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
+
+export const updateEntry = (db: Writer, {id, version}: PaperRecordTable, changes: Partial<PaperRecordTable>) =>
+  db
+    .updateTable('paperRecord')
+    .set({...changes, version: version + 1})
+    .where('id', '=', id)
+    .execute()
+
+const withId = (db: Reader, id: string) => db.selectFrom('paperRecord').selectAll().where('id', '=', id)
+
+export const entryById = (db: Reader, id: string) => withId(db, id).executeTakeFirst()
+
+export const lockedEntry = (db: Writer, id: string) => lockRow(db, withId(db, id)).executeTakeFirst()
+
+/** What is recorded from paper of one record and not withdrawn, the earliest act first. */
+export const paperEntriesOf = cachedQuery((db, {subject, id}: {subject: string; id: string}) =>
+  db
+    .selectFrom('paperRecord')
+    .selectAll()
+    .where('subjectId', '=', id)
+    .where('subject', '=', subject)
+    .where('fromPaper', '=', 1)
+    .where('withdrawnOn', 'is', null)
+    .orderBy('doneOn')
+    .orderBy('id'),
+)
+
+/** Withdrawn entries too, so that withdrawing one does not hide that it was made. */
+export const lateEntries = (db: Reader, ability: Ability, {offset, limit}: {offset: number; limit: number}) =>
+  db
+    .selectFrom('paperRecord')
+    .selectAll()
+    .where(visible(ability, 'list', 'PaperRecord', 'paperRecord'))
+    .whereRef('doneOn', '<', 'recordedOn')
+    .orderBy('id', 'desc')
+    .limit(limit)
+    .offset(offset)
+    .execute()
+
+/** The ids of those of these entries whose record the reader may read. */
+export async function readableEntries(
+  deps: Pick<Deps, 'modules'>,
+  db: Reader,
+  ability: Ability,
+  entries: readonly PaperRecordTable[],
+): Promise<Set<string>> {
+  const found = new Set<string>()
+  for (const [subject, some] of Map.groupBy(entries, (entry) => entry.subject)) {
+    const readable = readableOf(db, ability, recordKinds(deps).get(subject))
+    if (!readable) continue
+    await inBatches(some, async (batch) => {
+      const ids = batch.map(({id}) => id)
+      const open = db.selectFrom('paperRecord').select('id').where('id', 'in', ids).where('subjectId', 'in', readable)
+      for (const {id} of await open.execute()) found.add(id)
+    })
+  }
+  return found
+}

@@ -1,0 +1,71 @@
+// An act that is recorded after its day: what a module declares of it, and what is stored.
+import type {Ability, Deps, Module, Reader, Translate, Tx} from '#core'
+import type {Day} from '#thai'
+import type {Consequence, Upload} from '#web'
+
+/** `scans`: the ids of its files, as JSON. `fromPaper` is 0 where only the day lay before the day of typing. */
+export type PaperRecordTable = {
+  id: string
+  act: string
+  subject: string
+  subjectId: string
+  partId: string | null
+  unitId: string | null
+  fromPaper: number
+  doneOn: Day
+  paperNumber: string | null
+  signer: string | null
+  scans: string
+  recordedOn: Day
+  recordedAt: string
+  recordedByName: string
+  withdrawnOn: Day | null
+  version: number
+}
+
+declare module '#core' {
+  interface Database {
+    paperRecord: PaperRecordTable
+  }
+  interface Permissions {
+    PaperRecord: 'list'
+  }
+  interface Module {
+    /** What it records after its day, by a name that is stored: `agreement-signed`. */
+    paperActs?: Record<string, () => Promise<PaperAct>>
+  }
+}
+
+/** What a paper says of itself. */
+export type PaperFacts = Pick<PaperRecordTable, 'doneOn' | 'paperNumber' | 'signer'>
+
+export type Paper = PaperFacts & {scans: readonly Upload[]}
+
+/** The record on whose page an act is shown. `partId`: the row within it, such as a step of a docket. */
+export type ActedOn = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
+
+export type PaperAct = {
+  /** The message that says what was done: 'Signed by both sides'. */
+  label: string
+  /** The subject of the record. Whoever may read that record sees the mark and the scans. */
+  subject: string
+  /** Whether the reader keeps the record, and so may put this entry right. Without it, the module has its own way back. */
+  mayKeep?(db: Reader, ability: Ability, entry: PaperRecordTable): Promise<boolean>
+  /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
+  correct?(tx: Tx, entry: PaperRecordTable, facts: PaperFacts, deps: Deps): Promise<void>
+  /** Locks the record and returns it to its state before the act. @throws Refusal conflict, saying what to undo first */
+  withdraw?(tx: Tx, entry: PaperRecordTable, reason: string, deps: Deps): Promise<void>
+  /** What depends on the act. Whatever a correction or a withdrawal would change of it is shown before saving. */
+  follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<Consequence[]>
+}
+
+export async function paperAct(modules: readonly Module[], name: string): Promise<PaperAct> {
+  const load = modules.find(({paperActs}) => paperActs?.[name])?.paperActs?.[name]
+  if (!load) throw new Error(`no module declares the act ${name}`)
+  return load()
+}
+
+export const scansOf = ({scans}: PaperRecordTable): string[] => JSON.parse(scans)
+
+export const lateEntriesPath = '/recorded-later'
+export const entryPath = (id: string): string => `${lateEntriesPath}/${id}`

@@ -1,0 +1,64 @@
+// Questions before a form is saved: a day far from today, and what would follow from the change.
+import {hash} from 'node:crypto'
+import type {Translate} from '#core'
+import {conflict} from '#lib'
+import {type Day, daysBetween, isDay} from '#thai'
+import type {Ctx} from '../http/context.ts'
+import type {Present} from './field-set.ts'
+import type {FormState} from './form-route.ts'
+
+/** Something that follows from a record, such as a last day, as people read it. Labels are unique in a list. */
+export type Consequence = {label: string; value: string | null}
+
+/** The hidden field that says which questions were seen. A program that does not send it is never asked. */
+const confirmedField = 'confirmed'
+
+export const hasUsualDays = (fields: Present): boolean =>
+  Object.values(fields).some((field) => field?.widget.usualWithin !== undefined)
+
+export const canBeAsked = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
+
+export const confirmation = ({detail, values}: FormState) => ({
+  name: confirmedField,
+  value: String(detail.digest ?? values?.[confirmedField] ?? 'none'),
+})
+
+type FarDays = {fields: Present; input: object; stored: object | null | undefined; messages: string; today: Day}
+
+/** A day that was stored before has been asked about already. */
+export function farDays({fields, input, stored, messages, today}: FarDays, t: Translate): string[] {
+  const before = new Map(Object.entries(stored ?? {}))
+  return Object.entries(input).flatMap(([name, day]) => {
+    const {usualWithin, label = `${messages}.field.${name}`} = fields[name]?.widget ?? {}
+    if (usualWithin === undefined || !isDay(String(day)) || before.get(name) === day) return []
+    const days = daysBetween(today, day)
+    if (Math.abs(days) <= usualWithin) return []
+    return [t(days < 0 ? 'form.askBack.past' : 'form.askBack.ahead', {label: t(label), day, days: Math.abs(days)})]
+  })
+}
+
+export function differences(before: readonly Consequence[], after: readonly Consequence[], t: Translate): string[] {
+  const valueIn = (list: readonly Consequence[], label: string) =>
+    list.find((each) => each.label === label)?.value ?? t('layout.none')
+  return [...new Set([...before, ...after].map(({label}) => label))].flatMap((label) => {
+    const values = {label, before: valueIn(before, label), after: valueIn(after, label)}
+    return values.before === values.after ? [] : [t('form.askBack.changes', values)]
+  })
+}
+
+/** @throws Refusal conflict, unless the person has seen exactly these questions and sent the form again */
+export function requireConfirmed({state}: Ctx, questions: string[]): void {
+  if (questions.length === 0) return
+  const digest = hash('sha256', questions.join('\n')).slice(0, 16)
+  if (state.body[confirmedField] === digest) return
+  throw conflict('form.askBack.title', {questions, digest, hadFiles: state.uploads.length > 0})
+}
+
+/** The text and the items of the notice over a form that came back with questions; null for any other refusal. */
+export function questionsNotice({detail}: FormState, t: Translate) {
+  if (!Array.isArray(detail.questions)) return null
+  return {
+    text: t(detail.hadFiles ? 'form.askBack.againWithFiles' : 'form.askBack.again'),
+    items: detail.questions.map((text: string) => ({text, href: null})),
+  }
+}

@@ -1,0 +1,89 @@
+import test, {type ExecutionContext} from 'ava'
+import {verifyTrail} from '#services/history'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+
+const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: samples.pdf}
+const paper = {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี', paperNumber: '12/2569'}
+const confirmedIn = (page: string) => /name="confirmed" value="(\w+)"/.exec(page)?.[1] ?? ''
+
+async function drafted(t: ExecutionContext) {
+  const office = await agreementOffice(t, {today: '2027-01-25'})
+  const path = await office.drafted()
+  for (const each of indicators) await sent(t, office.hr.client, `${path}/indicators`, each)
+  const record = async (fields: Record<string, string> = {}, files = [scan]) => {
+    const version = String((await office.pageVersion(path)).version)
+    return office.hr.client.upload(`${path}/from-paper`, {...paper, version, ...fields}, files)
+  }
+  const row = () => office.deps.db.selectFrom('agreement').selectAll().executeTakeFirstOrThrow()
+  const mark = async () => (await pageOf(office.hr, path)).panels?.[0]?.model.acts[0]
+  return {...office, path, record, row, mark}
+}
+
+test('an agreement signed in October counts from October, and says who recorded it from paper', async (t) => {
+  const {hr, head, deps, path, record, row} = await drafted(t)
+  t.is((await record({makerSignedOn: '12/10/2569'})).status, 303)
+  t.like(await row(), {state: 'signed', makerSignedOn: '2026-10-12', signedOn: '2026-10-15'})
+  t.is((await pageOf(hr, path)).reports.length, 3)
+  const {text} = await head.client.get(path)
+  t.regex(text, /บันทึกจากกระดาษเมื่อ 25 ม\.ค\. 2570 โดย ฝ่ายบุคคล/)
+  t.regex(text, /คำรับรอง\.pdf/)
+  t.deepEqual(await htmlProblems(text), [])
+  t.is((await record()).status, 409)
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+})
+
+test('without its scan, on a day to come or with the sides in the wrong order, nothing is recorded', async (t) => {
+  const {record, row} = await drafted(t)
+  const wrong = await record({makerSignedOn: '16/10/2569'}, [])
+  t.is(wrong.status, 422)
+  t.regex(wrong.text, /โปรดแนบไฟล์สแกน/)
+  t.regex(wrong.text, /ผู้ทำคำรับรองลงนามก่อนผู้รับคำรับรอง/)
+  t.regex((await record({doneOn: '15/10/2570'})).text, /ยังมาไม่ถึง/)
+  t.is((await row()).state, 'draft')
+})
+
+test('a day more than a year ago is asked back once, and again if it is changed for another such day', async (t) => {
+  const {record, row} = await drafted(t)
+  const asked = await record({doneOn: '15/10/2568', confirmed: 'none'})
+  t.regex(asked.text, /ผ่านมาแล้ว 467 วัน/)
+  const confirmed = confirmedIn(asked.text)
+  t.is((await record({doneOn: '15/10/2567', confirmed})).status, 409)
+  t.is((await row()).state, 'draft')
+  t.is((await record({doneOn: '15/10/2568', confirmed})).status, 303)
+})
+
+test('a mistyped day is corrected with a reason, and a scan is added without one', async (t) => {
+  const {hr, governor, auditor, record, row, mark} = await drafted(t)
+  await record()
+  const {correct} = await mark()
+  const fields = {...paper, doneOn: '5/10/2569', version: '1'}
+  t.regex((await hr.client.post(correct, fields)).text, /โปรดระบุเหตุผล/)
+  t.is((await governor.client.post(correct, {...fields, reason: 'พิมพ์ผิด'})).status, 403)
+  t.is((await auditor.client.post(correct.replace(/\/\w+$/, '/withdrawal'), {reason: 'ผิด'})).status, 404)
+  await sent(t, hr.client, correct, {...fields, reason: 'พิมพ์ผิด'})
+  t.like(await row(), {makerSignedOn: '2026-10-05', signedOn: '2026-10-05'})
+  t.is((await hr.client.post(correct, {...fields, reason: 'พิมพ์ผิด'})).status, 409, 'the form is stale')
+  t.is((await hr.client.upload(correct, {...fields, version: '2'}, {...scan, name: 'หน้า 2.pdf'})).status, 303)
+  t.is((await mark()).scans.length, 2)
+})
+
+test('a withdrawal first shows what follows, and auditors still see the entry with its gap', async (t) => {
+  const {hr, auditor, record, row, mark} = await drafted(t)
+  await record()
+  const {withdraw} = await mark()
+  const fields = {reason: 'บันทึกผิดฉบับ', version: '1'}
+  const asked = await hr.client.post(withdraw, {...fields, confirmed: 'none'})
+  t.regex(asked.text, /จะเปลี่ยนจาก ลงนามครบแล้ว เป็น ฉบับร่าง/)
+  t.is((await row()).state, 'signed')
+  await sent(t, hr.client, withdraw, {...fields, confirmed: confirmedIn(asked.text)})
+  t.like(await row(), {state: 'draft', signedOn: null})
+  t.is(await mark(), undefined)
+  t.is((await record({doneOn: '25/1/2570'})).status, 303)
+  const {items} = await pageOf(auditor, '/recorded-later')
+  t.is(items.length, 1, 'what was recorded on its day is not listed')
+  t.regex(items[0].under, /ถอนเมื่อ/)
+  t.is(items[0].cells[2].text, '102')
+  t.is((await hr.client.get('/recorded-later')).status, 403)
+})
