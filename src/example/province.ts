@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import {type Caller, console as consoleActor, type Deps, type Tx, transact} from '#core'
 import {importOfficials, officialOf, readUnits, seedUnits, shippedUnits, unitNamed} from '#modules/personnel'
-import {actorNamed, confirmGrant, grantRole, makeAccount, scopeKindOf} from '#services/accounts'
+import {actorNamed, confirmGrant, grantRole, makeAccount, noteSignIn, scopeKindOf} from '#services/accounts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type DemoPerson, demoPeople} from './people.ts'
 
@@ -20,8 +20,10 @@ const first = ({role}: DemoPerson) => Number(role === 'governor')
 
 async function settle(deps: Deps, installer: Caller, person: DemoPerson): Promise<void> {
   const grant = await transact(deps, installer, (tx) => makePerson(deps, tx, person))
-  if (!grant || person.role === 'governor') return
+  if (!grant) return
   const governor = await callerOf(deps, await actorNamed(deps, 'governor'))
+  if (person.role === 'governor')
+    return transact(deps, governor, (tx) => noteSignIn(tx, governor.actor.accountId ?? ''))
   const waiting = await deps.db
     .selectFrom('roleGrant')
     .select(['version', 'awaitsSecond'])

@@ -9,6 +9,7 @@ export {useLittleMemory} from './little-memory.ts'
 export {hinted, isMailAddress, longestAddress} from './mail-address.ts'
 export {networkOf} from './network.ts'
 export {once} from './once.ts'
+export {qrPicture} from './qr.ts'
 export {someBytes} from './random-bytes.ts'
 export {
   conflict,

@@ -59,6 +59,7 @@ export type May = 'public' | 'everybody' | Who[]
 export const who = (may: May, asks: Who): boolean => may === 'everybody' || (Array.isArray(may) && may.includes(asks))
 
 const administers: May = ['admin']
+const invites: May = ['admin', 'hr-head', 'hr-officer']
 const bringsTables: May = [
   'admin',
   'chief-auditor',
@@ -631,6 +632,10 @@ export const addresses: Record<string, May> = {
   'POST /audit/findings/:id/reopening': audits,
   'GET /accounts': administers,
   'GET /accounts/new': administers,
+  'GET /accounts/from-register': invites,
+  'POST /accounts/from-register': invites,
+  'GET /accounts/from-register/:id': invites,
+  'POST /accounts/from-register/:id': invites,
   'POST /accounts': administers,
   'GET /accounts/:id': administers,
   'GET /accounts/:id/edit': administers,

@@ -34,6 +34,7 @@ export async function person(
       lang: 'th',
       accessVersion: 1,
       createdAt: now,
+      lastSignInAt: now,
       closedAt: null,
       version: 1,
     })

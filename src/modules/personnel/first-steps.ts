@@ -1,24 +1,16 @@
 // The next step for a new installation, shown to those who can take it. There is only one at a time, because each
 // needs the one before.
 import {canSome, type Module} from '#core'
-import {holdersOf} from '#services/accounts'
 import type {Tile} from '#services/tasks'
 import {isEmpty} from './first-steps.store.ts'
 import {importsPath} from './import/import.ts'
 
-const step = (name: string, href: string, about = 'about'): Tile[] => [
-  {label: {key: `personnel.first.${name}`}, about: {key: `personnel.first.${about}`}, count: null, href, tone: 'due'},
+const step = (name: string, href: string): Tile[] => [
+  {label: {key: `personnel.first.${name}`}, about: {key: 'personnel.first.about'}, count: null, href, tone: 'due'},
 ]
 
-export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
+export const firstSteps: NonNullable<Module['tiles']> = async ({db}, {ability}) => {
   if (canSome(ability, 'import', 'Unit') && (await isEmpty(db, 'unit'))) return step('units', '/personnel/units/import')
-  if (canSome(ability, 'create', 'Account')) {
-    const confirmers = [
-      ...(await holdersOf(db, 'governor', clock.today())),
-      ...(await holdersOf(db, 'head-of-office', clock.today())),
-    ]
-    if (confirmers.length === 0) return step('confirmer', '/accounts/new', 'confirmerAbout')
-  }
   if (canSome(ability, 'apply', 'Import') && (await isEmpty(db, 'official'))) return step('officials', importsPath)
   return []
 }

@@ -1,11 +1,12 @@
 import type {DefineAbilities} from '#core'
-import {confirmingRoles, isOfOneRecord, powerfulRoles} from './role-grant.ts'
+import {confirmingRoles, isOfOneRecord, orderKeepers, powerfulRoles} from './role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
     Account: 'read' | 'settle' | 'create' | 'change' | 'tie' | 'close' | 'reopen' | 'link'
     RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm'
     AccountLink: 'read' | 'confirm'
+    Invitation: 'make'
   }
 }
 
@@ -26,8 +27,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(['read', 'create', 'change', 'tie', 'close', 'reopen', 'link'], 'Account')
     allow(['read', 'grant', 'revoke', 'replace'], 'RoleGrant')
     allow('read', 'AccountLink')
+    allow('make', 'Invitation')
     allow(['read', 'change'], 'Setting')
   }
+  if (has(...orderKeepers)) allow('make', 'Invitation', {unitId: {$in: units(...orderKeepers)}, isPlain: true})
   // a head sees which duties in his office nobody has taken over
   if (has(...heads)) allow('replace', 'RoleGrant', {scopeId: {$in: units(...heads)}})
   if (!me) return

@@ -1,11 +1,11 @@
 import type {Tx} from '#core'
 import {conflict, forbidden, hashToken, newId, newToken, notFound} from '#lib'
-import {otherHolder, visibleAccount} from './account.store.ts'
+import {visibleAccount} from './account.store.ts'
 import {changeLink, endLinks, insertLink, visibleLink} from './account-link.store.ts'
 import {linkEnd, linkState, secondFor} from './account-link.ts'
-import {requirePerson} from './role-grant.actions.ts'
+import {hasSecond, requirePerson} from './role-grant.actions.ts'
 import {standingGrants} from './role-grant.store.ts'
-import {confirmingRoles, grantState} from './role-grant.ts'
+import {confirmingRoles, grantState, keyRoles, orderKeepers} from './role-grant.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 /** The token is shown once and never stored. `waits`: a second person must confirm the link before it can be used. */
@@ -22,13 +22,17 @@ export async function linkFor(tx: Tx, accountId: string): Promise<MadeLink> {
   if (accountId === tx.actor.accountId) throw forbidden('identity.link.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
+  return writeLink(tx, accountId, linkEnd(tx.now))
+}
+
+/** Writes a link with its event. Permission must have been checked before. */
+export async function writeLink(tx: Tx, accountId: string, expiresAt: string): Promise<MadeLink> {
   const token = newToken()
-  const link = {...(await secondPerson(tx, accountId)), ...newLink(tx, accountId, token)}
+  const link = {...(await secondPerson(tx, accountId)), ...newLink(tx, accountId, token), expiresAt}
   await endLinks(tx.db, accountId, tx.now)
   await insertLink(tx.db, link)
-  const {expiresAt, waived} = link
   const waits = link.awaitsSecond === 1
-  const after = {waits, waived, expiresAt}
+  const after = {waits, waived: link.waived, expiresAt}
   tx.record({type: 'identity.account.link-made', subject: 'Account', subjectId: accountId, after})
   return {token, expiresAt, waits}
 }
@@ -39,7 +43,6 @@ const newLink = (tx: Tx, accountId: string, token: string) => ({
   accountId,
   createdBy: tx.actor.accountId,
   createdAt: tx.now,
-  expiresAt: linkEnd(tx.now),
   confirmedBy: null,
   confirmedAt: null,
   usedAt: null,
@@ -57,8 +60,11 @@ export async function secondPerson(
   const {needed, confirmRole} = secondFor(grants.map((grant) => grant.role))
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
   const wanted = [...confirmingRoles, ...(confirmRole ? [confirmRole] : [])]
-  const could = await otherHolder(tx.db, wanted, [accountId, tx.actor.accountId], tx.today)
-  return could ? {awaitsSecond: 1, confirmRole, waived: null} : {awaitsSecond: 0, confirmRole, waived: 'nobody-could'}
+  if (await hasSecond(tx, wanted, accountId)) return {awaitsSecond: 1, confirmRole, waived: null}
+  // Otherwise the administrator could take the account of a governor who never came, and confirm everything with it.
+  for (const keeper of grants.some(({role}) => keyRoles.includes(role)) ? orderKeepers : [])
+    if (await hasSecond(tx, [keeper], accountId)) return {awaitsSecond: 1, confirmRole: keeper, waived: null}
+  return {awaitsSecond: 0, confirmRole, waived: 'nobody-could'}
 }
 
 const load = async (tx: Tx, id: string) => {

@@ -6,7 +6,8 @@ import type {AccountLinkTable} from './tables.ts'
 /** Days for which a link can be used after it was made or, if it needs a second person, after it was confirmed. */
 const linkDays = 3
 
-export const linkEnd = (from: string): string => new Date(Date.parse(from) + linkDays * 86_400_000).toISOString()
+export const linkEnd = (from: string, days = linkDays): string =>
+  new Date(Date.parse(from) + days * 86_400_000).toISOString()
 
 /** 32 random bytes, base64url. */
 export const tokenPattern = /^[\w-]{43}$/

@@ -13,9 +13,14 @@ type Made = {accountName: string; name: string; officialId: string | null; lang:
  * @throws Refusal invalid when the name is taken, or when the official is unknown or already has an account; forbidden
  */
 export async function makeAccount(tx: Tx, made: Made, id: string = newId()): Promise<string> {
-  const account = {id, ...made, accessVersion: 1, createdAt: tx.now, version: 1}
-  tx.require('create', 'Account', account)
+  tx.require('create', 'Account', {id, ...made})
   await refusePerson(tx, made.officialId)
+  return writeAccount(tx, made, id)
+}
+
+/** Writes an account with its event. Permission must have been checked before. */
+export async function writeAccount(tx: Tx, made: Made, id: string = newId()): Promise<string> {
+  const account = {id, ...made, accessVersion: 1, createdAt: tx.now, version: 1}
   await insertNamed(tx, {...account, passwordHash: null, lastSignInAt: null, closedAt: null})
   const {accountName, name, officialId} = made
   tx.record({

@@ -81,12 +81,13 @@ function searched(db: Reader, ability: Ability, {q, state, role}: AccountSearch,
   return query
 }
 
-/** Whether an open account other than these holds one of the roles today. */
+/** Whether an open account other than these holds one of the roles today; `used`: one that has ever signed in. */
 export async function otherHolder(
   db: Reader,
   roles: readonly Role[],
   others: readonly (string | null)[],
   day: string,
+  {used = false} = {},
 ): Promise<boolean> {
   const left = others.filter((id) => id !== null)
   const found = await db
@@ -94,6 +95,7 @@ export async function otherHolder(
     .select('account.id')
     .where('account.closedAt', 'is', null)
     .where('account.id', 'in', holders(db, roles, day))
+    .$if(used, (query) => query.where('account.lastSignInAt', 'is not', null))
     .$if(left.length > 0, (query) => query.where('account.id', 'not in', left))
     .limit(sql.lit(1))
     .executeTakeFirst()

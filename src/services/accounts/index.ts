@@ -6,6 +6,7 @@ import {accountLinkRoutes} from './account-link.routes.ts'
 import {linksToConfirm} from './account-link.store.ts'
 import {demoRoutes} from './demo.routes.ts'
 import {forgetOld} from './forget.ts'
+import {invitationsPath} from './invitation/invitation.ts'
 import {resetsToConfirm} from './mfa/reset.store.ts'
 import {records} from './records.ts'
 import {grantsToConfirm} from './role-grant.store.ts'
@@ -45,6 +46,7 @@ export {allGrantsInForce, holders, holdersOf, roleStartDays, rolesOfAccounts} fr
 export {isOfOneRecord, scopeKindOf} from './role-grant.ts'
 export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
 export {confirmSetupCode} from './setup.actions.ts'
+export {noteSignIn} from './sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
 export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
 
@@ -81,6 +83,14 @@ export const accounts: Module = {
       group: 'office',
       order: 5,
       shows: (ability) => canSome(ability, 'create', 'Account'),
+    },
+    {
+      label: 'invitation.form.offices.title',
+      href: invitationsPath,
+      group: 'office',
+      order: 5,
+      // the administrator finds it on the page of the accounts
+      shows: (ability) => canSome(ability, 'make', 'Invitation') && !canSome(ability, 'create', 'Account'),
     },
     {
       label: 'identity.confirmation.many',

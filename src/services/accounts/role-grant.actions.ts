@@ -1,10 +1,10 @@
-import type {NewEvent, Tx} from '#core'
+import type {NewEvent, Role, Tx} from '#core'
 import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
-import {endLinks} from './account-link.store.ts'
+import {endLinks, openLinksOf} from './account-link.store.ts'
 import {unitNames} from './person.store.ts'
-import {changeGrant, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
+import {changeGrant, holdersOf, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
 import {confirmingRoles, grantState, isOfOneRecord, isPowerful, type NewGrant, overlaps} from './role-grant.ts'
 import type {RoleGrantTable, Waived} from './tables.ts'
 
@@ -12,7 +12,7 @@ import type {RoleGrantTable, Waived} from './tables.ts'
 export type Second = {awaitsSecond: number; waived: Waived | null}
 
 /**
- * Gives an account a role. A powerful one waits for a second person, unless no account could confirm it: then it takes
+ * Gives an account a role. A powerful one waits for a second person, unless no account in use could confirm it: then it takes
  * effect at once, and the grant says so for good. Returns the grant's id.
  * @throws Refusal forbidden for oneself; invalid when the account already has this role there at that time
  */
@@ -27,8 +27,17 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant): Pro
     throw invalidField('role', 'identity.grant.hasAlready')
   const second = await secondPerson(tx, grant.role, accountId)
   const id = await writeGrant(tx, accountId, grant, second)
-  if (isPowerful(grant.role) && account.hasPassword) await endLinks(tx.db, accountId, tx.now)
+  if ((isPowerful(grant.role) && account.hasPassword) || (await hasLinkFromHr(tx, accountId)))
+    await endLinks(tx.db, accountId, tx.now)
   return id
+}
+
+/** HR hands out links only for accounts without a role, so one that HR may still hold ends with the first role. */
+async function hasLinkFromHr({db, now, today}: Tx, accountId: string): Promise<boolean> {
+  const makers = (await openLinksOf(db, accountId, now)).flatMap(({createdBy}) => createdBy ?? [])
+  if (makers.length === 0) return false
+  const administrators = await holdersOf(db, 'administrator', today)
+  return makers.some((id) => !administrators.includes(id))
 }
 
 /** Writes a grant with its event. Permission must have been checked before. */
@@ -97,9 +106,13 @@ export async function endGrantsOverRecord(
 
 async function secondPerson(tx: Tx, role: NewGrant['role'], accountId: string): Promise<Second> {
   if (!isPowerful(role)) return {awaitsSecond: 0, waived: null}
-  const could = await otherHolder(tx.db, [...confirmingRoles, role], [accountId, tx.actor.accountId], tx.today)
+  const could = await hasSecond(tx, [...confirmingRoles, role], accountId)
   return could ? {awaitsSecond: 1, waived: null} : {awaitsSecond: 0, waived: 'nobody-could'}
 }
+
+/** Whether somebody with one of the roles could confirm for this account. One who never signed in may never come. */
+export const hasSecond = (tx: Tx, roles: readonly Role[], accountId: string): Promise<boolean> =>
+  otherHolder(tx.db, roles, [accountId, tx.actor.accountId], tx.today, {used: true})
 
 async function happened(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
   const unit = scopeKind === 'unit' ? (await unitNames(tx.db, [scopeId])).get(scopeId ?? '') : undefined

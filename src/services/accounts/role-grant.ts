@@ -32,6 +32,12 @@ export type PowerfulRole = (typeof powerfulRoles)[number]
  */
 export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies Role[]
 
+/** Those who keep the office's orders and its register of officials. */
+export const orderKeepers = ['hr-head', 'hr-officer'] as const satisfies Role[]
+
+/** HR confirms a link for an account with one of these roles where nobody else could. */
+export const keyRoles: readonly Role[] = [...confirmingRoles, ...orderKeepers]
+
 export const isPowerful = (role: Role): role is PowerfulRole => powerfulRoles.some((each) => each === role)
 
 /** Roles given by a department on the page of the record that they open. */

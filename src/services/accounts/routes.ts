@@ -1,6 +1,7 @@
 import type {DefinePages} from '#web'
 import {accountRoutes} from './account.routes.ts'
 import {confirmationRoutes} from './confirmation.routes.ts'
+import {invitationRoutes} from './invitation/invitation.routes.ts'
 import {ownAccountRoutes} from './own-account.routes.ts'
 import {roleGrantRoutes} from './role-grant.routes.ts'
 import {sessionRoutes} from './session.routes.ts'
@@ -10,6 +11,7 @@ export const routes: DefinePages = (router, deps) => {
   ownAccountRoutes(router, deps)
   sessionRoutes(router, deps)
   confirmationRoutes(router, deps)
+  invitationRoutes(router, deps)
   roleGrantRoutes(router, deps)
   accountRoutes(router, deps)
 }

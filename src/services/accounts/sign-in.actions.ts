@@ -97,7 +97,12 @@ export async function startSession(
   const {now, caller} = tx
   const atGate = gated && (await stopsAtGate(tx.db, owner.id, tx))
   const token = await openSession(tx.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
-  await changeOwn(tx.db, owner.id, {lastSignInAt: now})
-  tx.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: owner.id})
+  await noteSignIn(tx, owner.id)
   return {token, marks: withMark(deps.keys, marks, owner), accountId: owner.id}
+}
+
+/** From now on the account is in use, and counts as a second person. */
+export async function noteSignIn(tx: Tx, accountId: string): Promise<void> {
+  await changeOwn(tx.db, accountId, {lastSignInAt: tx.now})
+  tx.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: accountId})
 }

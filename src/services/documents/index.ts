@@ -3,11 +3,11 @@
 import type {Module} from '#core'
 import {lazy} from '#lib'
 
+export {qrPicture} from '#lib'
 export {textWidth} from './column-widths.ts'
 export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition} from './enclosure.ts'
 export {unarchivedIn} from './issued.store.ts'
 export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
-export {qrPicture} from './qr.ts'
 export {readSheet, write} from './sheet-html.ts'
 export {emptyLayout, fileName, type Note, type Sheet, showDocument, showTogether, wordType} from './show-document.ts'
 export {filledIn, modelReadBy, withheld} from './withheld.ts'

@@ -19,8 +19,6 @@ test('a new installation tells its administrator all that is left to do, until i
   ])
   const {units} = await seededUnits(deps)
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
-  t.is((await next()).at(-1), 'สร้างบัญชีผู้ว่าราชการจังหวัดหรือหัวหน้าสำนักงานจังหวัด')
-  await person(deps, {roles: ['governor'], unitId})
   await person(deps, {roles: ['administrator']})
   const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const named = {value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'เริ่มใช้งาน'}

@@ -1,7 +1,16 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {console as atConsole, buildAbility, can, canSome, roles, transact} from '#core'
-import {accountIdOf, accounts, actorOfAccount, confirmGrant, grantRole, linkFor, makeAccount} from '#services/accounts'
+import {
+  accountIdOf,
+  accounts,
+  actorOfAccount,
+  confirmGrant,
+  grantRole,
+  linkFor,
+  makeAccount,
+  noteSignIn,
+} from '#services/accounts'
 import {abilities} from '#services/accounts/abilities.ts'
 import {records} from '#services/accounts/records.ts'
 import {grantsInForce} from '#services/accounts/role-grant.store.ts'
@@ -98,6 +107,7 @@ test('the console makes accounts, grants and links by the same rules', async (t)
       return {id, grant: await grantRole(tx, id, give(role)), link: await linkFor(tx, id)}
     })
   const governor = await make('governor', 'governor')
+  await transact(deps, caller, (tx) => noteSignIn(tx, governor.id))
   const auditor = await make('auditor', 'auditor')
   t.is(await accountIdOf(deps.db, 'auditor'), auditor.id)
   t.is(await accountIdOf(deps.db, 'nobody'), null)

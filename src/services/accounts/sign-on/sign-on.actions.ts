@@ -11,8 +11,12 @@ import {
   transact,
   translator,
 } from '#core'
-import {conflict, invalidField, newId} from '#lib'
+import {blindIndex, conflict, invalidField, newId} from '#lib'
 import {accountOfConfirmedAddress, queueMail} from '#services/mail'
+import {fullName, nationalIdPurpose} from '#thai'
+import {writeAccount} from '../account.actions.ts'
+import {officialWithoutAccount, takenAccountNames} from '../invitation/invitation.store.ts'
+import {freeAccountName} from '../invitation/invitation.ts'
 import {endSessions} from '../session.store.ts'
 import {asOwner, type Browser, type SignedIn, signIn, startSession} from '../sign-in.actions.ts'
 import type {Person} from './provider.ts'
@@ -54,6 +58,25 @@ async function firstFound({db, keys}: Deps, {nationalId, email}: Person) {
   if (byId && byMail && byId !== byMail) return null
   if (byId) return {accountId: byId, foundBy: 'nationalId' as const}
   return byMail ? {accountId: byMail, foundBy: 'email' as const} : null
+}
+
+/** The official in service who has this person's national id and no account yet. */
+export const newcomerOf = async ({db, keys}: Deps, {nationalId}: Person) =>
+  nationalId === null ? undefined : officialWithoutAccount(db, blindIndex(keys, nationalIdPurpose, nationalId))
+
+/** An official in the register needs no invitation: he gets an account without a role. Null for anybody else. */
+export async function admitNewcomer(deps: Deps, caller: Caller, provider: Provider, person: Person) {
+  // Somebody whose account was closed stays out, whatever national id the provider names for him now.
+  if (await linkOfSubject(deps.db, subjectHashOf(deps.keys, provider, person.subject))) return null
+  const official = await newcomerOf(deps, person)
+  if (!official) return null
+  const id = newId()
+  const owner = {name: fullName(official), officialId: official.id}
+  await transact(deps, asOwner(caller, {id, ...owner}), async (tx) => {
+    const accountName = freeAccountName(official.email, await takenAccountNames(tx.db))
+    await writeAccount(tx, {...owner, accountName, lang: 'th'}, id)
+  })
+  return matchOf(deps, provider, person)
 }
 
 async function ownerOf(db: Reader, accountId: string) {

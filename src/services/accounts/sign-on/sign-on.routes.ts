@@ -9,7 +9,7 @@ import {withRetryAfter} from '../sign-in.routes.ts'
 import {localPath, signInFields, signInWidgets} from '../sign-in.ts'
 import {passwordsAreOff, signOnPath} from './offer.ts'
 import {ProviderFault, whoCame} from './provider.ts'
-import {enter, matchOf, prove} from './sign-on.actions.ts'
+import {admitNewcomer, enter, matchOf, prove} from './sign-on.actions.ts'
 import {endTrial} from './trial.routes.ts'
 import {beginVisit, cameAt, setVisitCookie, type Visit, visitOf} from './visit.ts'
 
@@ -50,7 +50,7 @@ async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   await transact(deps, {...caller, submission: visit.id}, async () => {}).catch((error) => {
     throw error instanceof Refusal && error.kind === 'conflict' ? stale() : error
   })
-  const match = await matchOf(deps, provider, person)
+  const match = (await matchOf(deps, provider, person)) ?? (await admitNewcomer(deps, caller, provider, person))
   if (!match) throw forbidden('signOn.fault.unknown', {name: provider.name})
   if (match.next === 'prove') {
     setVisitCookie(ctx, deps, {...visit, match})

@@ -5,7 +5,7 @@ import {maskNationalId} from '#thai'
 import {type Ctx, done, type Routes, show, translatorFor} from '#web'
 import {passwordsAreOff} from './offer.ts'
 import {type Person, ProviderFault, type Step, steps, type Watch, whoCame} from './provider.ts'
-import {matchOf} from './sign-on.actions.ts'
+import {matchOf, newcomerOf} from './sign-on.actions.ts'
 import {countLinked, issuerHashOf, openAccount} from './sign-on.store.ts'
 import {beginVisit, cameAt, returnPath, type Visit} from './visit.ts'
 
@@ -90,13 +90,15 @@ async function matchRow(deps: Deps, provider: Provider, person: Person, t: Trans
   const {nationalId, email} = person
   const match = await matchOf(deps, provider, person)
   const account = match && (await openAccount(deps.db, match.accountId))
+  const isNewcomer = !match && (await newcomerOf(deps, person)) !== undefined
+  const unmatched = t(isNewcomer ? 'signOn.found.newcomer' : 'signOn.found.nobody')
   const messages = [
     nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
     // Some providers build the email address from the national id.
     email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
-    match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : t('signOn.found.nobody'),
+    match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : unmatched,
   ]
-  return rowOf('account', match ? 'passed' : 'failed', messages, t)
+  return rowOf('account', match || isNewcomer ? 'passed' : 'failed', messages, t)
 }
 
 async function showProvider(ctx: Ctx, deps: Deps, rows: TrialRow[]): Promise<void> {

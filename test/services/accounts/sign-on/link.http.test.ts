@@ -3,6 +3,7 @@ import {transact} from '#core'
 import {grantRole, linkFor} from '#services/accounts'
 import {tieAccount} from '#services/accounts/account.actions.ts'
 import {codeOf} from '../../../support/mfa.ts'
+import {officialIn} from '../../../support/officials.ts'
 import {idOf} from '../../../support/personnel-file.ts'
 import {giveAddress, minutesLater} from '../../../support/smtp.ts'
 import {programOf} from '../../../support/tokens.ts'
@@ -154,4 +155,17 @@ test('with passwords off, administrators and outsiders still use theirs, and all
   await set('on', '1')
   t.is(await status('somchai'), 303)
   t.deepEqual(provider.asked, [])
+})
+
+test('an official in the register needs no invitation, unless he has left or his account was closed', async (t) => {
+  const {deps, provider, unitId, browser, pid, somchai} = await office(t)
+  const [serving, left] = [idOf(7001), idOf(7002)]
+  const officialId = await officialIn(deps, unitId, {nationalId: serving, firstName: 'มาใหม่'})
+  await officialIn(deps, unitId, {nationalId: left, status: 'พ้นจากราชการ'})
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', somchai.accountId).execute()
+  for (const id of [serving, left]) provider.people[id] = {pid: id}
+  for (const id of [left, pid]) t.is((await browser().signOn(id)).status, 403)
+  for (const _ of ['first', 'again']) t.regex((await browser().signOn(serving, '/sign-on?to=/account')).text, /มาใหม่/)
+  const made = await deps.db.selectFrom('account').select('officialId').where('passwordHash', 'is', null).execute()
+  t.deepEqual(made, [{officialId}])
 })

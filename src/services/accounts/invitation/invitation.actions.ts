@@ -1,0 +1,75 @@
+import {type Deps, type Role, type Tx, translator} from '#core'
+import {conflict, isMailAddress} from '#lib'
+import {mailLink, queueMail} from '#services/mail'
+import {writeAccount} from '../account.actions.ts'
+import {type MadeLink, writeLink} from '../account-link.actions.ts'
+import {linkEnd} from '../account-link.ts'
+import {grantRole} from '../role-grant.actions.ts'
+import {standingGrants} from '../role-grant.store.ts'
+import {grantState} from '../role-grant.ts'
+import {takenAccountNames} from './invitation.store.ts'
+import {freeAccountName, type Invitee, invitationDays, mostInvited} from './invitation.ts'
+
+/** `roles` are held over his own office. */
+export type Chosen = {person: Invitee; roles: readonly Role[]}
+
+/** `link` is null for an account that is in use: it only gets its roles. */
+export type Invited = Chosen & {accountName: string; link: MadeLink | null; mailed: boolean; waitingRoles: number}
+
+type Terms = {byMail: boolean; reason: string | null}
+
+/**
+ * Gives each an account if he has none, a new link if he has never signed in, and his roles.
+ * @throws Refusal conflict for nobody and for too many; forbidden
+ */
+export async function invite(tx: Tx, deps: Deps, chosen: readonly Chosen[], terms: Terms): Promise<Invited[]> {
+  if (chosen.length === 0) throw conflict('invitation.problem.nobody')
+  if (chosen.length > mostInvited)
+    throw conflict('invitation.problem.tooMany', {count: chosen.length, most: mostInvited})
+  const taken = await takenAccountNames(tx.db)
+  const invited: Invited[] = []
+  for (const {person, roles} of chosen) {
+    tx.require('make', 'Invitation', person)
+    const accountName = person.accountName ?? freeAccountName(person.email, taken)
+    taken.add(accountName)
+    const account = {accountName, name: person.name, officialId: person.id, lang: 'th' as const}
+    const accountId = person.accountId ?? (await writeAccount(tx, account))
+    const link = person.state === 'used' ? null : await writeLink(tx, accountId, linkEnd(tx.now, invitationDays))
+    const waitingRoles = await grantMissing(tx, accountId, {person, roles}, terms.reason)
+    // HR can change the address in a file, so the link to an account with a role is never sent there.
+    const mayMail = terms.byMail && person.isPlain && roles.length === 0
+    const mailed = mayMail && link !== null && (await mail(tx, deps, person, {accountId, accountName}, link))
+    invited.push({person, roles, accountName, link, mailed, waitingRoles})
+  }
+  return invited
+}
+
+/** @returns how many of the roles wait for a second person */
+async function grantMissing(tx: Tx, accountId: string, {person, roles}: Chosen, reason: string | null) {
+  if (roles.length === 0) return 0
+  const scopeId = person.office.id
+  const held = async () =>
+    (await standingGrants(tx.db, accountId)).filter(
+      (grant) => roles.includes(grant.role) && grant.scopeId === scopeId && grantState(grant, tx.today) !== 'ended',
+    )
+  const before = await held()
+  for (const role of roles.filter((each) => !before.some((grant) => grant.role === each)))
+    await grantRole(tx, accountId, {role, scopeKind: 'unit', scopeId, fromDay: tx.today, toDay: null, reason})
+  return (await held()).filter((grant) => grantState(grant, tx.today) === 'waiting').length
+}
+
+async function mail(
+  tx: Tx,
+  deps: Deps,
+  {name, email}: Invitee,
+  {accountId, accountName}: {accountId: string; accountName: string},
+  {token, expiresAt}: MadeLink,
+): Promise<boolean> {
+  if (email === null || !isMailAddress(email)) return false
+  const t = translator('th')
+  const text = [t('invitation.mail.text', {name, accountName, expiresAt}), mailLink(deps, `/links/${token}`)].join(
+    '\n\n',
+  )
+  const content = {subject: t('invitation.mail.subject'), text, until: expiresAt}
+  return (await queueMail(tx, deps, {to: {accountId, address: email}, ...content})) !== null
+}

@@ -1,0 +1,94 @@
+import {type Deps, signOnProvider, translator} from '#core'
+import {qrPicture} from '#lib'
+import {type Ctx, rowsBefore, type ShownForm, tickPage, translatorFor} from '#web'
+import {publicUrl} from '../account-link.page.ts'
+import type {Invited} from './invitation.actions.ts'
+import {type Invitee, invitationsPath, needsLink, type Office} from './invitation.ts'
+
+export type Staff = {office: Office; people: Invitee[]}
+
+export const rowField = (part: string, officeId: string): string => `${part}-${officeId}`
+
+/** `GET /accounts/from-register`: a row for each office, with its head and its contact for whoever grants roles. */
+export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown: ShownForm) {
+  const t = translatorFor(ctx)
+  const page = await shown.page()
+  const fieldOf = (part: string, {id}: Office) => page.form.fields[rowField(part, id)] ?? null
+  const items = offices.map(({office, people}) => ({
+    name: office.name,
+    href: `${invitationsPath}/${office.id}`,
+    count: t('invitation.count', {count: people.filter(needsLink).length, all: people.length}),
+    take: fieldOf('take', office),
+    head: fieldOf('head', office),
+    contact: fieldOf('contact', office),
+  }))
+  const provider = signOnProvider(deps.config)
+  return {
+    ...page,
+    items,
+    terms: page.form.list.filter(({name}) => !name.includes('-')),
+    signOn: provider?.nationalIdClaim ? t('invitation.signOn', {name: provider.name}) : null,
+    empty: {why: t('invitation.none'), todo: t('invitation.noneTodo'), action: null},
+  }
+}
+
+/** `GET /accounts/from-register/:id`: the people of one office. Whoever has never signed in can be ticked. */
+export function peoplePage(ctx: Ctx, {office, people}: Staff, shown: ShownForm) {
+  const t = translatorFor(ctx)
+  const before = rowsBefore(ctx)
+  const rows = people.slice(before).map(({id, name, post, accountName, state}) => ({
+    id: state === 'used' ? null : id,
+    name,
+    href: null,
+    under: post,
+    cells: [accountName ?? '', t(`invitation.state.${state}`)],
+  }))
+  const place = {
+    title: office.name,
+    crumbs: [
+      {label: t('invitation.form.offices.title'), href: invitationsPath},
+      {label: office.name, href: null},
+    ],
+    lead: t('invitation.form.people.lead'),
+    address: `${invitationsPath}/${office.id}`,
+    tabs: [],
+    heads: ['identity.account.name', 'identity.account.accountName', 'identity.account.state.label'],
+    none: t('invitation.none'),
+    act: {verb: t('invitation.form.offices.submit'), total: people.filter(({state}) => state !== 'used').length},
+  }
+  return tickPage(place, rows, before, shown, t)
+}
+
+/** The slips, shown once. They are in Thai whoever prints them, and each office begins a sheet. */
+export function slipsPage(ctx: Ctx, deps: Deps, invited: readonly Invited[]) {
+  const t = translatorFor(ctx)
+  const thai = translator('th')
+  const slips = invited.flatMap(({person, roles, accountName, link, mailed}) => {
+    if (!link || mailed) return []
+    const url = `${publicUrl(ctx, deps)}/links/${link.token}`
+    const lines = [
+      thai('invitation.slip.account', {accountName}),
+      ...roles.map((role) => thai('invitation.slip.role', {role: thai(`role.${role}`)})),
+      thai('invitation.slip.how', {expiresAt: link.expiresAt}),
+      ...(link.waits ? [thai('identity.link.waits')] : []),
+    ]
+    return [{office: person.office.name, name: person.name, accountName, lines, link: url, qr: qrPicture(url, 2)}]
+  })
+  const counts = {
+    slips: slips.length,
+    mailed: invited.filter(({mailed}) => mailed).length,
+    roles: invited.flatMap(({roles}) => roles).length,
+    waiting: invited.reduce((sum, {waitingRoles}) => sum + waitingRoles, 0),
+  }
+  const notes = Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .map(([what, count]) => ({text: t(`invitation.made.${what}`, {count}), href: null}))
+  return {
+    title: t('invitation.slip.title'),
+    crumbs: [],
+    back: invitationsPath,
+    sheet: {notes},
+    counts,
+    offices: [...Map.groupBy(slips, ({office}) => office)].map(([name, own]) => ({name, slips: own})),
+  }
+}

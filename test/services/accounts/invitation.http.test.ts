@@ -1,0 +1,122 @@
+import test, {type ExecutionContext} from 'ava'
+import {freeAccountName} from '#services/accounts/invitation/invitation.ts'
+import {serve, testDeps} from '../../support/app.ts'
+import {officialIn} from '../../support/officials.ts'
+import {person} from '../../support/people.ts'
+import {seededUnits} from '../../support/units.ts'
+
+const path = '/accounts/from-register'
+const password = {password: 'ข้าวเหนียวริมโขง 2570', passwordAgain: 'ข้าวเหนียวริมโขง 2570'}
+
+type Slip = {name: string; accountName: string; link: string}
+
+async function register(t: ExecutionContext, {demo = false} = {}) {
+  const deps = await testDeps(t, {demo})
+  const client = await serve(t, deps)
+  const {named} = await seededUnits(deps)
+  const province = named('จังหวัดมุกดาหาร').id
+  const office = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
+  const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
+  const head = await officialIn(deps, office, {firstName: 'หัวหน้า', positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  const clerk = await officialIn(deps, named('กลุ่มงานความมั่นคง').id, {firstName: 'มาลี', email: 'Malee@office.example'})
+  const plain = await officialIn(deps, office, {firstName: 'สมพร', email: null})
+  await officialIn(deps, office, {firstName: 'พ้นแล้ว', status: 'พ้นจากราชการ'})
+  await officialIn(deps, treasury, {firstName: 'คลัง'})
+  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
+  const hrOver = async (unitId: string) => client.as((await person(deps, {roles: ['hr-officer'], unitId})).cookie)
+  async function slips(who: typeof admin, form: object, to = path): Promise<Slip[]> {
+    const answer = await who.postJson(to, form)
+    t.is(answer.status, 201, answer.text)
+    return answer.json().offices.flatMap((each: {slips: Slip[]}) => each.slips)
+  }
+  const opens = async (slip?: Slip) => (await client.get(new URL(slip?.link ?? '').pathname)).status === 200
+  const grants = () =>
+    deps.db
+      .selectFrom('roleGrant')
+      .innerJoin('account', 'account.id', 'accountId')
+      .select(['officialId', 'role', 'scopeId', 'awaitsSecond'])
+      .where('officialId', 'is not', null)
+      .orderBy('role')
+      .execute()
+  return {deps, client, province, office, treasury, head, clerk, plain, admin, hrOver, slips, opens, grants}
+}
+
+const names = (slips: Slip[]) => slips.map(({name}) => name.replace(/^นาย| ใจดี$/g, ''))
+
+test('one form gives an office and its groups accounts and slips, and its head and contact their roles', async (t) => {
+  const {deps, client, province, office, head, clerk, admin, slips, grants} = await register(t)
+  await person(deps, {roles: ['governor'], unitId: province})
+  t.regex((await admin.get(path)).text, new RegExp(`value="${head}" selected`))
+  const form = {[`take-${office}`]: 'yes', [`head-${office}`]: head, [`contact-${office}`]: clerk}
+  const made = await slips(admin, {...form, contactRoles: ['auditee-contact']})
+  t.deepEqual(names(made), ['มาลี', 'สมพร', 'หัวหน้า'])
+  t.deepEqual([made[0]?.accountName, made[1]?.accountName], ['malee', 'user1'])
+  t.deepEqual(await grants(), [
+    {officialId: clerk, role: 'auditee-contact', scopeId: office, awaitsSecond: 0},
+    {officialId: head, role: 'unit-head', scopeId: office, awaitsSecond: 1},
+  ])
+  t.is((await client.post(new URL(made[2]?.link ?? '').pathname, password)).status, 303)
+})
+
+test('a second round leaves the slips that are on their way, and a lost one is replaced by ticking its owner', async (t) => {
+  const {office, clerk, admin, slips, opens} = await register(t)
+  const [first] = await slips(admin, {[`take-${office}`]: 'yes'})
+  t.deepEqual(names(await slips(admin, {all: 'yes'})), ['คลัง'])
+  t.is((await admin.postJson(path, {all: 'yes'})).status, 409)
+  t.true(await opens(first))
+  const [again] = await slips(admin, {ids: [clerk]}, `${path}/${office}`)
+  t.deepEqual([await opens(first), await opens(again), again?.accountName], [false, true, 'malee'])
+})
+
+test('what is missing or foreign in the choice is told at its field', async (t) => {
+  const {office, treasury, clerk, admin} = await register(t)
+  const fields = async (form: object) => Object.keys((await admin.postJson(path, form)).json().error.fields)
+  t.deepEqual(await fields({}), ['all'])
+  t.deepEqual(await fields({all: 'yes', [`head-${treasury}`]: clerk, [`contact-${office}`]: clerk}), [
+    `head-${treasury}`,
+    'contactRoles',
+  ])
+})
+
+test('HR invites only the plain officials of its units, and gives no role', async (t) => {
+  const {deps, office, treasury, head, clerk, plain, hrOver, slips, grants} = await register(t)
+  const hr = await hrOver(office)
+  const {accountId} = await person(deps, {officialId: plain, roles: ['auditee-contact'], unitId: office})
+  await deps.db.updateTable('account').set({lastSignInAt: null}).where('id', '=', accountId).execute()
+  t.is((await hr.postJson(path, {all: 'yes', [`head-${office}`]: clerk})).status, 422)
+  for (const id of [head, plain]) t.is((await hr.postJson(`${path}/${office}`, {ids: [id]})).status, 409)
+  t.is((await hr.getJson(`${path}/${treasury}`)).status, 404)
+  t.deepEqual(names(await slips(hr, {all: 'yes'})), ['มาลี'])
+  t.is((await grants()).length, 1)
+})
+
+test('nobody gets a slip for an account that is in use', async (t) => {
+  const {deps, office, clerk, admin} = await register(t)
+  await person(deps, {officialId: clerk})
+  t.is((await admin.postJson(`${path}/${office}`, {ids: [clerk]})).status, 409)
+})
+
+test('a slip that HR printed stops working when its account gets a role', async (t) => {
+  const {deps, office, clerk, admin, hrOver, slips, opens} = await register(t)
+  const [slip] = await slips(await hrOver(office), {ids: [clerk]}, `${path}/${office}`)
+  const {id} = await deps.db
+    .selectFrom('account')
+    .select('id')
+    .where('officialId', '=', clerk)
+    .executeTakeFirstOrThrow()
+  await admin.postJson(`/accounts/${id}/grants`, {role: 'auditor', unitId: office, fromDay: '15/1/2570', reason: 'ย้าย'})
+  t.false(await opens(slip))
+})
+
+test('mail goes to plain officials with an address, and the others get slips', async (t) => {
+  const {deps, office, treasury, clerk, admin, slips} = await register(t, {demo: true})
+  t.deepEqual(names(await slips(admin, {[`take-${treasury}`]: 'yes', delivery: 'mail'})), [])
+  const form = {[`take-${office}`]: 'yes', [`contact-${office}`]: clerk, contactRoles: ['centre-contact']}
+  t.deepEqual(names(await slips(admin, {...form, delivery: 'mail'})), ['มาลี', 'สมพร', 'หัวหน้า'])
+  t.is((await deps.db.selectFrom('mail').select('id').execute()).length, 1)
+})
+
+test('an account name is never given twice, and an address that makes none gives a number', (t) => {
+  t.is(freeAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
+  t.is(freeAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
+})
