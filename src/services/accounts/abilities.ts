@@ -1,10 +1,10 @@
 import type {DefineAbilities} from '#core'
-import {confirmingRoles, isOfOneRecord, orderKeepers, powerfulRoles} from './role-grant.ts'
+import {confirmingRoles, isOfOneRecord, orderKeepers, powerfulRoles, signersOffice} from './role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
     Account: 'read' | 'settle' | 'create' | 'change' | 'tie' | 'close' | 'reopen' | 'link'
-    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm'
+    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm' | 'record' | 'follow'
     AccountLink: 'read' | 'confirm'
     Invitation: 'make'
   }
@@ -36,18 +36,15 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (!me) return
   forbid(['tie', 'close', 'link'], 'Account', {id: me})
   forbid('grant', 'RoleGrant', {accountId: me})
+  const waiting = {awaitsSecond: true, confirmedAt: null}
+  const byAnother = {...waiting, revokedAt: null, grantedBy: {$ne: me}, accountId: {$ne: me}}
+  if (has(...orderKeepers) && !actor.token) allow('record', 'RoleGrant', byAnother)
+  if (has(...orderKeepers, ...signersOffice)) allow(['read', 'follow'], 'RoleGrant', {awaitsSecond: true})
   const second = has(...confirmingRoles)
   const confirmed = second ? [...powerfulRoles] : powerfulRoles.filter((role) => has(role) && !isOfOneRecord(role))
   if (confirmed.length === 0) return
-  const waiting = {awaitsSecond: true, confirmedAt: null}
   allow('read', 'RoleGrant', {role: {$in: confirmed}, accountId: {$ne: me}})
-  allow('confirm', 'RoleGrant', {
-    ...waiting,
-    revokedAt: null,
-    role: {$in: confirmed},
-    grantedBy: {$ne: me},
-    accountId: {$ne: me},
-  })
+  allow('confirm', 'RoleGrant', {...byAnother, role: {$in: confirmed}})
   const links = {createdBy: {$ne: me}, accountId: {$ne: me}, ...(second ? {} : {confirmRole: {$in: confirmed}})}
   allow('read', 'AccountLink', {awaitsSecond: true, ...links})
   allow('confirm', 'AccountLink', {...waiting, usedAt: null, endedAt: null, ...links})

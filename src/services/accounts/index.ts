@@ -10,7 +10,8 @@ import {invitationsPath} from './invitation/invitation.ts'
 import {resetsToConfirm} from './mfa/reset.store.ts'
 import {records} from './records.ts'
 import {grantsToConfirm} from './role-grant.store.ts'
-import {confirmingRoles} from './role-grant.ts'
+import {confirmingRoles, orderedAct} from './role-grant.ts'
+import {roleOrderTiles} from './role-order.tiles.ts'
 import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
 import {undonePanels, undoneTiles} from './undone.ts'
@@ -102,7 +103,14 @@ export const accounts: Module = {
       shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
     },
   ],
-  tiles: tilesOf(confirmationsTile, undoneTiles),
+  tiles: tilesOf(confirmationsTile, roleOrderTiles, undoneTiles),
+  paperActs: {
+    [orderedAct]: async () => ({
+      label: 'identity.order.act',
+      subject: 'RoleGrant',
+      mayKeep: async (_, ability) => canSome(ability, 'record', 'RoleGrant'),
+    }),
+  },
   panels: undonePanels,
   jobs: {'identity.forget': (deps) => forgetOld(deps)},
   records,

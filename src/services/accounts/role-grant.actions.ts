@@ -4,8 +4,16 @@ import type {Day} from '#thai'
 import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
 import {endLinks, openLinksOf} from './account-link.store.ts'
 import {unitNames} from './person.store.ts'
-import {changeGrant, holdersOf, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
-import {confirmingRoles, grantState, isOfOneRecord, isPowerful, type NewGrant, overlaps} from './role-grant.ts'
+import {type Confirming, changeGrant, holdersOf, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
+import {
+  confirmingRoles,
+  grantState,
+  isOfOneRecord,
+  isPowerful,
+  keyRoles,
+  type NewGrant,
+  overlaps,
+} from './role-grant.ts'
 import type {RoleGrantTable, Waived} from './tables.ts'
 
 /** Whether a second person must confirm, and why not when a powerful role takes effect without one. */
@@ -106,7 +114,7 @@ export async function endGrantsOverRecord(
 
 async function secondPerson(tx: Tx, role: NewGrant['role'], accountId: string): Promise<Second> {
   if (!isPowerful(role)) return {awaitsSecond: 0, waived: null}
-  const could = await hasSecond(tx, [...confirmingRoles, role], accountId)
+  const could = await hasSecond(tx, keyRoles.includes(role) ? keyRoles : [...confirmingRoles, role], accountId)
   return could ? {awaitsSecond: 1, waived: null} : {awaitsSecond: 0, waived: 'nobody-could'}
 }
 
@@ -143,11 +151,11 @@ export function requirePerson(tx: Tx): void {
  * The second person agrees: the role takes effect. The actor must be an account (`actorOfAccount`).
  * @throws Refusal forbidden to the console, to whoever granted the role and to whoever receives it
  */
-export async function confirmGrant(tx: Tx, id: string, {version}: Seen): Promise<void> {
+export async function confirmGrant(tx: Tx, id: string, {version}: Seen, how: Confirming = 'confirm'): Promise<void> {
   requirePerson(tx)
   const grant = await load(tx, id)
   if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
-  tx.require('confirm', 'RoleGrant', grant)
+  tx.require(how, 'RoleGrant', grant)
   const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now}
   await change(tx, {...grant, version}, confirmed, 'confirmed')
 }

@@ -1,7 +1,7 @@
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
-import {type Ctx, formModel, translatorFor} from '#web'
+import {type Ctx, formModel, panelsOf, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {recordHistory} from './history.ts'
 import {personById, unitNames} from './person.store.ts'
@@ -131,6 +131,7 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
           form: formModel({fields: [], submission: newId(), version: grant.version}, {}, [], t),
         }
       : null,
+    panels: await panelsOf(deps, ctx.state.caller, {subject: 'RoleGrant', id: grant.id}, ctx.state.lang),
     history: await recordHistory(deps.db, [['RoleGrant', grant.id]], ctx.state.lang),
   }
 }

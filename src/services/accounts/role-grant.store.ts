@@ -119,9 +119,22 @@ const unconfirmed = cachedQuery((db: Reader, {rows, day}: {rows: SqlCondition; d
     .orderBy('roleGrant.id'),
 )
 
+/** `record`: from a signed order. */
+export type Confirming = 'confirm' | 'record'
+
 /** Grants that wait for confirmation by this ability on a day, oldest first. */
-export const grantsToConfirm = (db: Reader, ability: Ability, day: string) =>
-  unconfirmed(db, {rows: visible(ability, 'confirm', 'RoleGrant', 'roleGrant'), day})
+export const grantsToConfirm = (db: Reader, ability: Ability, day: string, how: Confirming = 'confirm') =>
+  unconfirmed(db, {rows: visible(ability, how, 'RoleGrant', 'roleGrant'), day})
+
+/** Grants that were confirmed from a signed order, the latest first. */
+export const grantsByOrder = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('roleGrant')
+    .innerJoin('paperRecord', 'paperRecord.subjectId', 'roleGrant.id')
+    .selectAll('roleGrant')
+    .select(['doneOn', 'paperNumber', 'signer'])
+    .where(visible(ability, 'follow', 'RoleGrant', 'roleGrant'))
+    .orderBy('paperRecord.id', 'desc')
 
 const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: string}) =>
   db

@@ -35,7 +35,13 @@ export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies
 /** Those who keep the office's orders and its register of officials. */
 export const orderKeepers = ['hr-head', 'hr-officer'] as const satisfies Role[]
 
-/** HR confirms a link for an account with one of these roles where nobody else could. */
+/** They are told when a role is confirmed from a signed order. */
+export const signersOffice = [...confirmingRoles, 'front-office'] as const satisfies Role[]
+
+export const orderedAct = 'role-ordered'
+export const orderedPath = '/accounts/orders'
+
+/** These roles confirm others. So where nobody else could, they and links for their accounts wait for HR. */
 export const keyRoles: readonly Role[] = [...confirmingRoles, ...orderKeepers]
 
 export const isPowerful = (role: Role): role is PowerfulRole => powerfulRoles.some((each) => each === role)

@@ -55,13 +55,18 @@ async function withScans(tx: Tx, deps: Deps, entry: PaperRecordTable, uploads: r
 
 /**
  * Marks an act as recorded from paper and stores its scans. The module checks the permission and writes the true day
- * into its own record, in the same transaction. @throws Refusal invalid: a day to come, or a file that is no scan
+ * into its own record, in the same transaction. A paper that is about several records keeps its scans with the first.
+ * @throws Refusal invalid: a day to come, or a file that is no scan
  */
-export async function markFromPaper(tx: Tx, deps: Deps, act: string, on: ActedOn, paper: Paper): Promise<void> {
+export async function markFromPaper(tx: Tx, deps: Deps, act: string, on: ActedOn | ActedOn[], paper: Paper) {
   assertPast(tx, paper.doneOn)
-  const entry = await newEntry(tx, deps, act, on, paper)
-  await insertEntry(tx.db, {...entry, scans: await withScans(tx, deps, entry, paper.scans)})
-  tx.record({...eventOf('made', entry), after: logged(entry)})
+  let scans: string | undefined
+  for (const record of [on].flat()) {
+    const entry = await newEntry(tx, deps, act, record, paper)
+    scans ??= await withScans(tx, deps, entry, paper.scans)
+    await insertEntry(tx.db, {...entry, scans})
+    tx.record({...eventOf('made', entry), after: logged(entry)})
+  }
 }
 
 /**

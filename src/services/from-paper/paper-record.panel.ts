@@ -24,6 +24,7 @@ export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
       recordedOn,
       recordedBy: recordedByName,
       scans: files.filter(({id}) => scansOf(entry).includes(id)),
+      shared: scansOf(entry).flatMap((id) => (files.some((file) => file.id === id) ? [] : `/files/${id}`)),
       correct: isKept ? `${entryPath(entry.id)}/correction` : null,
       withdraw: isKept && act.withdraw ? `${entryPath(entry.id)}/withdrawal` : null,
     }

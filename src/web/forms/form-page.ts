@@ -1,7 +1,7 @@
 // A page with a single form (view `form`), and a button that asks for confirmation (partial `confirm`).
 
 import type {Translate} from '#core'
-import {newId} from '#lib'
+import {newId, type Remedy} from '#lib'
 import type {Crumb} from '../rendering/page.ts'
 import {questionsNotice} from './ask-back.ts'
 import {type FieldDefinition, type FormValues, formModel} from './form.ts'
@@ -34,6 +34,7 @@ export function formPage(
 ) {
   const {title, above, lead, verb, action, back, version, hidden = [], grave} = place
   const others = meanwhile(version, fields, formState, values ?? {}, t)
+  const remedy = formState.detail.remedy as Remedy | undefined
   const definition = {submission: newId(), fields, ...(version === undefined ? {} : {version})}
   return {
     title,
@@ -48,7 +49,7 @@ export function formPage(
       tone: 'attention',
       title: t(formState.refused.key, formState.refused.values),
       text: others.length > 0 ? t('form.theirs') : null,
-      items: others,
+      items: remedy ? [{text: t(remedy.label), href: remedy.href}] : others,
       ...questionsNotice(formState, t),
     },
     form: formModel(definition, formState.values ?? values ?? {}, formState.problems, t),

@@ -1,9 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Role} from '#core'
+import type {Actor, Role} from '#core'
+import {actorOfAccount} from '#services/accounts'
+import {roleOrderTiles} from '#services/accounts/role-order.tiles.ts'
+import {files} from '#services/files'
+import {fromPaper} from '#services/from-paper'
+import {samples} from '../../support/files.ts'
 import {account, office, unit} from './office.ts'
 
 async function newOffice(t: ExecutionContext) {
-  const {deps, client, clock} = await office(t)
+  const {deps, client, clock} = await office(t, {modules: [files, fromPaper]})
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const unitId = await unit(deps)
   const governor = await account(deps, 'governor', ['governor'], unitId)
@@ -31,4 +36,44 @@ test('a new link for the account of a governor who never came waits for HR', asy
   t.true(await link())
   const [waiting] = (await hr.own.getJson('/accounts/confirmations')).json().items
   t.is((await hr.own.postJson(`${waiting.href}/confirmation`, {version: 1})).status, 200)
+})
+
+const order = {doneOn: '4/1/2570', paperNumber: '12/2570', signer: 'นายสมชาย ใจดี'}
+const scan = {field: 'scans', name: 'คำสั่ง.pdf', bytes: samples.pdf}
+
+test('once HR is at work, a governor is made only with the signed order, and his office is told', async (t) => {
+  const {deps, admin, grant} = await newOffice(t)
+  const hr = await grant('hr', 'hr-head')
+  const tilesFor = async (accountId: string) => {
+    const actor = (await actorOfAccount(deps.db, accountId, deps.clock.today())) as Actor
+    return roleOrderTiles(deps, {actor, ability: await deps.abilityOf(actor)})
+  }
+  const front = await grant('front', 'front-office')
+  const governor = await grant('new', 'governor')
+  const chief = await grant('chief', 'head-of-office')
+  t.like([governor, chief], [{awaitsSecond: 1}, {awaitsSecond: 1}])
+  t.like(await tilesFor(hr.accountId), [{href: '/accounts/orders/new', count: 2, tone: 'due'}])
+  const path = '/accounts/orders/new'
+  const fields = {...order, grants: [governor.id, chief.id]}
+  t.regex((await hr.own.post(path, fields)).text, /โปรดแนบไฟล์สแกน/)
+  for (const other of [admin, front.own]) t.is((await other.upload(path, fields, scan)).status, 403)
+  t.is((await hr.own.upload(path, fields, scan)).status, 303)
+  t.is((await governor.own.get('/accounts/confirmations')).status, 200)
+  t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1, 'the scan is kept once')
+  t.like(await tilesFor(front.accountId), [{href: '/accounts/orders', count: 2}])
+  t.is((await front.own.getJson('/accounts/orders')).json().items.length, 2)
+  const [{model}] = (await front.own.getJson(`/accounts/grants/${chief.id}`)).json().panels
+  t.is((await front.own.get(model.acts[0].shared[0])).status, 200)
+})
+
+test('HR does not confirm his own role from an order', async (t) => {
+  const {deps, admin, grant, unitId} = await newOffice(t)
+  const hr = await grant('hr', 'hr-head')
+  await grant('auditor', 'auditor')
+  const other = await grant('second', 'auditor')
+  const fields = {role: 'auditor', unitId, fromDay: '15/1/2570', reason: 'ตามคำสั่ง'}
+  await admin.postJson(`/accounts/${hr.accountId}/grants`, fields)
+  const waiting = deps.db.selectFrom('roleGrant').select('id').where('awaitsSecond', '=', 1)
+  const own = await waiting.where('accountId', '=', hr.accountId).executeTakeFirstOrThrow()
+  t.is((await hr.own.upload('/accounts/orders/new', {...order, grants: [own.id, other.id]}, scan)).status, 422)
 })

@@ -1,0 +1,82 @@
+// Roles that are confirmed from the order by which they were given, because its signer does not sign in.
+import {canSome, type Deps} from '#core'
+import {forbidden, invalidField} from '#lib'
+import {markFromPaper, paperFields, requiredScans} from '#services/from-paper'
+import {listRoutes, plainList} from '#services/lists'
+import {field, formGroup, type Routes} from '#web'
+import {anyTicked, problemAt} from '#web/fields'
+import {confirmGrant} from './role-grant.actions.ts'
+import {grantRows} from './role-grant.page.ts'
+import {grantsByOrder, grantsToConfirm} from './role-grant.store.ts'
+import {orderedAct, orderedPath} from './role-grant.ts'
+
+const fields = {
+  grants: field.custom({kind: 'checkboxes'}, anyTicked()),
+  ...paperFields,
+  paperNumber: field.text(100, {width: 'medium'}),
+  scans: requiredScans,
+}
+
+export function roleOrderRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  formGroup(router, deps, {
+    messages: 'identity.order',
+    above: (_, t) => [{label: t('identity.order.many'), href: orderedPath}],
+  })('confirm', {
+    path: `${orderedPath}/new`,
+    async load({state: {caller, lang}}) {
+      if (!canSome(caller.ability, 'record', 'RoleGrant')) throw forbidden()
+      return grantRows(deps, caller.ability, await grantsToConfirm(db, caller.ability, clock.today(), 'record'), lang)
+    },
+    elsewhere: (waiting) =>
+      waiting.length > 0 ? null : {location: orderedPath, flash: {key: 'identity.order.noneWaits'}},
+    fields,
+    widgets: (waiting, t) => ({
+      grants: {
+        options: waiting.map(({id, role, account, where}) => ({
+          value: id,
+          label: t('identity.grant.sentence', {role, name: account ?? ''}),
+          help: where ?? '',
+        })),
+      },
+    }),
+    check: ({grants = []}) => (grants.length === 0 ? [problemAt('grants', 'identity.order.chooseOne')] : []),
+    async run(tx, _, input) {
+      const waiting = await grantsToConfirm(tx.db, tx.ability, tx.today, 'record')
+      const ticked = waiting.filter(({id}) => input.grants.includes(id))
+      if (ticked.length < new Set(input.grants).size) throw invalidField('grants', 'identity.grant.notWaiting')
+      for (const grant of ticked) await confirmGrant(tx, grant.id, grant, 'record')
+      const grants = ticked.map(({id, scopeId}) => ({subjectId: id, unitId: scopeId}))
+      await markFromPaper(tx, deps, orderedAct, grants, input)
+    },
+  })
+  const list = plainList(deps, {
+    path: orderedPath,
+    messages: 'identity.order',
+    lead: 'identity.order.lead',
+    allows: (ability) => canSome(ability, 'follow', 'RoleGrant'),
+    async items({ability, lang, t}, {offset, limit}) {
+      const grants = await grantsByOrder(db, ability).limit(limit).offset(offset).execute()
+      return (await grantRows(deps, ability, grants, lang)).map((row, at) => ({
+        ...row,
+        name: t('identity.grant.sentence', {role: row.role, name: row.account ?? ''}),
+        under: row.where,
+        order: grants[at],
+      }))
+    },
+    columns: [
+      {label: 'identity.order.field.paperNumber', of: (it) => it.order?.paperNumber ?? null},
+      {label: 'paperRecord.field.doneOn', of: (it) => it.order?.doneOn ?? null, isDay: true, as: 'nowrap'},
+      {label: 'paperRecord.field.signer', of: (it) => it.order?.signer ?? null},
+      {label: 'paperRecord.column.recordedBy', of: (it) => it.confirmedBy},
+    ],
+    perPage: 50,
+    add: {
+      path: `${orderedPath}/new`,
+      label: 'identity.order.form.confirm.title',
+      allows: (ability) => canSome(ability, 'record', 'RoleGrant'),
+    },
+    exportEvent: {type: 'identity.role-grant.exported', subject: 'RoleGrant'},
+  })
+  listRoutes(router, deps, list)
+}

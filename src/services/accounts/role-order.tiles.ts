@@ -1,0 +1,25 @@
+import {type Caller, canSome, type Deps, hasRole} from '#core'
+import type {Tile} from '#services/tasks'
+import {addDays} from '#thai'
+import {otherHolder} from './account.store.ts'
+import {grantsByOrder, grantsToConfirm} from './role-grant.store.ts'
+import {confirmingRoles, orderedPath, signersOffice} from './role-grant.ts'
+
+const toldDays = 14
+
+/** HR is asked for the signed order where nobody confirms on screen; the signer's office is told what was recorded. */
+export async function roleOrderTiles({db, clock}: Deps, {ability, actor}: Caller): Promise<Tile[]> {
+  const today = clock.today()
+  const tiles: Tile[] = []
+  const waiting = canSome(ability, 'record', 'RoleGrant') ? await grantsToConfirm(db, ability, today, 'record') : []
+  if (waiting.length > 0) {
+    const tone = (await otherHolder(db, confirmingRoles, [], today, {used: true})) ? 'info' : 'due'
+    tiles.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${orderedPath}/new`, tone})
+  }
+  if (!hasRole(actor, ...signersOffice)) return tiles
+  const recent = await grantsByOrder(db, ability).where('recordedOn', '>=', addDays(today, -toldDays)).execute()
+  const latest = recent[0]?.confirmedAt
+  if (!latest) return tiles
+  const label = {key: 'identity.order.told'}
+  return [...tiles, {label, count: recent.length, href: orderedPath, tone: 'due', isReminder: true, latest}]
+}
