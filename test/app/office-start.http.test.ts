@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {canSome, type Deps, transact} from '#core'
+import {canSome, type Deps, type Role, transact} from '#core'
 import {provinceUnit} from '#modules/compliance'
 import {planJob, runJobs} from '#services/jobs'
 import {nextOrderNumber, takeNumber} from '#services/registers'
@@ -162,4 +162,21 @@ test('the administrator corrects a mistyped province, and renames no other unit'
   const {units, named} = await addUnits()
   t.is(units.filter(({kind}) => kind === 'province').length, 1)
   t.is((await admin.post(`/personnel/units/${named('สำนักงานจังหวัดยโสธร').id}/naming`, naming)).status, 403)
+})
+
+test('those who oversee the administrator are told when he later switches a module off or moves the first day', async (t) => {
+  const {deps, admin, start} = await newOffice(t)
+  await start(without('privacy'))
+  const later = depsOn(deps.db, {today: '2027-01-16', keys: deps.keys})
+  const client = await serve(t, later)
+  const signedIn = async (role: Role, unitId: string | null) =>
+    client.as((await person(later, {roles: [role], unitId})).cookie)
+  const hr = await signedIn('hr-head', await provinceUnit(deps.db))
+  t.notRegex((await hr.get('/')).text, /ผู้ดูแลระบบ(ปิด|เลื่อน)/)
+  const version = String((await admin.getJson('/start')).json().form.version)
+  const changed = {...yasothon, ...without('privacy', 'control'), recordsBegin: '16/1/2570', version}
+  t.is((await (await signedIn('administrator', null)).post('/start', changed)).status, 303)
+  const {text} = await hr.get('/')
+  t.regex(text, /ผู้ดูแลระบบปิดส่วนงาน/)
+  t.regex(text, /ผู้ดูแลระบบเลื่อนวันเริ่มบันทึกเป็น 16/)
 })

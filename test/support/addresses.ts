@@ -790,6 +790,8 @@ export const addresses: Record<string, May> = {
   'POST /personnel/positions': registers,
   'GET /personnel/positions/filters': seesPosts,
   'GET /personnel/positions/export.xlsx': seesPosts,
+  'GET /personnel/positions/from-officials': registers,
+  'POST /personnel/positions/from-officials': registers,
   'GET /personnel/positions/imports': registers,
   'POST /personnel/positions/imports': registers,
   'GET /personnel/positions/imports/example.xlsx': registers,

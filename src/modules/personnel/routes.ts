@@ -16,6 +16,7 @@ import {orderRoutes} from './order/order.routes.ts'
 import {ownerRoutes} from './owner/owner.routes.ts'
 import {establishmentRoutes} from './position/establishment.routes.ts'
 import {positionRoutes} from './position/position.routes.ts'
+import {positionFillRoutes} from './position/position-fill.routes.ts'
 import {positionImportRoutes} from './position/position-import.routes.ts'
 import {probationRoutes} from './probation/probation.routes.ts'
 import {recordRoutes} from './record/official-record.routes.ts'
@@ -32,6 +33,7 @@ export const routes: DefinePages = (router, deps) => {
   entryRoutes(router, deps)
   ownerRoutes(router, deps)
   certificateRoutes(router, deps)
+  positionFillRoutes(router, deps)
   positionImportRoutes(router, deps)
   positionRoutes(router, deps)
   establishmentRoutes(router, deps)

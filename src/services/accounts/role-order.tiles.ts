@@ -8,7 +8,7 @@ import {confirmingRoles, orderedPath, signersOffice} from './role-grant.ts'
 const toldDays = 14
 
 /** HR is asked for the signed order where nobody confirms on screen; the signer's office is told what was recorded. */
-export async function roleOrderTiles({db, clock}: Deps, {ability, actor}: Caller): Promise<Tile[]> {
+export async function roleOrderTiles({db, clock}: Deps, {ability, actor}: Pick<Caller, 'ability' | 'actor'>): Promise<Tile[]> {
   const today = clock.today()
   const tiles: Tile[] = []
   const waiting = canSome(ability, 'record', 'RoleGrant') ? await grantsToConfirm(db, ability, today, 'record') : []

@@ -6,6 +6,8 @@ import {jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {type Ctx, formGroup, type Routes, type ShownForm, sendWorkbook, translatorFor} from '#web'
+import {countWithoutPost} from '../position/position-fill.store.ts'
+import {fillPath} from '../position/position-import.ts'
 import {cellsOfRows} from '../workbook/cells-of-rows.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
 import {importPage, isUnderWay} from './import.page.ts'
@@ -91,9 +93,12 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const {events, all} = await timelineFor(deps, caller, 'Import', row.id, lang)
   const sent = isUnderWay(job) ? null : await sentOf(deps, row.fileId)
   const reading = readingPanel(ctx, sent, mayIn('preview', row.state))
+  const count = row.state === 'applied' ? await countWithoutPost(deps.db, caller.ability) : 0
+  const fill = [{text: t('positionImport.fill.title'), href: fillPath}]
   return {
     ...importPage({...seen, touched, tooMany, unanswered: reading?.questions.length ?? 0}),
     reading,
+    posts: count > 0 ? {tone: 'info', title: null, text: t('positionImport.fill.offer', {count}), items: fill} : null,
     ...rowsPage(row, await readRows(deps, row, ctx.query), {namesOf, lang}),
     history: events,
     allHistory: all,

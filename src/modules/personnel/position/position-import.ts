@@ -12,6 +12,7 @@ import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts
 
 export const positionImportsPath = `${positionsPath}/imports`
 export const positionImportPath = (id: string): string => `${positionImportsPath}/${id}`
+export const fillPath = `${positionsPath}/from-officials`
 export const applyPositionsJob = 'personnel.apply-positions'
 
 export const importColumns = {
@@ -70,7 +71,7 @@ const newPosition = rowSchema(newPositionFields, checkLevels)
 
 /** Separates posts to add from rows with problems. If two rows have the same number, the second is wrong. */
 export function checkPositionRows(
-  {rows, reading: {sheets}}: Table<PostField>,
+  {rows, reading: {sheets}}: Pick<Table<PostField>, 'rows'> & {reading: {sheets: string[]}},
   context: ImportContext,
   today: Day,
 ): CheckedPosts {

@@ -1,0 +1,79 @@
+// Fills the register of posts from the numbers in the officials' files. Only the departments have to be named.
+import {canSome, type Deps, type Tx, translator} from '#core'
+import {forbidden, invalidField, newId} from '#lib'
+import {field, formGroup, type Routes} from '#web'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {positionsPath} from './position.ts'
+import {departmentsWithoutPosts} from './position-fill.store.ts'
+import {savePreview} from './position-import.actions.ts'
+import {usedNumbers} from './position-import.store.ts'
+import {checkPositionRows, fillPath, positionImportPath, postKey} from './position-import.ts'
+
+type Departments = Awaited<ReturnType<typeof departmentsWithoutPosts>>
+
+const nameOf = (part: string, key: string) => `${part}-${key}`
+
+const rowsFor = (departments: Departments) =>
+  field.rows({
+    keys: departments.map(({office}) => office.id),
+    nameOf,
+    fieldsOf(key) {
+      const found = departments.find(({office}) => office.id === key)
+      const values = {office: found?.office.name ?? '', count: found?.people.length ?? 0}
+      return {department: field.text(60, {label: 'positionImport.fill.department', values, optional: true})}
+    },
+  })
+
+/** @returns the id of the preview @throws Refusal invalid when no department is named */
+async function preview(tx: Tx, named: {key: string; department: string | null}[]): Promise<string> {
+  const rows = (await departmentsWithoutPosts(tx.db, tx.ability)).flatMap(({office, people}) => {
+    const department = named.find(({key}) => key === office.id)?.department
+    if (!department) return []
+    return people.map((each) => ({
+      kind: each.personnelType,
+      number: each.positionNumber ?? '',
+      title: each.positionTitle ?? '',
+      positionType: each.positionType ?? '',
+      levelLow: each.positionLevel ?? '',
+      unitId: each.unitId,
+      // a department that belongs to no ministry stands in its place
+      ministry: office.ministry ?? department,
+      department,
+    }))
+  })
+  if (rows.length === 0) throw invalidField(nameOf('department', named[0]?.key ?? ''), 'positionImport.fill.nameOne')
+  const used = await usedNumbers(
+    tx.db,
+    rows.map(({number}) => number),
+  )
+  const directory = await directoryFor(tx.db, tx.ability)
+  const checked = checkPositionRows(
+    {rows: rows.map((values, at) => ({place: at + 1, values, written: values, problems: []})), reading: {sheets: []}},
+    {isUsed: (post) => used.has(postKey(post)), unitName: (id) => directory.get(id)?.label ?? ''},
+    tx.today,
+  )
+  const id = newId()
+  await savePreview(tx, {id, name: translator('th')('positionImport.fill.source'), again: false}, checked)
+  return id
+}
+
+export function positionFillRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {
+    messages: 'positionImport',
+    keyOf: () => 'positionImport.fill',
+    above: (_, t) => [{label: t('position.many'), href: positionsPath}],
+  })('fill', {
+    path: fillPath,
+    load({state: {caller}}) {
+      if (!canSome(caller.ability, 'edit', 'Position')) throw forbidden()
+      return departmentsWithoutPosts(deps.db, caller.ability)
+    },
+    elsewhere: (found) =>
+      found.length > 0 ? null : {location: positionsPath, flash: {key: 'positionImport.fill.none'}},
+    fields: {departments: rowsFor([])},
+    adapt: (found) => ({departments: rowsFor(found)}),
+    suggest: (found) => Object.fromEntries(found.map(({office, name}) => [nameOf('department', office.id), name])),
+    run: (tx, _, {departments}) => preview(tx, departments),
+    redirect: positionImportPath,
+  })
+}

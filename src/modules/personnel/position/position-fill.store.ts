@@ -1,0 +1,40 @@
+import {type Ability, can, type Reader} from '#core'
+import {leftService} from '../official/official-status.ts'
+import {allUnits} from '../unit/unit.store.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {departmentsOf} from './department.ts'
+
+const withoutPost = (db: Reader) =>
+  db
+    .selectFrom('official')
+    .where('positionId', 'is', null)
+    .where('positionNumber', 'is not', null)
+    // the post of somebody who is seconded is in the office that he came from
+    .where('status', 'not in', [leftService, 'ช่วยราชการ'])
+
+/** How many officials have a number that is not in the register of posts, in units whose posts the reader keeps. */
+export async function countWithoutPost(db: Reader, ability: Ability): Promise<number> {
+  const units = await withoutPost(db)
+    .select(({fn}) => ['unitId', fn.countAll<number>().as('count')])
+    .groupBy('unitId')
+    .execute()
+  return units.reduce((sum, {unitId, count}) => sum + (can(ability, 'edit', 'Position', {unitId}) ? +count : 0), 0)
+}
+
+/** These officials by department. Each is known by its first office, and by its name if the register has posts of it. */
+export async function departmentsWithoutPosts(db: Reader, ability: Ability) {
+  const officials = await withoutPost(db)
+    .select(['unitId', 'personnelType', 'positionNumber', 'positionTitle', 'positionType', 'positionLevel'])
+    .orderBy('id')
+    .execute()
+  const keys = departmentsOf(await allUnits(db))
+  const posts = await db.selectFrom('position').select(['unitId', 'department']).distinct().execute()
+  const kept = officials.filter(({unitId}) => can(ability, 'edit', 'Position', {unitId}))
+  const staff = Map.groupBy(kept, ({unitId}) => keys.get(unitId))
+  const units = [...(await directoryFor(db, ability)).values()].filter(({kind}) => kind !== 'province')
+  return [...Map.groupBy(units, ({id}) => keys.get(id))].flatMap(([key, [office]]) => {
+    const name = posts.find(({unitId}) => keys.get(unitId) === key)?.department ?? null
+    const people = staff.get(key)
+    return office && people ? [{office, name, people}] : []
+  })
+}
