@@ -18,6 +18,8 @@ export function appraisalAddresses(officials: readonly Who[]): Record<string, Ma
     'POST /appraisal/rounds/:id/proposal': keeps,
     'GET /appraisal/rounds/:id/announcement': keeps,
     'POST /appraisal/rounds/:id/announcement': keeps,
+    'GET /appraisal/rounds/:id/from-paper': keeps,
+    'POST /appraisal/rounds/:id/from-paper': keeps,
     'POST /appraisal/rounds/:id/removal': keeps,
     'POST /appraisal/rounds/:id/forms': keeps,
     'POST /appraisal/rounds/:id/results': keeps,

@@ -44,7 +44,10 @@ export const performance: Module = {
     [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,
   },
-  paperActs: {'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned},
+  paperActs: {
+    'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned,
+    'appraisal-announced': async () => (await import('./round/from-paper.actions.ts')).roundAnnounced,
+  },
   records: {...agreementRecords, ...appraisalRecords},
   imports: {agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject],

@@ -1,8 +1,8 @@
 import {can} from '#core'
 import type {TimelineEvent} from '#services/history'
-import {daysBetween, formatDay} from '#thai'
+import {bangkokDay, daysBetween, formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, type Panel} from '#web'
 import {formPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {followMenu} from '../calibration/calibration.ts'
@@ -51,12 +51,13 @@ export type RoundRead = {
     screened: boolean
   } | null
   papers: {href: string | null; title: string; state: {tone: string; label: string}}[]
+  panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null} | null
 }
 
 /** `/appraisal/rounds/:id` */
 export function roundPage(read: RoundRead, reader: PageReader) {
-  const {round, forms, papers, history} = read
+  const {round, forms, papers, panels, history} = read
   const {ability, lang, t} = reader
   const path = roundPath(round.id)
   const {state} = round
@@ -77,6 +78,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     late: lateness(round, reader),
     settle: link('settle', 'edit', 'draft'),
     propose: link('propose', 'proposal', 'draft'),
+    fromPaper: link('fromPaper', 'from-paper', 'draft'),
     publish: link('publish', 'announcement', 'approved'),
     make: canEdit ? makeButton(round, path, reader) : null,
     makeIsNext: state === 'announced',
@@ -112,15 +114,21 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     without: (forms?.without ?? []).map(({id, ...person}) => ({...person, href: formPath(id)})),
     facts: factsOf(round, reader, (day) => formatDay(day, lang, 'long')),
     papers,
+    panels,
     history: history?.events ?? null,
     allHistory: history?.all ?? null,
   }
 }
 
-/** Officials must know the rules before the round begins, so a late announcement is pointed out. */
-function lateness({announcedOn, startsOn}: RoundRow, {today, t}: PageReader) {
+/**
+ * Officials must know the rules before the round begins, so a late announcement is pointed out. A round that was typed
+ * after it had begun may well have been announced on paper.
+ */
+function lateness({announcedOn, startsOn, state, recordedAt}: RoundRow, {today, t}: PageReader) {
   const days = daysBetween(startsOn, announcedOn ?? today)
   if (days <= 0) return null
+  if (state === 'draft' && bangkokDay(recordedAt) > startsOn)
+    return {tone: 'info', title: t('appraisalRound.notRecorded'), text: t('appraisalRound.notRecordedTodo'), items: []}
   return {
     tone: 'attention',
     title: t(announcedOn ? 'appraisalRound.announcedLate' : 'appraisalRound.notAnnounced', {days}),

@@ -1,12 +1,12 @@
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {decisionPath, proposalFor, stateBadge} from '#services/approvals'
+import {approvalFields, decisionPath, proposalFor, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {tellResults} from '../appraisal/appraisal.actions.ts'
 import {planForms} from '../appraisal/forms.actions.ts'
 import type {RoundState} from '../appraisal/tables.ts'
@@ -15,6 +15,7 @@ import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {announcement} from './announcement.paper.ts'
+import {recordAnnouncement} from './from-paper.actions.ts'
 import {
   announceRound,
   makeRounds,
@@ -107,6 +108,17 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => announceRound(tx, deps, id, {...input, version}),
     flash: 'appraisalRound.said.announced',
   })
+  form('fromPaper', {
+    path: `${one}/from-paper`,
+    requireOpen: requireState('draft'),
+    fields: {
+      ...approvalFields,
+      paperNumber: field.text(100, {label: 'appraisalRound.field.announcementNumber', width: 'medium'}),
+    },
+    version: (round) => round.version,
+    run: (tx, {id}, input, {version}) => recordAnnouncement(tx, deps, id, {...input, version}),
+    flash: 'appraisalRound.said.announced',
+  })
   form('remove', {
     postTo: `${one}/removal`,
     run: (tx, {id}, _, {version}) => removeRound(tx, id, version),
@@ -169,12 +181,13 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
       title: approvalRequest.title,
       state: stateBadge(approvalRequest.state, reader.t),
     })),
+    panels: await panelsOf(deps, ctx.state.caller, {subject: roundSubject, id}, reader.lang),
     history: canEdit ? await timelineFor(deps, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
   }
   show(ctx, deps, 'performance/round/show', roundPage(data, reader))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await roundOf(ctx, deps)
-  await showIssued(ctx, deps, announcement, id)
+  const {id, announcedOn} = await roundOf(ctx, deps)
+  await showIssued(ctx, deps, announcement, id, {drafting: announcedOn === null})
 }
