@@ -47,9 +47,13 @@ export const performance: Module = {
   paperActs: {
     'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned,
     'appraisal-announced': async () => (await import('./round/from-paper.actions.ts')).roundAnnounced,
+    'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresRecorded,
   },
   records: {...agreementRecords, ...appraisalRecords},
-  imports: {agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
+  imports: {
+    agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake),
+    'appraisal-scores': lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresIntake),
+  },
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},

@@ -19,6 +19,7 @@ import {agreementImportRoutes} from './import/agreement-import.routes.ts'
 import {indicatorRoutes} from './indicator/indicator.routes.ts'
 import {resultRoutes} from './indicator/result.routes.ts'
 import {agreementDocumentRoutes} from './paper/paper.routes.ts'
+import {paperScoresRoutes} from './paper-scores/paper-scores.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {roundRoutes} from './round/round.routes.ts'
 
@@ -46,6 +47,7 @@ export const routes: DefinePages = (router, deps) => {
   honoursRoutes(router, deps)
   salaryAnnexRoutes(router, deps)
   roundRoutes(router, deps)
+  paperScoresRoutes(router, deps)
   appraisalRoutes(router, deps)
   shareRoutes(router, deps)
 }

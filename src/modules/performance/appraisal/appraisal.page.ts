@@ -1,12 +1,12 @@
 import {type Action, can} from '#core'
 import type {TimelineEvent} from '#services/history'
-import {formatDay, fullName} from '#thai'
+import {bangkokDay, formatDay, fullName} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalSubject, formPath, grievanceSubject, resultSubject, stateTones} from './appraisal.ts'
+import {appraisalSubject, formPath, grievanceSubject, isFromPaper, resultSubject, stateTones} from './appraisal.ts'
 import {formatScore, type Names, shareShown, superiorName} from './share-card.page.ts'
 import {stagesOf} from './stages.page.ts'
 import type {
@@ -53,9 +53,11 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
   return {
     title: fullName(form),
     crumbs: [...crumbsOf(form, reader), {label: fullName(form), href: null}],
-    status: formBadge(form, reader),
+    status: isFromPaper(form) ? {tone: 'good', label: t('paperScores.badge')} : formBadge(form, reader),
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
-    way: stagesOf(form, shares, reader),
+    way: isFromPaper(form) ? [] : stagesOf(form, shares, reader),
+    fromPaper: isFromPaper(form) ? t('paperScores.notice', {day: bangkokDay(form.scoredAt ?? form.recordedAt)}) : null,
+    withdraw: isFromPaper(form) && may('edit') ? `${path}/withdrawal` : null,
     print: `${path}/print`,
     review: may('review') ? `${path}/review` : null,
     reviewOnPaper: may('transcribe') && !may('review') ? `${path}/review/paper` : null,
@@ -177,5 +179,5 @@ function factsOf({form, names}: FormRead, reader: PageReader) {
     ),
   ]
   // a missing assessor is shown as missing; other empty facts are left out, since the steps above show what is to come
-  return facts.filter(({value}, at) => value !== null || at === 1)
+  return facts.filter(({value}, at) => value !== null || (at === 1 && !isFromPaper(form)))
 }

@@ -1,6 +1,6 @@
 // The form of one official: its addresses and states.
 import {idPattern} from '#lib'
-import type {AppraisalShareTable, AppraisalState} from './tables.ts'
+import type {AppraisalShareTable, AppraisalState, AppraisalTable} from './tables.ts'
 
 export const followJob = 'performance.follow-officials'
 
@@ -20,6 +20,10 @@ export const appraisalSubject = 'Appraisal'
 export const resultSubject = 'AppraisalResult'
 export const shareSubject = 'AppraisalShare'
 export const grievanceSubject = 'AppraisalGrievance'
+
+/** A result that was imported. It is closed, so that nobody waits for a step, but no day of acknowledging is known. */
+export const isFromPaper = ({state, acknowledgedOn}: Pick<AppraisalTable, 'state' | 'acknowledgedOn'>): boolean =>
+  state === 'acknowledged' && acknowledgedOn === null
 
 export const stateTones = {
   'under-way': 'info',

@@ -44,21 +44,28 @@ export function placesOf(house: AssessingHouse, officialId: string, share: Share
 const isOnProbation = ({onProbationSince}: Person, endsOn: Day): boolean =>
   onProbationSince !== null && onProbationSince <= endsOn
 
-export function newForm(making: Making, person: Person, shares: readonly Share[]) {
-  const {round, now, by, house} = making
-  const last = shares.at(-1)
-  if (!last) return null
+/** What a form takes from its round and from the register. */
+export function termsOf(round: AppraisalRoundTable, person: Person) {
   const onProbation = isOnProbation(person, round.endsOn)
-  const form: AppraisalTable = {
-    id: newId(),
+  return {
     roundId: round.id,
     officialId: person.id,
-    unitId: last.unitId,
     positionTitle: person.positionTitle,
     positionLevel: person.positionLevel,
     onProbation: onProbation ? 1 : 0,
     resultsWeight: onProbation ? round.probationResultsWeight : round.resultsWeight,
     behaviourWeight: onProbation ? round.probationBehaviourWeight : round.behaviourWeight,
+  }
+}
+
+export function newForm(making: Making, person: Person, shares: readonly Share[]) {
+  const {round, now, by, house} = making
+  const last = shares.at(-1)
+  if (!last) return null
+  const form: AppraisalTable = {
+    id: newId(),
+    ...termsOf(round, person),
+    unitId: last.unitId,
     ...placesOf(house, person.id, last),
     state: 'under-way',
     resultsScore: null,

@@ -7,6 +7,7 @@ import {formPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {followMenu} from '../calibration/calibration.ts'
 import {formatWeight} from '../decimal.ts'
+import {paperScoresPath} from '../paper-scores/paper-scores.ts'
 import type {RoundRow} from './round.store.ts'
 import {
   appraisalsPath,
@@ -87,6 +88,9 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     remove: canEdit && state === 'draft' ? removeButton(round, path, reader) : null,
     follow: [
       ...(state === 'open' || state === 'told' ? followMenu(round.id, reader) : []),
+      ...(canEdit && round.announcedOn !== null && round.endsOn <= reader.today
+        ? [{label: t('paperScores.form.upload.title'), href: paperScoresPath(round.id), icon: 'upload'}]
+        : []),
       ...(canEdit && round.toldOn !== null
         ? [{label: t('calibration.salaryAnnex.title'), href: salaryAnnexPath(round.id), icon: 'download'}]
         : []),

@@ -1,4 +1,4 @@
-import {type Ability, canSome, entity, type Reader, translator, visible} from '#core'
+import {type Ability, entity, type Reader, translator, visible} from '#core'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {bandsOf, competenciesIn, roundName, roundPath, roundSubject} from './round.ts'
@@ -18,9 +18,9 @@ export const rounds = entity('appraisalRound', {
     label: 'appraisalRound.one',
     table: 'appraisal_round',
     href: roundPath,
-    // everybody may read an announced round, but only HR its history
-    readable: (db, ability) => (canSome(ability, 'edit', roundSubject) ? visibleRoundIds(db, ability) : null),
   },
+  // everybody may read an announced round, but only its own HR the history and the scans of scores
+  historyReadBy: 'edit',
   as: {probationResultsWeight: 'probation'},
   say: {
     resultsWeight: formatWeight,
@@ -108,12 +108,6 @@ export async function unitsWithOwnRound(db: Reader, {id, staffKind, startsOn}: A
     .execute()
   return rows.map(({unitId}) => unitId)
 }
-
-const visibleRoundIds = (db: Reader, ability: Ability) =>
-  db
-    .selectFrom('appraisalRound')
-    .select('appraisalRound.id')
-    .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
 
 /** Open units for which the reader may keep rounds. */
 export const unitsToAppraise = (db: Reader, ability: Ability) =>

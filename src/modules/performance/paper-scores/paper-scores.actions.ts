@@ -1,0 +1,113 @@
+// Results from paper become forms that have a total and a grade, but no shares and no step that anybody waits for.
+import type {Caller, Deps, NewRow, Tx} from '#core'
+import {conflict, invalidField} from '#lib'
+import type {Table} from '#lib/tables'
+import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import type {About, Intake} from '#services/imports'
+import type {Day} from '#thai'
+import {isFromPaper} from '../appraisal/appraisal.ts'
+import {fileResults} from '../appraisal/file-results.actions.ts'
+import {dropShares, formsOfRound} from '../appraisal/forms.store.ts'
+import {termsOf} from '../appraisal/new-form.ts'
+import {forms, results} from '../appraisal/records.store.ts'
+import type {AppraisalRoundTable} from '../appraisal/tables.ts'
+import {keepsRound} from '../round/from-paper.actions.ts'
+import {editableRound} from '../round/round.actions.ts'
+import {rounds} from '../round/round.store.ts'
+import {roundSubject} from '../round/round.ts'
+import {isReferredTo, moveToldDay} from './paper-scores.store.ts'
+import {paperScoresPath, scoresForm} from './paper-scores.ts'
+import {checkScores} from './score-rows.ts'
+
+const announced = ['announced', 'open', 'told'] as const
+
+/** Grades follow from the announced bands. @throws Refusal conflict */
+export function assertScorable({state, endsOn}: AppraisalRoundTable, today: Day): void {
+  if (!announced.some((each) => each === state)) throw conflict('paperScores.problem.notAnnounced')
+  if (today < endsOn) throw conflict('paperScores.problem.notOver')
+}
+
+export async function scoresIntake({db, clock}: Deps, {ability}: Caller, {id = ''}: About): Promise<Intake> {
+  const round = await rounds.require(db, ability, id, 'edit')
+  assertScorable(round, clock.today())
+  const href = paperScoresPath(id)
+  return {
+    office: {area: 'performance', unitId: round.unitId},
+    from: {label: 'paperScores.form.upload.title', href},
+    form: scoresForm,
+    take: async (_, table) => ({location: `${href}/${table.id}`}),
+  }
+}
+
+function assertAfterEnd({endsOn}: AppraisalRoundTable, doneOn: Day): void {
+  if (doneOn < endsOn) throw invalidField('doneOn', 'appraisal.problem.beforeEnd', {day: endsOn})
+}
+
+/** Brings the round's state and first day of telling in line with its forms. */
+async function followForms(tx: Tx, round: AppraisalRoundTable, verb: string, after: {count?: number} = {}) {
+  const all = await formsOfRound(tx.db, round.id)
+  const days = all.flatMap(({toldOn}) => toldOn ?? []).sort()
+  const state = all.length === 0 ? 'announced' : days.length < all.length ? 'open' : 'told'
+  await rounds.change(tx, round, {state, toldOn: days[0] ?? null}, verb, {after})
+}
+
+/** Who assessed and reviewed on paper is not known. */
+const noSuperiors = {
+  assessorId: null,
+  assessorOffice: null,
+  reviewerId: null,
+  reviewerOffice: null,
+  upperId: null,
+  upperOffice: null,
+}
+
+/** Takes every row that is new or changed. @returns how many @throws Refusal conflict: there is none */
+export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table, paper: Paper): Promise<number> {
+  const round = await editableRound(tx, id, ...announced)
+  assertAfterEnd(round, paper.doneOn)
+  const {rows, people, shares} = await checkScores(tx, deps.keys, round, table)
+  const taken = rows.flatMap(({outcome, result}) => (result && outcome !== 'same' ? [result] : []))
+  if (taken.length === 0) throw conflict('paperScores.problem.nothing')
+  await markFromPaper(tx, deps, 'appraisal-scores', {subjectId: id, unitId: round.unitId}, paper)
+  const officialIds = new Set(taken.map(({officialId}) => officialId))
+  await dropShares(
+    tx.db,
+    shares.filter(({officialId}) => officialIds.has(officialId)).map((share) => share.id),
+  )
+  const added: NewRow<'appraisal'>[] = []
+  for (const {officialId, score, grade, before} of taken) {
+    const told = {score, grade, state: 'acknowledged', toldOn: paper.doneOn, scoredAt: tx.now} as const
+    const person = people.get(officialId)
+    if (before) {
+      const changes = {...told, ...noSuperiors}
+      await results.change(tx, await results.locked(tx, before.id, before.version), changes, 'recorded-from-paper')
+    } else if (person) added.push({...termsOf(round, person), ...told, unitId: person.unitId})
+  }
+  if (added.length > 0) await results.addAll(tx, added, 'recorded-from-paper')
+  await followForms(tx, round, 'scores-recorded', {count: taken.length})
+  await fileResults(tx, round)
+  return taken.length
+}
+
+/** For a result that was recorded for the wrong person. @throws Refusal conflict */
+export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId: string}, reason: string) {
+  const round = await editableRound(tx, roundId, ...announced)
+  const form = await forms.lockForUpdate(tx, id, 'edit', null)
+  if (!isFromPaper(form)) throw conflict('paperScores.problem.notFromPaper')
+  if (await isReferredTo(tx.db, id)) throw conflict('paperScores.problem.inUse')
+  await results.remove(tx, form, 'withdrawn', {reason})
+  forms.tell(tx, form, 'withdrawn', {reason})
+  await followForms(tx, round, 'scores-corrected')
+}
+
+export const scoresRecorded: PaperAct = {
+  label: 'paperScores.act',
+  subject: roundSubject,
+  mayKeep: keepsRound,
+  async correct(tx, entry, {doneOn}) {
+    const round = await editableRound(tx, entry.subjectId, ...announced)
+    assertAfterEnd(round, doneOn)
+    await moveToldDay(tx.db, round.id, entry.doneOn, doneOn)
+    await followForms(tx, round, 'scores-corrected')
+  },
+}

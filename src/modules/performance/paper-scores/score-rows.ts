@@ -1,0 +1,93 @@
+// Finds whom each row means, and checks it against the round. Nothing is written.
+import {type Ability, can, inBatches, type Reader} from '#core'
+import type {Keys, Problem} from '#lib'
+import type {Table, TableRow} from '#lib/tables'
+import {officialOf, officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {atColumns} from '#services/imports'
+import {splitTitle} from '#thai'
+import {field} from '#web'
+import {problemAt} from '#web/fields'
+import {appraisalSubject, isFromPaper} from '../appraisal/appraisal.ts'
+import {appraisedElsewhere, formsOfRound, peopleIn, sharesOfRound} from '../appraisal/forms.store.ts'
+import {houseDuring, unitsUnder} from '../appraisal/house.store.ts'
+import {gradeOf} from '../appraisal/score.ts'
+import type {AppraisalRoundTable} from '../appraisal/tables.ts'
+import {weightPlaces, wholeWeight} from '../decimal.ts'
+import {decimal} from '../decimal-field.ts'
+import {bare, parseRow} from '../import/read-rows.ts'
+import {unitsWithOwnRound} from '../round/round.store.ts'
+import {bandsOf} from '../round/round.ts'
+import {type ScoreRow, scoresForm} from './paper-scores.ts'
+
+const scoreFields = {score: field.custom({kind: 'number'}, decimal({places: weightPlaces, min: 0, max: wholeWeight}))}
+
+const nameIn = ({values}: TableRow) => [values.name, values.surname].filter(Boolean).join(' ')
+const untitled = (name: string) => bare(splitTitle(name)?.rest ?? name)
+const wrong = (at: string, key: string, values = {}) => problemAt(at, `paperScores.problem.${key}`, values)
+
+/** By national id, or by a name that only one official of the province has. */
+async function finder(db: Reader, keys: Keys, unitId: string, rows: readonly TableRow[]) {
+  const provinceId = await provinceOfUnit(db, unitId)
+  const called = new Map<string, {id: string}[]>()
+  await inBatches(rows.filter(({values}) => !values.nationalId).map(nameIn), async (names) => {
+    for (const [name, found] of await officialsCalled(db, provinceId, names)) called.set(name, found)
+  })
+  return async (row: TableRow): Promise<string | Problem> => {
+    const {nationalId} = row.values
+    const name = nameIn(row)
+    if (nationalId) {
+      const found = await officialOf(db, keys, nationalId)
+      if (!found) return wrong('nationalId', 'unknown')
+      return name === '' || bare(found.name).endsWith(untitled(name)) ? found.id : wrong('name', 'otherName')
+    }
+    const [found, ...others] = called.get(name) ?? []
+    if (!found) return wrong('name', 'unknown')
+    return others.length === 0 ? found.id : wrong('name', 'several')
+  }
+}
+
+type Sight = {db: Reader; ability: Ability}
+
+export async function checkScores({db, ability}: Sight, keys: Keys, round: AppraisalRoundTable, table: Table) {
+  const house = await houseDuring(db, round.unitId, round)
+  const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(db, round))
+  const people = new Map((await peopleIn(db, unitIds, round.staffKind)).map((person) => [person.id, person]))
+  const known = new Map((await formsOfRound(db, round.id)).map((form) => [form.officialId, form]))
+  const shares = await sharesOfRound(db, round.id)
+  const begun = new Set(shares.filter(({state}) => state !== 'agreeing').map(({officialId}) => officialId))
+  const isElsewhere = await appraisedElsewhere(db, round)
+  const find = await finder(db, keys, round.unitId, table.rows)
+  const found: (string | Problem)[] = []
+  for (const row of table.rows) found.push(await find(row))
+  const times = Map.groupBy(found, (each) => each)
+
+  function obstacle(officialId: string): string | null {
+    const form = known.get(officialId)
+    const unitId = (form ?? people.get(officialId))?.unitId
+    if (!unitId) return 'outside'
+    if (!can(ability, 'edit', appraisalSubject, {officialId, unitId})) return 'own'
+    if ((times.get(officialId)?.length ?? 0) > 1) return 'twice'
+    if (!form && isElsewhere(officialId)) return 'elsewhere'
+    return begun.has(officialId) ? 'begun' : null
+  }
+
+  const rows = table.rows.map((row, at): ScoreRow => {
+    const who = found[at] ?? ''
+    const {data, problems: ofScore} = parseRow(scoreFields, row.values)
+    const grade = data && gradeOf(data.score, bandsOf(round))
+    const why = typeof who === 'string' ? obstacle(who) : null
+    const isOtherGrade = grade && row.values.grade && bare(row.values.grade) !== bare(grade)
+    const problems = atColumns(row, scoresForm.columns, [
+      ...(typeof who === 'string' ? [] : [who]),
+      ...(why ? [wrong('name', why)] : []),
+      ...ofScore,
+      ...(isOtherGrade ? [wrong('grade', 'grade', {grade})] : []),
+    ])
+    const about = {place: row.place, name: nameIn(row), problems}
+    if (typeof who !== 'string' || !data || problems.length > 0) return {...about, outcome: 'refused', result: null}
+    const before = known.get(who)
+    const outcome = !before || !isFromPaper(before) ? 'new' : before.score === data.score ? 'same' : 'changed'
+    return {...about, outcome, result: {officialId: who, score: data.score, grade, before}}
+  })
+  return {rows, people, shares}
+}
