@@ -50,6 +50,8 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
     'POST /agreements/:id/reports/:period/edit': gives,
     'GET /agreements/:id/reports/:period/sending': gives,
     'POST /agreements/:id/reports/:period/sending': gives,
+    'GET /agreements/:id/reports/:period/from-paper': ['hr-head', 'hr-officer'],
+    'POST /agreements/:id/reports/:period/from-paper': ['hr-head', 'hr-officer'],
     'GET /agreements/:id/reports/:period/reopening': ['hr-head', 'hr-officer'],
     'POST /agreements/:id/reports/:period/reopening': ['hr-head', 'hr-officer'],
     'GET /indicators': gives,

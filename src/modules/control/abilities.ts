@@ -5,7 +5,7 @@ declare module '#core' {
   interface Permissions {
     ControlReport: 'read' | 'edit'
     RiskPlan: 'read' | 'edit'
-    ControlAssessment: 'read' | 'return' | 'write' | 'submit'
+    ControlAssessment: 'read' | 'return' | 'write' | 'submit' | 'transcribe'
     ControlReview: 'read' | 'write' | 'sign'
   }
 }
@@ -18,7 +18,8 @@ export const standsForHead = ({kind, office}: Mandate): boolean =>
 
 /**
  * An agency writes and sees only its own assessment, and its head sends it. The secretary keeps the province's report
- * and plan. Only auditors write the review, and whatever other role they hold, they write nothing that they review.
+ * and plan, and types what an agency sent by letter (`transcribe`). Only auditors write the review, and whatever other
+ * role they hold, they write nothing that they review.
  */
 export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces, mandates}) => {
   const overseers = ['control-secretary', 'governor', 'deputy-governor', 'head-of-office', ...auditors] as const
@@ -34,7 +35,7 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   const ownProvinces = {$in: provinces('control-secretary')}
   allow('edit', reportSubject, {unitId: ownProvinces})
   allow('edit', planSubject, {unitId: ownProvinces})
-  allow('return', assessmentSubject, {provinceId: ownProvinces})
+  allow(['return', 'transcribe'], assessmentSubject, {provinceId: ownProvinces})
 
   const actedFor = mandates()
     .filter(({mandate}) => standsForHead(mandate))
@@ -47,5 +48,5 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   if (!has(...auditors)) return
   forbid('edit', reportSubject)
   forbid('edit', planSubject)
-  forbid(['write', 'submit', 'return'], assessmentSubject)
+  forbid(['write', 'submit', 'return', 'transcribe'], assessmentSubject)
 }

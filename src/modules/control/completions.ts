@@ -18,6 +18,7 @@ export const completions: Record<string, Completion> = {
   'corruption-risks': ofPlan(({content, approvedOn, signedOn}, earlier) => {
     const risks = risksIn(content).filter(({kind}) => kind === 'corruption')
     if (risks.length === 0 || !approvedOn) return null
+    if (signedOn === approvedOn) return approvedOn
     // such a risk may have come with a revision
     return earlier ?? (risks.some(({recordedAt}) => bangkokDay(recordedAt) <= approvedOn) ? approvedOn : signedOn)
   }),

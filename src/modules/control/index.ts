@@ -49,6 +49,11 @@ export const control: Module = {
     [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,
     [matters.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
   },
+  paperActs: {
+    'control-assessment-sent': async () => (await import('./assessment/from-paper.actions.ts')).assessmentSent,
+    'control-report-signed': async () => (await import('./report/from-paper.actions.ts')).reportSigned,
+    'risk-plan-approved': async () => (await import('./plan/from-paper.actions.ts')).planApproved,
+  },
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,
     ...Object.values((await import('./report/report.paper.ts')).reportSheets),

@@ -12,17 +12,18 @@ const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
   const report = await ofYear(db, 'controlReport', provinceId, fiscalYear)
   if (!report) return null
   const [called, review] = await Promise.all([assessmentsOf(db, report.id), reviewOf(db, report.id)])
-  const rows = (report.signedOn && mergedOf(report)?.rows) || null
+  const onPaper = mergedOf(report)?.onPaper
+  const rows = (report.signedOn && !onPaper && mergedOf(report)?.rows) || null
   const counts = {
     หน่วยงานที่แจ้งให้ประเมิน: called,
-    'หน่วยงานที่ส่ง ปค.4 และ ปค.5 แล้ว': called.filter(({state}) => state === 'submitted'),
+    'หน่วยงานที่ส่ง ปค.4 และ ปค.5 แล้ว': onPaper ? null : called.filter(({state}) => state === 'submitted'),
     'รายการใน ปค.5 ของจังหวัด': rows,
     รายการที่กำหนดปรับปรุง: rows?.filter(({improvement}) => improvement !== null),
     การปรับปรุงของปีก่อนที่ติดตาม: rows?.filter(({progress}) => progress !== null),
     การปรับปรุงของปีก่อนที่แล้วเสร็จ: rows?.filter(({progress}) => progress === 'done'),
   }
   const days = {
-    'ผู้ตรวจสอบภายในสอบทาน (ปค.6)': review?.state === 'signed' ? review.signedOn : null,
+    ...(!onPaper && {'ผู้ตรวจสอบภายในสอบทาน (ปค.6)': review?.state === 'signed' ? review.signedOn : null}),
     'ผู้ว่าราชการจังหวัดลงนาม (ปค.1)': report.signedOn,
     ส่งรายงาน: report.sentOn,
   }

@@ -46,6 +46,7 @@ export const performance: Module = {
   },
   paperActs: {
     'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned,
+    'agreement-reported': async () => (await import('./report/from-paper.actions.ts')).agreementReported,
     'appraisal-announced': async () => (await import('./round/from-paper.actions.ts')).roundAnnounced,
     'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresRecorded,
   },

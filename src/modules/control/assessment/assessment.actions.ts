@@ -1,5 +1,5 @@
 import {type Action, assertUnchanged, type Deps, differs, type Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, forbidden, notFound} from '#lib'
 import {officeNames, signatureLines} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {standsForHead} from '../abilities.ts'
@@ -10,10 +10,10 @@ import {isOpen} from '../report/report.ts'
 import type {AssessmentTable, Components} from '../tables.ts'
 import {assessmentSheet} from './assessment.paper.ts'
 import {assessments, controlRows, findingsOffered, rowsOf, wholeOf} from './assessment.store.ts'
-import {gapsOf, type RowInput, uncopied} from './assessment.ts'
+import {gapsOf, mayType, type RowInput, uncopied} from './assessment.ts'
 
 /** The report is locked first, as in all that is done to it. @throws Refusal conflict: it has gone to the governor */
-async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
+export async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
   const seen = await assessments.one(tx.db, tx.ability, id)
   if (!seen) throw notFound()
   const report = await reports.locked(tx, seen.reportId, null)
@@ -23,7 +23,8 @@ async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlAssessme
 }
 
 async function draftOf(tx: Tx, id: string): Promise<AssessmentTable> {
-  const {assessment} = await lockForUpdate(tx, id, 'write')
+  const {assessment} = await lockForUpdate(tx, id, 'read')
+  if (!mayType(tx.ability, assessment)) throw forbidden()
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   return assessment
 }

@@ -58,11 +58,13 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
   const may = (action: Action<'ControlAssessment'>) =>
     isOpen(report) && can(ability, action, assessmentSubject, assessment)
   const link = (name: string, path: string) => stepLink(name, `${assessmentPath(id)}/${path}`, t)
-  const writes = may('write') && state !== 'submitted'
-  const gaps = writes ? gapsOf(whole).map(({key, values}) => t(key, values)) : []
+  const transcribes = may('transcribe') && state !== 'submitted'
+  const isAgency = may('write') && state !== 'submitted'
+  const writes = isAgency || transcribes
+  const gaps = isAgency ? gapsOf(whole).map(({key, values}) => t(key, values)) : []
   const isBlank = components.every((name) => assessment[name] === null)
-  const copies = writes && whole.earlier && (isBlank || uncopied(whole).some(({improvement}) => improvement))
-  const isReady = writes && gaps.length === 0
+  const copies = isAgency && whole.earlier && (isBlank || uncopied(whole).some(({improvement}) => improvement))
+  const isReady = isAgency && gaps.length === 0
   const offered = findings.map(({id, title}) => ({name: title, ways: [link('fromFinding', `findings/${id}`)]}))
   return {
     title: t('control.name.assessment', {agency: named.agency, fiscalYear}),
@@ -75,7 +77,11 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
       gaps.length > 0 && {tone: 'info', title: t('control.gaps'), items: gaps},
       isReady && !may('submit') && {tone: 'info', title: t('control.awaitsHead')},
     ],
-    next: [copies && link('copy', 'copy'), isReady && may('submit') && link('submit', 'submission')],
+    next: [
+      copies && link('copy', 'copy'),
+      isReady && may('submit') && link('submit', 'submission'),
+      transcribes && link('letter', 'from-paper'),
+    ],
     sections: [
       {
         id: 'components',

@@ -1,6 +1,7 @@
-import type {Translate} from '#core'
-import {notFound} from '#lib'
+import type {Deps, Translate} from '#core'
+import {forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
+import {paperFields, requiredScans} from '#services/from-paper'
 import {type Ctx, type DefinePages, field, loadById, readerOf, translatorFor} from '#web'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {controlForms} from '../forms.ts'
@@ -12,7 +13,8 @@ import * as act from './assessment.actions.ts'
 import {assessmentPage} from './assessment.page.ts'
 import {assessmentSheet} from './assessment.paper.ts'
 import {assessments, findingsOffered, rowsOf} from './assessment.store.ts'
-import {checkRow, componentFields, followUpFields, rowFields} from './assessment.ts'
+import {checkRow, componentFields, followUpFields, mayType, rowFields} from './assessment.ts'
+import {recordLetter} from './from-paper.actions.ts'
 
 const one = assessmentPath(':id')
 
@@ -21,9 +23,15 @@ const crumbOf = ({id, fiscalYear}: AssessmentTable, t: Translate) => ({
   href: assessmentPath(id),
 })
 
+const typable = (deps: Deps) => async (ctx: Ctx) => {
+  const assessment = await loadById(deps, assessments, 'read')(ctx)
+  if (!mayType(ctx.state.caller.ability, assessment)) throw forbidden()
+  return assessment
+}
+
 export const assessmentRoutes: DefinePages = (router, deps) => {
   const readable = loadById(deps, assessments, 'read')
-  const writable = loadById(deps, assessments, 'write')
+  const writable = typable(deps)
   const form = controlForms(router, deps, crumbOf)
   router.get(one, async (ctx) => {
     const it = await readable(ctx)
@@ -53,6 +61,14 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     version: ({version}) => version,
     run: (tx, {id}, _, {version}) => act.submitAssessment(tx, deps, id, version),
   })
+  form('letter', {
+    path: `${one}/from-paper`,
+    load: loadById(deps, assessments, 'transcribe'),
+    lead: warning,
+    fields: {...paperFields, scans: requiredScans},
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => recordLetter(tx, deps, id, input, version),
+  })
   form('return', {
     path: `${one}/return`,
     load: loadById(deps, assessments, 'return'),
@@ -65,7 +81,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
 }
 
 const rowRoutes: DefinePages = (router, deps) => {
-  const writable = loadById(deps, assessments, 'write')
+  const writable = typable(deps)
   const form = controlForms(router, deps, crumbOf)
   const redirect = (_: unknown, {id}: AssessmentTable) => `${assessmentPath(id)}#rows`
   const newRow = {fields: rowFields, adapt: () => followUpFields(null), check: checkRow, redirect}

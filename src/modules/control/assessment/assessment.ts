@@ -1,10 +1,11 @@
 // An agency's own assessment: the components of ปค.4 and the rows of ปค.5.
 
+import {type Ability, can} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText, problemAt} from '#web/fields'
-import {components, eachComponent, progresses} from '../control.ts'
+import {assessmentSubject, components, eachComponent, progresses} from '../control.ts'
 import type {AssessmentTable, RowTable} from '../tables.ts'
 
 const longest = {component: 4000, cell: 2000}
@@ -72,3 +73,7 @@ export function gapsOf(whole: Whole): Message[] {
 
 export const isLate = ({state}: Pick<AssessmentTable, 'state'>, dueOn: Day, today: Day): boolean =>
   state !== 'submitted' && dueOn < today
+
+/** The agency writes its assessment, or the secretary types it from the agency's letter. */
+export const mayType = (ability: Ability, assessment: AssessmentTable): boolean =>
+  can(ability, 'write', assessmentSubject, assessment) || can(ability, 'transcribe', assessmentSubject, assessment)

@@ -28,7 +28,7 @@ export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy
   return planId
 }
 
-async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+export async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
   const plan = await plans.lockForUpdate(tx, id, 'edit', null)
   if (plan.state !== state) throw conflict(`control.problem.plan.${plan.state}`)
   return plan

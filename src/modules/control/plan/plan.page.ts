@@ -63,7 +63,11 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, to
         note: risks.length === 0 ? t('control.none.risks') : t('control.levels', levelsFrom),
         facts: factsOf({approvedOn: short(approvedOn), reportedOn: short(reportedOn)}, t),
         entries: risks.map(entry),
-        ways: [drafts && link('addRisk', 'risks/new'), revises && link('revise', 'revision')],
+        ways: [
+          drafts && link('addRisk', 'risks/new'),
+          drafts && !approvedOn && risks.length > 0 && link('planFromPaper', 'from-paper'),
+          revises && link('revise', 'revision'),
+        ],
       },
     ],
     prints: [

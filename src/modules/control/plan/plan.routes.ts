@@ -1,5 +1,6 @@
 import type {Translate} from '#core'
 import {notFound} from '#lib'
+import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearOf} from '#thai'
 import {type Ctx, type DefinePages, field, loadById, queryOf, readerOf} from '#web'
@@ -7,6 +8,7 @@ import {planPath, planSubject} from '../control.ts'
 import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {showRecord} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
+import {recordApprovedPlan} from './from-paper.actions.ts'
 import * as act from './plan.actions.ts'
 import {planPage} from './plan.page.ts'
 import {isAhead, planSheets} from './plan.paper.ts'
@@ -59,6 +61,13 @@ export const planRoutes: DefinePages = (router, deps) => {
       run: (tx, {id}, input, {version}) => propose(tx, deps, id, input, version),
     })
   }
+  form('planFromPaper', {
+    path: `${one}/from-paper`,
+    load: editable,
+    fields: approvalFields,
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => recordApprovedPlan(tx, deps, id, input, version),
+  })
   form('revise', {
     path: `${one}/revision`,
     load: editable,

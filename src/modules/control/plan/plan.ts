@@ -49,3 +49,6 @@ export const gravestFirst = (risks: readonly RiskTable[]): RiskTable[] =>
 
 /** The risks that a plan kept when it was approved or reported on. */
 export const risksIn = (json: string | null): RiskTable[] => JSON.parse(json ?? '[]')
+
+/** A plan as it is before its first approval. */
+export const unapproved = {approvedOn: null, signedOn: null, signature: null, content: null}

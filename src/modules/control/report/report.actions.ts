@@ -39,7 +39,7 @@ export const isBegun = ({version}: AssessmentTable): boolean => version > 1
 export const isUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
   mergedOf(report) === null && !called.some(isBegun)
 
-async function openReport(tx: Tx, id: string, version: number): Promise<ReportTable> {
+export async function openReport(tx: Tx, id: string, version: number): Promise<ReportTable> {
   const report = await reports.lockForUpdate(tx, id, 'edit', null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   assertUnchanged(report, version)

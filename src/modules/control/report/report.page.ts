@@ -55,7 +55,8 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
   const canEdit = can(ability, 'edit', reportSubject, report)
   const isAuditor = can(ability, 'write', reviewSubject, report)
   const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
-  const merged = state === 'collecting' ? null : mergedOf(report)
+  const onPaper = mergedOf(report)?.onPaper
+  const merged = state === 'collecting' || onPaper ? null : mergedOf(report)
   const open = isOpen(report)
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
   const days = [null, null, review?.state === 'signed' ? review.signedOn : null, signedOn, sentOn]
@@ -110,14 +111,19 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
         title: t('control.merged'),
         note: merged
           ? t('control.rowsMerged', {rows: merged.rows.length, left: merged.leftOut.length})
-          : t('control.none.merged'),
+          : t(onPaper ? 'control.seeScan' : 'control.none.merged'),
         facts: merged ? factsOf({addressee, verdict, ...eachComponent((name) => report[name])}, t) : [],
         ways: [
           merged && merge,
+          canEdit && open && isOver && link('reportFromPaper', 'from-paper'),
           canEdit && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},
         ],
       },
-      {...reviewSection(review, isAuditor, reader), ways: [state === 'reviewed' && write]},
+      {
+        ...reviewSection(review, isAuditor, reader),
+        ...(onPaper && {note: t('control.seeScan')}),
+        ways: [state === 'reviewed' && write],
+      },
     ],
     prints: merged ? [...[1, 4, 5].map(print), review && (isAuditor || review.state !== 'draft') && print(6)] : [],
   }

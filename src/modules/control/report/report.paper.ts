@@ -13,6 +13,7 @@ const assurance =
   'โดยมีวัตถุประสงค์เพื่อให้ความมั่นใจอย่างสมเหตุสมผลว่า ภารกิจของหน่วยงานจะบรรลุวัตถุประสงค์ของการควบคุมภายใน ด้านการดำเนินงานที่มีประสิทธิผล ประสิทธิภาพ ด้านการรายงานที่เกี่ยวกับการเงินและไม่ใช่การเงินที่เชื่อถือได้ ทันเวลา และโปร่งใส รวมทั้งด้านการปฏิบัติตามกฎหมาย ระเบียบ และข้อบังคับที่เกี่ยวข้องกับการดำเนินงาน'
 const adequate = `มีความเพียงพอ ปฏิบัติตามอย่างต่อเนื่อง และเป็นไปตาม${standard}`
 const notAdequate = `ยังไม่เพียงพอตาม${standard}`
+const seeScan = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
 const contradicted = 'โดยเห็นว่าการควบคุมภายในยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค.1'
 
 const governorOf = ({province}: Merged) => `ผู้ว่าราชการ${province}`
@@ -99,7 +100,9 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
       post: governorOf(merged),
       isUp: report.state === 'proposed',
     }
-    const leaf = signedByGovernor[form](report, merged, await reviewOf(db, id))
+    const leaf = merged.onPaper
+      ? {form: `แบบ ปค.${form}`, head: [titleOf(form, report, merged)], blocks: [text(seeScan)]}
+      : signedByGovernor[form](report, merged, await reviewOf(db, id))
     return sheetOf(titleOf(form, report, merged), reportPath(id), [leaf], signing)
   },
   unkept: unarchivedIn(`control-form-${form}`, 'controlReport', 'signedOn'),
@@ -137,16 +140,17 @@ export const certificateApproval: ApprovalKind = {
     const report = await reportById(db, id)
     const review = await reviewOf(db, id)
     const merged = report && mergedOf(report)
-    if (!report || !merged || review?.state !== 'signed' || !review.signedOn) return null
+    if (!report || !merged) return null
     const {sent, missing, province} = merged
+    const title = `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}`
+    const about = {unitId: report.unitId, unitName: province, title, amount: null}
+    if (merged.onPaper) return {...about, document: {opening: seeScan, blocks: [], closing: ''}}
+    if (review?.state !== 'signed' || !review.signedOn) return null
     const differing = isDisputed(merged, review) ? ` ${contradicted}` : ''
     const leaves = [formOne(report, merged, review), formSix(report, merged, review)]
     const annexes = [signedByGovernor[4](report, merged), signedByGovernor[5](report, merged)]
     return {
-      unitId: report.unitId,
-      unitName: province,
-      title: `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}`,
-      amount: null,
+      ...about,
       document: {
         opening: `ฝ่ายเลขานุการได้รวมผลการประเมินการควบคุมภายในของ ${sent} หน่วยงาน จากที่แจ้งให้ประเมิน ${sent + missing.length} หน่วยงาน และผู้ตรวจสอบภายในได้สอบทานแล้วเมื่อวันที่ ${longDay(review.signedOn)}${differing} ดังนี้`,
         blocks: [...leaves, ...annexes].flatMap(within),

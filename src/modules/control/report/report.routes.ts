@@ -1,6 +1,7 @@
 import {z} from 'zod'
 import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
+import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
@@ -12,6 +13,7 @@ import {showRecord} from '../page.ts'
 import {recalled, stacked} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
+import {recordSignedReport} from './from-paper.actions.ts'
 import * as act from './report.actions.ts'
 import {reportPage} from './report.page.ts'
 import {reportSheets} from './report.paper.ts'
@@ -54,7 +56,9 @@ function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<
   const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
   const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
   const texts = eachComponent((name) => {
-    const all = stacked(report[name], ...fresh.map((it) => `${it.agency}: ${it[name]}`))
+    // what came by letter may have neither texts nor rows
+    const said = fresh.flatMap((it) => (it[name] === null ? [] : `${it.agency}: ${it[name]}`))
+    const all = stacked(report[name], ...said.filter((text) => !report[name]?.includes(text)))
     return all.length > longestMerged ? report[name] : all
   })
   return {
@@ -104,7 +108,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
     const t = translatorFor(ctx)
     const since = [...(state === 'void' ? [{text: t('control.voided'), href: null}] : []), recalled(t)]
-    await showIssued(ctx, deps, sheet, report.id, {drafting: state === 'draft', since})
+    const drafting = sheet === reportSheets[6] ? state === 'draft' : report.signedOn === null
+    await showIssued(ctx, deps, sheet, report.id, {drafting, since})
   })
   form('changeCall', {
     path: `${one}/call`,
@@ -146,6 +151,13 @@ export const reportRoutes: DefinePages = (router, deps) => {
     ...proposal,
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.proposeReport(tx, deps, id, input, version),
+  })
+  form('reportFromPaper', {
+    path: `${one}/from-paper`,
+    load: editable,
+    fields: approvalFields,
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => recordSignedReport(tx, deps, id, input, version),
   })
   form('send', {
     path: `${one}/sending`,

@@ -20,6 +20,8 @@ export type Merged = {
   missing: string[]
   /** Management's own finding, which ปค.1 certifies. */
   inadequate?: true
+  /** It was merged and reviewed outside the program, so only its scan says what was signed. */
+  onPaper?: true
 }
 
 const verdicts = ['adequate', 'inadequate'] as const

@@ -1,8 +1,9 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {archiveIssued} from '#services/documents'
+import {withdrawMarks} from '#services/from-paper'
 import {agreements} from '../agreement/agreement.store.ts'
-import {isInForce} from '../agreement/agreement.ts'
+import {agreementSubject, isInForce} from '../agreement/agreement.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {reportSheet} from '../paper/report.paper.ts'
@@ -11,7 +12,7 @@ import {lockedReport, reports} from './report.store.ts'
 import {progressOf, scoreOfPeriod} from './report.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
-async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
+export async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
   const agreement = await agreements.lockForUpdate(tx, id, action, null)
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
   const report = await lockedReport(tx.db, id, period)
@@ -30,7 +31,14 @@ export async function writeReport(tx: Tx, id: string, period: number, {version, 
  * Sends the report with the current score. @throws Refusal invalid: results or texts are missing; conflict: the period
  * is not over
  */
-export async function sendReport(tx: Tx, deps: Deps, id: string, period: number, version: number): Promise<void> {
+export async function sendReport(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  period: number,
+  version: number,
+  on = tx.today,
+): Promise<void> {
   const {agreement, report, about} = await reportFor(tx, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (tx.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
@@ -45,9 +53,9 @@ export async function sendReport(tx: Tx, deps: Deps, id: string, period: number,
   ]
   if (problems.length > 0) throw invalid(problems)
   const {score} = scoreOfPeriod(progress)
-  const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: tx.today}
+  const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: on}
   await reports.change(tx, report, {...sent, ...signature(tx)}, 'reported', about)
-  await archiveIssued(tx, deps, reportSheet, report.id, {on: tx.today})
+  await archiveIssued(tx, deps, reportSheet, report.id, {on})
 }
 
 const signature = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
@@ -61,6 +69,7 @@ export async function reopenReport(
 ): Promise<void> {
   const {report, about} = await reportFor(tx, id, period, 'reopen', version)
   if (report.sentOn === null) throw conflict('agreement.problem.notReported')
+  await withdrawMarks(tx, {subject: agreementSubject, id, partId: report.id}, reason)
   const none = {sentOn: null, score: null, scale: null, progress: null}
   await reports.change(tx, report, none, 'report-reopened', {...about, reason})
 }

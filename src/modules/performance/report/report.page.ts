@@ -43,6 +43,9 @@ export function reportPage({agreement, report, progress, formState}: ReportPageD
             },
           ]
         : []),
+      ...(writes && today >= report.endsOn && can(ability, 'reopen', 'Agreement', agreement)
+        ? [{label: t('agreement.report.letter.title'), href: `${path}/from-paper`, icon: 'pencil'}]
+        : []),
       {label: t('print.print'), href: `${path}/print`, icon: 'printer'},
     ],
     edit: writes ? `${path}/edit` : null,

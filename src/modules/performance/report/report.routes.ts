@@ -1,10 +1,12 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import {paperFields} from '#services/from-paper'
 import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show} from '#web'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
+import {recordReport} from './from-paper.actions.ts'
 import {reopenReport, sendReport, writeReport} from './report.actions.ts'
 import {reportFields} from './report.fields.ts'
 import {reportPage} from './report.page.ts'
@@ -47,6 +49,16 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     view,
     model: (record, {state}, ctx) => pageOf(ctx, deps, record, state),
     run: (tx, {agreement, report}, _, {version}) => sendReport(tx, deps, agreement.id, report.period, version),
+    flash: 'agreement.said.reported',
+  })
+  form('letter', {
+    path: `${one}/from-paper`,
+    load: reportTo('reopen'),
+    fields: {...paperFields, ...reportFields},
+    values: ({report}) => report,
+    version: ({report}) => report.version,
+    run: (tx, {agreement, report}, input, {version}) =>
+      recordReport(tx, deps, agreement.id, report.period, {...input, version}),
     flash: 'agreement.said.reported',
   })
   form('reopening', {

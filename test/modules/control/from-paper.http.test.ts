@@ -1,0 +1,74 @@
+import test, {type ExecutionContext} from 'ava'
+import {auditOffice} from '../../support/audit-office.ts'
+import {controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
+import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
+
+const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}
+const reason = 'พิมพ์ผิด'
+
+async function officeOf(t: ExecutionContext) {
+  const office = await controlOffice(t, await auditOffice(t, {today: '2027-01-25'}))
+  const {client} = office.secretary
+  const record = async (path: string, fields = {}) =>
+    (await sendWithScan(client, `${path}/from-paper`, {...paper, ...fields})).status
+  const correct = async (path: string, doneOn: string) =>
+    (await sendWithScan(client, (await markOf(client, path)).correct, {...paper, doneOn, reason}, [])).status
+  const withdraw = async (path: string) =>
+    (await sendWithScan(client, (await markOf(client, path)).withdraw, {reason}, [])).status
+  return {...office, record, correct, withdraw}
+}
+
+test('the secretary records an agency’s letter with its day, and the agency is not late', async (t) => {
+  const {secretary, auditor, send, call, record, correct, withdraw} = await officeOf(t)
+  const {report, first} = await call()
+  await send(secretary, `${first.own}/rows/new`, row)
+  t.is((await fill(auditor, `${first.own}/rows/new`, row)).status, 403)
+  t.is((await sendWithScan(first.head.client, `${first.own}/from-paper`, paper)).status, 403)
+  t.is((await fill(secretary, `${first.own}/from-paper`, paper)).status, 422, 'it needs its scan')
+  t.is(await record(first.own), 303)
+  t.is(await record(first.own), 409)
+  const badge = async () => (await sectionOf(secretary, report, 'agencies')).entries.at(-1).badge.label
+  t.notRegex(await badge(), /วัน/)
+  t.notRegex((await secretary.client.get(`${report}/merge`)).text, /: null/)
+  t.regex((await auditor.client.get(`${first.own}/print`)).text, /นายสมชาย ใจดี/)
+  t.is(await correct(first.own, '2/12/2569'), 303)
+  t.regex(await badge(), /2 วัน/)
+  t.is(await withdraw(first.own), 303)
+  t.is(await record(first.own), 303)
+  await send(secretary, `${first.own}/return`, {returnedWords: 'ไม่ครบ'})
+  t.is(await withdraw(first.own), 409)
+})
+
+test('a report that was signed and sent on paper needs no agency and no review here', async (t) => {
+  const {secretary, send, call, live, record, correct, withdraw} = await officeOf(t)
+  const {report, state} = await call()
+  const before = await state()
+  t.is(await record(report, {doneOn: '20/9/2569'}), 422)
+  t.is(await record(report), 303)
+  await send(secretary, `${report}/sending`, {letter: 'มห 0017/9', sentOn: '25/11/2569'})
+  t.deepEqual((await pageOf(secretary, report)).notices, [])
+  t.notRegex((await live('control-report', 2569)) ?? '', /ยังไม่ได้ดำเนินการ/)
+  t.regex((await secretary.client.get(`${report}/print/1`)).text, /ตามไฟล์สแกน/)
+  t.is(await correct(report, '26/11/2569'), 422)
+  t.is(await correct(report, '24/11/2569'), 303)
+  t.regex((await live('control-report', 2569)) ?? '', /24 พฤศจิกายน/)
+  t.is(await withdraw(report), 303)
+  t.is(await state(), before)
+})
+
+test('a risk plan counts from the day on which it was approved on paper', async (t) => {
+  const {secretary, send, live, record, correct, withdraw} = await officeOf(t)
+  const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  t.is(await record(plan), 409, 'it has no risks')
+  const risk = {kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'}
+  const measure = {response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'นางสมใจ พัสดุ', dueOn: '30/6/2570'}
+  await send(secretary, `${plan}/risks/new`, {...risk, ...measure})
+  t.is(await record(plan), 303)
+  t.is(await correct(plan, '20/10/2569'), 303)
+  t.regex((await live('risk-plan', 2570)) ?? '', /20 ตุลาคม/)
+  t.is(await withdraw(plan), 303)
+  t.is(await live('risk-plan', 2570), null)
+  await record(plan)
+  await send(secretary, `${plan}/revision`, {reason: 'เพิ่มความเสี่ยง'})
+  t.deepEqual([await record(plan), await withdraw(plan)], [409, 409])
+})
