@@ -49,7 +49,8 @@ async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<v
   const approvalRequestId = await actingOn(deps, on)('chief-auditor', async (tx, then): Promise<string | null> => {
     await fill(tx, id, ago)
     const version = (await assessmentById(tx.db, id))?.version ?? 1
-    await concludeAssessment(tx, id, {
+    await concludeAssessment(tx, then, id, {
+      overall: null,
       summary: summaryOf(fromOutside),
       completedOn,
       improvementPlanOn: fromOutside ? addDays(completedOn, 45) : null,

@@ -52,6 +52,10 @@ export const quality: Module = {
   approvalKinds: {
     [assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentApproval,
   },
+  paperActs: {
+    'quality-assessment-completed': async () =>
+      (await import('./assessment/conclusion.actions.ts')).assessmentCompleted,
+  },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject],
   panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),

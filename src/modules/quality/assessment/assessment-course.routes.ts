@@ -9,7 +9,7 @@ import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.acti
 import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
 import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
-import {assessmentPath, assessmentsPath, isCompleted, isHeard, isOfPast, isOpen} from './assessment.ts'
+import {assessmentPath, assessmentsPath, isCompleted, isHeard, isOfPast, isOpen, takesOverall} from './assessment.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
@@ -58,11 +58,22 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
       if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
     },
     fields: conclusionFields,
-    widgets: (row) => ({
+    widgets: async (row) => ({
+      overall: takesOverall(row, await scoresOfAssessments(deps.db, [row.id]), deps.clock.today())
+        ? {
+            options: edition(row.edition).scale.conclusion.bands.map((band) => ({
+              value: band.name,
+              label: band[row.lang],
+            })),
+          }
+        : null,
       improvementPlanOn: row.onPaper ? {} : null,
       reportedOn: isOfPast(row, deps.clock.today()) ? {} : null,
     }),
-    values: ({summary}) => ({summary, completedOn: deps.clock.today()}),
+    values(row) {
+      const today = deps.clock.today()
+      return {summary: row.summary, completedOn: isOfPast(row, today) ? row.dueOn : today}
+    },
     ...named,
     view: 'quality/assessment/conclusion',
     // Begins with what the scores amount to, or with what still prevents the conclusion.
@@ -73,12 +84,12 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
       const result = concluded(scores, by.scale)
       return {
         ...(await page()),
-        lacks: lacksOf({row, by, scores}, t),
+        lacks: takesOverall(row, scores, deps.clock.today()) ? null : lacksOf({row, by, scores}, t),
         result: result && t('assessment.wouldBe', {percent: result.percent.toFixed(1), band: result.band[row.lang]}),
       }
     },
     check: checkConclusion,
-    run: (tx, {id}, input, {version}) => concludeAssessment(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => concludeAssessment(tx, deps, id, {...input, version}),
     flash: 'assessment.said.concluded',
   })
   form('proposal', {

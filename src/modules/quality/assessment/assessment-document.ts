@@ -35,18 +35,18 @@ export function assessmentDocument(reported: Reported): DocumentBody {
     blocks: [
       {kind: 'facts', rows: factsOf(reported)},
       ...lines(row.summary),
-      heading('คะแนนรายมาตรฐาน'),
-      {
-        kind: 'table',
-        head: [cell('รหัส'), cell('มาตรฐาน'), figure('คะแนน')],
-        rows: standardRows(by, scores),
-      },
+      ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),
       ...gapsOf(by, scores),
       ...planOf(actions),
     ],
     closing: 'จึงเรียนมาเพื่อโปรดทราบ',
   }
 }
+
+const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[]): DocumentBlock[] => [
+  heading('คะแนนรายมาตรฐาน'),
+  {kind: 'table', head: [cell('รหัส'), cell('มาตรฐาน'), figure('คะแนน')], rows: standardRows(by, scores)},
+]
 
 /** Only the last day is known of an assessment that was entered from its papers. */
 const periodOf = ({startsOn, completedOn}: QualityAssessmentTable): string =>
@@ -68,11 +68,12 @@ function assessorsOf({row, scores, team}: Reported) {
 function factsOf(reported: Reported) {
   const {row, by, scores} = reported
   const result = concluded(scores, by.scale)
+  const overall = by.scale.conclusion.bands.find(({name}) => name === row.conclusion)?.th ?? '-'
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
     ...assessorsOf(reported),
     {label: 'ช่วงเวลาประเมิน', value: periodOf(row)},
-    {label: 'ผลการประเมิน', value: result ? `${result.band.th} (ร้อยละ ${result.percent.toFixed(1)})` : '-'},
+    {label: 'ผลการประเมิน', value: result ? `${result.band.th} (ร้อยละ ${result.percent.toFixed(1)})` : overall},
   ]
 }
 

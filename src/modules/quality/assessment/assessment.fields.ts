@@ -25,9 +25,13 @@ const dayOnPaper = (name: string) =>
 
 /**
  * `completedOn`: the day on the assessors' paper, or else today. `improvementPlanOn` and `reportedOn`: for a plan that
- * was made, and a report that the governor saw, on paper.
+ * was made, and a report that the governor saw, on paper. `overall`: a band, in place of all scores.
  */
 export const conclusionFields = {
+  overall: field.custom(
+    {kind: 'radios', label: 'assessment.overall.title', help: 'assessment.overall.help', optional: true},
+    optionalText(60),
+  ),
   summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
   completedOn: field.date({label: 'assessment.fact.completedOn'}),
   improvementPlanOn: dayOnPaper('improvementPlanOn'),

@@ -61,7 +61,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
     guide: guideOf(read, reader),
     ...deeds(read, reader),
     replaced: replaced(row, by, reader),
-    lacks: may('score') ? lacksOf(read, t) : null,
+    lacks: may('score') && !isCompleted(row) ? lacksOf(read, t) : null,
     remarks: remarksOf(read, may('answer'), t),
     result: resultOf(row, by, scores, reader),
     facts: factsOf(row, by, scores, reader),
@@ -198,11 +198,14 @@ function resultOf(
   {lang, t}: PageReader,
 ) {
   const result = concluded(scores, by.scale)
+  const band = bandText(row, by, lang)
+  if (!result && band)
+    return {band, text: t('assessment.overall.result', {band}), percent: null, certainty: null, summary: row.summary}
   if (!result) return null
   const scored = scores.filter(({score}) => score !== null).length
   const values = {percent: result.percent.toFixed(1), band: result.band[lang], scored, of: scores.length}
   return {
-    band: row.conclusion ? bandText(row, by, lang) : null,
+    band,
     text: t(row.conclusion ? 'assessment.result' : 'assessment.soFar', values),
     percent: result.percent,
     certainty: by.scale.certainty === 'confirmed' ? null : t('assessment.scaleNote'),

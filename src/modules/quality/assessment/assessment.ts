@@ -1,6 +1,6 @@
 // An assessment of the audit unit's quality: the unit's own every year, and an external one at least every five years.
 import {type Day, fiscalYearOf} from '#thai'
-import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
+import type {AssessmentState, PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 export const assessmentMatter = 'quality-assessment'
 
@@ -31,6 +31,10 @@ export const isBeforeReport = ({state}: Pick<Row, 'state'>): boolean => state !=
 /** Whether it was made on paper in a year that is over: then the governor may have seen its report on paper too. */
 export const isOfPast = ({onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>, today: Day) =>
   onPaper === 1 && fiscalYear < fiscalYearOf(today)
+
+/** Of an earlier assessment often only the result is at hand. Once a practice is scored, the scores decide. */
+export const takesOverall = (row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], today: Day): boolean =>
+  isOfPast(row, today) && scores.every(({score}) => score === null)
 
 /**
  * Once the governor has seen the report in the program, it stays as it is. What was entered from paper may be

@@ -1,12 +1,16 @@
-import type {Tx} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
+import {noteLateEntry, type PaperAct} from '#services/from-paper'
 import {planImprovements} from '../improvement/improvement-plan.actions.ts'
-import {edition} from '../standard/standard.ts'
+import {edition, type Scale} from '../standard/standard.ts'
 import type {ConclusionText} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {isHeard, isOfPast, isOpen, isSelf, mayReopen} from './assessment.ts'
+import {assessmentSubject, isHeard, isOfPast, isOpen, isSelf, mayReopen, takesOverall} from './assessment.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded, lackOf} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+export const assessmentCompleted: PaperAct = {label: 'assessment.completedAct', subject: assessmentSubject}
 
 /**
  * Concludes by the scale's own rule, and turns the gaps into the improvement plan. @throws Refusal conflict when a
@@ -14,8 +18,9 @@ import {concluded, lackOf} from './practice-score.ts'
  */
 export async function concludeAssessment(
   tx: Tx,
+  deps: Deps,
   id: string,
-  {summary, completedOn, improvementPlanOn, reportedOn, version}: ConclusionText,
+  {overall, summary, completedOn, improvementPlanOn, reportedOn, version}: ConclusionText,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
@@ -26,19 +31,32 @@ export async function concludeAssessment(
   if (reportedOn !== null && !isOfPast(row, tx.today)) throw invalidField('reportedOn', 'assessment.problem.toPropose')
   const {scale} = edition(row.edition)
   const rows = await scoresOfAssessments(tx.db, [id])
-  if (rows.some((each) => lackOf(each, scale, row.onPaper === 0))) throw conflict('assessment.problem.incomplete')
-  const result = concluded(rows, scale)
-  if (!result) throw conflict('assessment.problem.nothingCounts')
-  const planned = await planImprovements(tx, row, rows)
+  const isOverall = overall !== null && takesOverall(row, rows, tx.today)
+  const band = isOverall ? bandNamed(overall, scale) : bandScored(row, rows, scale)
+  const planned = !isOverall && (await planImprovements(tx, row, rows))
   const changes = {
     state: reportedOn === null ? 'concluded' : 'reported',
     reportedOn,
-    conclusion: result.band.name,
+    conclusion: band.name,
     summary,
     completedOn,
     improvementPlanOn: improvementPlanOn ?? (planned ? tx.today : null),
   } as const
-  await assessments.change(tx, row, changes, 'concluded', {after: {conclusion: result.band.th}})
+  await assessments.change(tx, row, changes, 'concluded', {after: {conclusion: band.th}})
+  await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: id, unitId: row.unitId}, completedOn)
+}
+
+function bandNamed(overall: string, {conclusion}: Scale) {
+  const band = conclusion.bands.find(({name}) => name === overall)
+  if (!band) throw invalidField('overall', 'form.choiceUnknown')
+  return band
+}
+
+function bandScored({onPaper}: QualityAssessmentTable, rows: readonly PracticeScoreTable[], scale: Scale) {
+  if (rows.some((each) => lackOf(each, scale, onPaper === 0))) throw conflict('assessment.problem.incomplete')
+  const result = concluded(rows, scale)
+  if (!result) throw conflict('assessment.problem.nothingCounts')
+  return result.band
 }
 
 /**

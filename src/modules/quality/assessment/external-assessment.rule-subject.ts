@@ -46,9 +46,11 @@ export const externalAssessmentRuleSubject: RuleSubject = {
       facts: {
         completedOn: row.completedOn,
         ...teamFacts(row.kind, teams.get(row.id) ?? []),
-        standardsRated: rated.get(row.id) ?? 0,
         standardsInForce: edition(row.edition).standards.length,
-        improvementPlanOn: row.improvementPlanOn,
+        // of one that was entered by its overall result, what is missing is not known to be lacking
+        ...(row.completedOn !== null && !rated.has(row.id)
+          ? row.improvementPlanOn && {improvementPlanOn: row.improvementPlanOn}
+          : {standardsRated: rated.get(row.id) ?? 0, improvementPlanOn: row.improvementPlanOn}),
       },
     }))
   },

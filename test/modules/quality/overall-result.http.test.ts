@@ -1,0 +1,28 @@
+import test from 'ava'
+import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
+import {auditOffice} from '../../support/audit-office.ts'
+import {send} from '../../support/audit-plans.ts'
+import {fill, pageOf} from '../../support/control.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {external, externals} from '../../support/quality.ts'
+
+test('an earlier assessment is entered by its overall result, lacks nothing, and is listed as recorded later', async (t) => {
+  const {deps, chief, auditor} = await auditOffice(t, {today: '2027-01-25'})
+  const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/6/2567'}))
+  const form = (await chief.client.get(`${earlier}/conclusion`)).text
+  const overall = /name="overall" type="radio" value="([^"]+)"/.exec(form)?.[1] ?? ''
+  const conclude = async (path: string, more = {}) =>
+    (await fill(chief, `${path}/conclusion`, {overall, summary: 'ตามรายงาน', completedOn: '30/6/2567', ...more})).status
+  const running = await send(t, chief, externals, external({kind: 'ministry'}))
+  await send(t, chief, `${running}/start`)
+  t.is(await conclude(running), 409, 'this year’s needs its scores')
+  t.deepEqual([await conclude(earlier, {overall: ''}), await conclude(earlier, {overall: 'best'})], [409, 422])
+  t.is(await conclude(earlier, {reportedOn: '15/7/2567'}), 303)
+  const {text} = await chief.client.get(earlier)
+  t.regex(text, /บันทึกเฉพาะผลโดยรวม/)
+  t.deepEqual(await htmlProblems(text), [])
+  t.notRegex((await chief.client.get(`${earlier}/print`)).text, /ไม่เกี่ยวข้อง/)
+  const [judged] = await externalAssessmentRuleSubject.facts(deps, {ids: [earlier.split('/').at(-1) ?? '']})
+  t.like(judged?.facts, {completedOn: '2024-06-30', standardsRated: undefined, improvementPlanOn: undefined})
+  t.like((await pageOf(auditor, '/recorded-later')).items[0], {href: earlier})
+})
