@@ -1,16 +1,18 @@
 // The risk plan and the report on it: as papers for the governor, in print, and as live pages.
 
-import {translator} from '#core'
+import {type Tx, translator} from '#core'
+import {conflict} from '#lib'
 import {levelOf, levelsFrom} from '#modules/audit'
-import {type ApprovalKind, nameFreezer, text} from '#services/approvals'
+import {type ApprovalKind, decisionsOf, isIssuedState, nameFreezer, text} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {paperEntriesOf} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
 import {matters, planPath, planSubject, routesTo} from '../control.ts'
 import {longDay, sheetOf, sheetView, shortDay, stacked, table, thai} from '../sheet.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import {planById, plans, risksOf} from './plan.store.ts'
-import {risksIn} from './plan.ts'
+import {risksIn, unapproved} from './plan.ts'
 
 export function levelText(likelihood: number | null, impact: number | null, t = translator('th')): string | null {
   if (likelihood === null || impact === null) return null
@@ -96,6 +98,20 @@ const sheet = (which: Which): DocumentTemplate => ({
 
 export const planSheets = {plan: sheet('plan'), results: sheet('results')}
 
+/** Only a first approval is undone, since the plan does not keep what was approved before a revision. */
+async function reopenPlan(tx: Tx, id: string): Promise<void> {
+  const plan = await plans.locked(tx, id, null)
+  const [last, ...earlier] = await decisionsOf(tx.db, planSubject, id)
+  const isApproved = last?.state === 'approved'
+  const hasFollowed =
+    earlier.some(({state}) => isIssuedState(state)) ||
+    (await risksOf(tx.db, id)).some(({progress}) => progress !== null) ||
+    (await paperEntriesOf(tx.db, {subject: planSubject, id})).length > 0
+  if (plan.state !== (isApproved ? 'approved' : 'draft') || (isApproved && hasFollowed))
+    throw conflict('decision.problem.tookEffect')
+  await plans.change(tx, plan, {state: 'proposed', ...(isApproved && unapproved)}, 'proposed')
+}
+
 const approvalKind = (which: Which): ApprovalKind => ({
   label: `control.${which}`,
   subject: planSubject,
@@ -128,6 +144,7 @@ const approvalKind = (which: Which): ApprovalKind => ({
     const signed = {signedOn: on, signature: JSON.stringify(signature)}
     await plans.change(tx, plan, {state: 'approved', ...signed, ...own}, state)
   },
+  ...(which === 'plan' && {reopen: reopenPlan}),
 })
 
 export const planApprovals = {plan: approvalKind('plan'), results: approvalKind('results')}

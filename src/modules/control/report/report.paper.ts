@@ -1,6 +1,9 @@
 // The province's four forms, and the paper by which the governor signs ปค.1 with them.
+
+import {conflict} from '#lib'
 import {type ApprovalKind, type DocumentBlock, heading, lines, text} from '#services/approvals'
 import {archiveIssued, type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {paperEntriesOf} from '#services/from-paper'
 import {reportPath, reportSubject, routesTo} from '../control.ts'
 import {formFive, formFour, type Leaf, longDay, type SheetRow, sheetOf, sheetView, yearEnd} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
@@ -163,5 +166,12 @@ export const certificateApproval: ApprovalKind = {
     if (state !== 'approved') return reports.change(tx, report, {state: 'reviewed'}, 'came-back')
     await reports.change(tx, report, {state: 'signed', signedOn: on, signature: JSON.stringify(signature)}, 'signed')
     for (const form of [1, 4, 5] as const) await archiveIssued(tx, deps, reportSheets[form], id, {on})
+  },
+  async reopen(tx, id) {
+    const report = await reports.locked(tx, id, null)
+    const isFromPaper = (await paperEntriesOf(tx.db, {subject: reportSubject, id})).length > 0
+    if (isFromPaper || (report.state !== 'reviewed' && report.state !== 'signed'))
+      throw conflict('decision.problem.tookEffect')
+    await reports.change(tx, report, {state: 'proposed', signedOn: null, signature: null}, 'proposed')
   },
 }

@@ -20,7 +20,7 @@ import {agreementPath, agreementSubject, agreementTitle, partyText} from './agre
 import {openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf, targetsText} from './change.ts'
 import {signingRoutes} from './parties.ts'
-import {agreementEnded} from './signing.actions.ts'
+import {agreementEnded, reopenAgreement} from './signing.actions.ts'
 
 const thai = translator('th')
 
@@ -31,6 +31,7 @@ export const agreementApproval: ApprovalKind = {
   href: agreementPath,
   draw: drawAgreement,
   ended: agreementEnded,
+  reopen: reopenAgreement,
 }
 
 async function drawAgreement(

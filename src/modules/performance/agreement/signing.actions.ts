@@ -3,15 +3,18 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Problem} from '#lib'
 import {type Ended, propose, signedSides} from '#services/approvals'
+import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {lacksOf} from '../indicator/indicator.ts'
+import {resultsOf} from '../indicator/result.store.ts'
 import {settleReports} from '../report/owed.actions.ts'
+import {deleteReport, reportsOf} from '../report/report.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
-import {agreementMatter} from './agreement.ts'
-import {changes, openChange} from './change.store.ts'
+import {agreementMatter, agreementSubject} from './agreement.ts'
+import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
 import {changeSigned} from './signed-change.actions.ts'
@@ -73,6 +76,30 @@ export async function agreementEnded(tx: Tx, id: string, ended: Ended): Promise<
     after: {day: on},
   })
   if (state === 'approved') await settleReports(tx, row)
+}
+
+/** Undoes `agreementEnded` for the first signing. @throws Refusal conflict: something rests on the signatures */
+export async function reopenAgreement(tx: Tx, id: string): Promise<void> {
+  const row = await agreements.locked(tx, id, null)
+  const reports = await reportsOf(tx.db, id)
+  const isOutside = frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
+  const isUsed =
+    reports.some(({version}) => version > 1) ||
+    (await resultsOf(tx.db, id)).length > 0 ||
+    (await changesOf(tx.db, id)).length > 0 ||
+    (await paperEntriesOf(tx.db, {subject: agreementSubject, id})).length > 0
+  // an official's own signature is lost when his agreement comes back
+  const isDraft = row.state === 'draft' && row.officialId === null
+  if (isUsed || !(isDraft || row.state === (isOutside ? 'half-signed' : 'signed')))
+    throw conflict('decision.problem.tookEffect')
+  for (const report of reports) await deleteReport(tx.db, report.id)
+  const makerSignedOn = row.officialId === null ? null : row.makerSignedOn
+  await agreements.change(
+    tx,
+    row,
+    {state: 'proposed', makerSignedOn, receiverSignedOn: null, signedOn: null},
+    'proposed',
+  )
 }
 
 const unsigned = {state: 'draft', makerSignedOn: null} as const

@@ -14,7 +14,7 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
   const one = agreementPath(':id')
   router.get(`${one}/print`, async (ctx) => {
     const {agreement} = await paperOf(ctx, deps)
-    await showIssued(ctx, deps, agreementSheet, agreement.id)
+    await showIssued(ctx, deps, agreementSheet, agreement.id, {drafting: agreement.signedOn === null})
   })
   router.get(`${one}/reports/:period/print`, async (ctx) => {
     const found = await paperOf(ctx, deps)

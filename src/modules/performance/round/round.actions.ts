@@ -130,6 +130,13 @@ export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: En
   await rounds.change(tx, round, settled, state, {after: {day: on}})
 }
 
+/** Undoes `roundEnded`. @throws Refusal conflict: it is announced */
+export async function reopenRound(tx: Tx, id: string): Promise<void> {
+  const round = await rounds.locked(tx, id, null)
+  if (round.state !== 'draft' && round.state !== 'approved') throw conflict('decision.problem.tookEffect')
+  await rounds.change(tx, round, {state: 'proposed', approvedOn: null}, 'proposed')
+}
+
 /**
  * Records the number and day of the announcement.
  * @throws Refusal invalid: the day lies before the approval, or in the future

@@ -33,6 +33,14 @@ export async function assessmentEnded(tx: Tx, id: string, {state, on, decisionId
   await assessments.change(tx, row, {...changes, decisionId}, state, {after: {day: on}})
 }
 
+/** Undoes `assessmentEnded` for a report that was noted. @throws Refusal conflict: it has been sent on */
+export async function reopenReport(tx: Tx, id: string): Promise<void> {
+  const row = await assessments.locked(tx, id, null)
+  if (row.state !== 'reported' || row.document === null || row.sentOn !== null)
+    throw conflict('decision.problem.tookEffect')
+  await assessments.change(tx, row, {state: 'proposed', reportedOn: null}, 'proposed')
+}
+
 /**
  * Records the letter that sent the results to the Department. @throws Refusal conflict when the governor has not seen
  * them; invalid at `sentOn`

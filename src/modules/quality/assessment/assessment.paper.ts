@@ -7,7 +7,7 @@ import {assessmentById} from './assessment.store.ts'
 import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'
 import {assessmentTitle} from './assessment-document.ts'
 import {contentNow} from './assessment-letter.paper.ts'
-import {assessmentEnded} from './assessment-report.actions.ts'
+import {assessmentEnded, reopenReport} from './assessment-report.actions.ts'
 
 export const assessmentSheet = memorandum({
   matter: assessmentMatter,
@@ -24,6 +24,7 @@ export const assessmentApproval: ApprovalKind = {
   draw: drawAssessment,
   printed: assessmentSheet,
   ended: assessmentEnded,
+  reopen: reopenReport,
 }
 
 /** Draws the report as it was proposed; null before that. */

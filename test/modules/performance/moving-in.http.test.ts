@@ -1,0 +1,16 @@
+import test from 'ava'
+import {signedAgreement} from '../../support/moving-in/yearly.ts'
+import {newOffice} from '../../support/new-office.ts'
+
+test('the head of HR of a new office enters a signed agreement in five forms, and puts its day right', async (t) => {
+  const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
+  await start()
+  await addUnits()
+  const idOf = async (name: string) =>
+    (await deps.db.selectFrom('unit').select('id').where('name', '=', name).executeTakeFirstOrThrow()).id
+  const hr = await as('hr-head', await idOf('จังหวัดยโสธร'))
+  const {statuses, mend} = await signedAgreement(hr, await idOf('สำนักงานคลังจังหวัดยโสธร'))
+  t.deepEqual([...statuses, (await mend()).status], [303, 303, 303, 303, 303, 303])
+  const row = await deps.db.selectFrom('agreement').selectAll().executeTakeFirstOrThrow()
+  t.like(row, {state: 'signed', signedOn: '2026-10-15'})
+})

@@ -1,0 +1,73 @@
+import test from 'ava'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
+import {send} from '../../support/audit-plans.ts'
+import {controlOffice, fill} from '../../support/control.ts'
+import {penOf} from '../../support/pen.ts'
+import {external, externals} from '../../support/quality.ts'
+
+const today = '2027-01-25'
+const day = '25/1/2570'
+
+test('a signature under an agreement or an announcement is taken back until something rests on it', async (t) => {
+  const {deps, hr, head, governor, id, drafted} = await agreementOffice(t, {today})
+  const path = await drafted()
+  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+  const paper = (await fill(hr, `${path}/proposal`)).location?.replace(/\?.*/, '') ?? ''
+  await sent(t, head.client, `${paper}/signature`, {outcome: 'sign', version: '1'})
+  const pen = penOf(t, hr.client, paper, governor.accountId)
+  await pen.record('sign', day)
+  t.is(await pen.takeBack(), 303)
+  t.like(await deps.db.selectFrom('agreement').selectAll().executeTakeFirst(), {state: 'proposed', signedOn: null})
+  await pen.record('sign', day)
+  await fill(hr, `${path}/change`, {reason: 'ปรับเป้าหมาย'})
+  t.is(await pen.takeBack(), 409)
+
+  await sent(t, hr.client, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')})
+  const round = (await pageOf(hr, '/appraisal')).items[0].href
+  await sent(t, hr.client, `${round}/proposal`, {route: 'governor'})
+  const other = penOf(t, hr.client, (await pageOf(hr, round)).papers[0].href, governor.accountId)
+  await other.record('approve', day)
+  t.is(await other.takeBack(), 303)
+  await other.record('approve', day)
+  await fill(hr, `${round}/announcement`, {announcedOn: day, announcementNumber: '1/2570'})
+  t.is(await other.takeBack(), 409)
+})
+
+test('so is one under the control report, a risk plan or a quality report', async (t) => {
+  const office = await controlOffice(t, await agreementOffice(t, {today}))
+  const {secretary, governor, chief} = office
+  async function takenBack(
+    by: typeof chief,
+    path: string,
+    outcome: string,
+    next: string,
+    fields: Record<string, string>,
+  ) {
+    await office.send(by, `${path}/proposal`)
+    const pen = penOf(t, by.client, (await pageOf(by, path)).papers[0].href, governor.accountId)
+    await pen.record(outcome, day)
+    t.is(await pen.takeBack(), 303, path)
+    await pen.record(outcome, day)
+    await office.send(by, `${path}/${next}`, fields)
+    t.is(await pen.takeBack(), 409, path)
+  }
+  const {report, reviewed} = await office.call()
+  await reviewed()
+  await takenBack(secretary, report, 'sign', 'sending', {letter: 'มห 1', sentOn: day})
+
+  const plan = await office.send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  const risk = {kind: 'technology', process: 'ระบบ', risk: 'ไฟดับ', likelihood: '1', impact: '4', response: 'reduce'}
+  await office.send(secretary, `${plan}/risks/new`, {...risk, measure: 'สำรองไฟ', owner: 'สมใจ', dueOn: day})
+  await takenBack(secretary, plan, 'approve', 'revision', {reason: 'เพิ่มความเสี่ยง'})
+
+  const earlier = await send(t, chief, externals, external({year: '2569', dueOn: '30/6/2569'}))
+  const overall = /name="overall" type="radio" value="([^"]+)"/.exec(
+    (await chief.client.get(`${earlier}/conclusion`)).text,
+  )
+  await office.send(chief, `${earlier}/conclusion`, {
+    overall: overall?.[1] ?? '',
+    summary: 'ดี',
+    completedOn: '30/6/2569',
+  })
+  await takenBack(chief, earlier, 'note', 'sending', {sentLetter: 'มห 2', sentOn: day})
+})

@@ -1,0 +1,26 @@
+import type {WayBack} from './way-back.ts'
+
+export const controlWaysBack: Record<string, WayBack> = {
+  control_report: [
+    '/duties/control/reports/:id/call',
+    '/duties/control/reports/:id/withdrawal',
+    '/duties/control/reports/:id/merge',
+    '/duties/control/reports/:id/sending',
+    '/recorded-later/:id/correction',
+    '/recorded-later/:id/withdrawal',
+  ],
+  control_assessment: [
+    '/duties/control/assessments/:id/components',
+    '/duties/control/assessments/:id/return',
+    '/recorded-later/:id/correction',
+    '/recorded-later/:id/withdrawal',
+  ],
+  control_row: ['/duties/control/assessments/:id/rows/:row', '/duties/control/assessments/:id/rows/:row/removal'],
+  control_review: ['/duties/control/reports/:id/review'],
+  risk_plan: ['/duties/control/plans/:id/revision', '/recorded-later/:id/correction', '/recorded-later/:id/withdrawal'],
+  planned_risk: [
+    '/duties/control/plans/:id/risks/:risk',
+    '/duties/control/plans/:id/risks/:risk/removal',
+    '/duties/control/plans/:id/risks/:risk/result',
+  ],
+}
