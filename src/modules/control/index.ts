@@ -19,6 +19,7 @@ const riskNews = lazy(async () => (await import('./plan/briefing.ts')).briefingN
 
 export const control: Module = {
   name: 'control',
+  api: {area: 'duties', closed: /^\/duties\/control\/.*\/from-paper/},
   abilities,
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   nav: [

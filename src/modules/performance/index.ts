@@ -26,7 +26,10 @@ export const reportYearlyResult = lazy(async () => (await import('./indicator/ye
 
 export const performance: Module = {
   name: 'performance',
-  api: {area: 'performance'},
+  api: {
+    area: 'performance',
+    closed: /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores)|^\/appraisals\/.*\/withdrawal/,
+  },
   abilities(define) {
     abilities(define)
     appraisalAbilities(define)

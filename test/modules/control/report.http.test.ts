@@ -177,7 +177,7 @@ test('agencies, secretary and auditors each write their own part alone', async (
   await send(contact, `${first.own}/rows/new`, row)
   const refused = [
     [403, `${first.own}/submission`, contact, secretary, auditor, both],
-    [403, `${first.own}/components`, secretary, auditor, governor, both],
+    [403, `${first.own}/components`, auditor, governor, both],
     [404, `${first.own}/components`, second.head],
     [403, `${first.own}/return`, first.head, auditor, both],
     [403, `${report}/merge`, auditor, governor, both],

@@ -3,7 +3,7 @@ import {agreementOffice, indicators, pageOf, sent} from '../../support/agreement
 import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
 
 test('an agency’s report counts from the day of its letter, until it is reopened', async (t) => {
-  const {deps, hr, head, drafted} = await agreementOffice(t, {today: '2027-05-20'})
+  const {deps, hr, head, drafted} = await agreementOffice(t, {today: '2027-04-20'})
   const path = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
   await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี'})

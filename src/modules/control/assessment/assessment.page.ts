@@ -86,7 +86,7 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
       {
         id: 'components',
         title: t('control.form.4'),
-        note: isBlank && t('control.none.components'),
+        note: isBlank && t(submittedOn ? 'control.seeScan' : 'control.none.components'),
         facts: factsOf(
           eachComponent((name) => assessment[name]),
           t,
@@ -96,7 +96,7 @@ export async function assessmentPage(db: Reader, assessment: AssessmentTable, re
       {
         id: 'rows',
         title: t('control.form.5'),
-        note: whole.rows.length === 0 && t('control.none.rows'),
+        note: whole.rows.length === 0 && t(submittedOn ? 'control.seeScan' : 'control.none.rows'),
         entries: whole.rows.map((row, at) => rowEntry(row, at, writes, reader)),
         ways: [
           writes && link('addRow', 'rows/new'),

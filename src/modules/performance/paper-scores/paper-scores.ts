@@ -41,7 +41,7 @@ export const scoresForm: TableForm = {
   ],
 }
 
-export type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}
+type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}
 
 /** A row and what will become of it. `result` is null if it is refused. */
 export type ScoreRow = {
