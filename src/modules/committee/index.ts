@@ -61,6 +61,9 @@ export const committee: Module = {
     ...allMinutes.record,
     ...oversightRecords,
   },
+  paperActs: {
+    'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingHeld,
+  },
   search: {
     hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],
     sources: async () => (await import('./search.store.ts')).sources,

@@ -5,6 +5,7 @@ import {noteRoutes} from './agenda/item-note.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
 import {memberRoutes} from './committee/member.routes.ts'
 import {correctionRoutes} from './correction/correction.routes.ts'
+import {pastMeetingRoutes} from './from-paper/past-meeting.routes.ts'
 import {meetingRoutes} from './meeting/meeting.routes.ts'
 import {minutesRoutes} from './minutes/minutes.routes.ts'
 import {offerRoutes} from './offer/offer.routes.ts'
@@ -24,6 +25,7 @@ export const routes: DefinePages = (router, deps) => {
   committeeRoutes(router, deps)
   statisticsRoutes(router, deps)
   offerRoutes(router, deps)
+  pastMeetingRoutes(router, deps)
   meetingRoutes(router, deps)
   agendaRoutes(router, deps)
   noteRoutes(router, deps)

@@ -64,7 +64,10 @@ export type CommitteeMemberTable = Recorded & {
 
 export type MeetingState = 'draft' | 'called' | 'open' | 'ended' | 'failed' | 'cancelled'
 
-/** `number` counts within the Buddhist calendar `year`. `startsAt`: `09:30`. `electronicControls`: a list as JSON. */
+/**
+ * `number` counts within the Buddhist calendar `year`. `startsAt`: `09:30`, or empty if a meeting from paper has no
+ * hour. `electronicControls`: a list as JSON.
+ */
 export type MeetingTable = Recorded & {
   id: string
   committeeId: string
@@ -169,7 +172,7 @@ export type MeetingReplyTable = Recorded & {
 
 /**
  * The counts at the time of the vote. `members`: all of them; `entitled`: without those recused; `present`: how many of
- * the entitled were there.
+ * the entitled were there. The way `minutes`: it was copied from minutes on paper, and all its counts are 0.
  */
 export type ResolutionTable = Recorded & {
   id: string
@@ -177,7 +180,7 @@ export type ResolutionTable = Recorded & {
   meetingId: string
   committeeId: string
   unitId: string
-  way: 'assent' | 'show' | 'by-name' | 'secret'
+  way: 'assent' | 'show' | 'by-name' | 'secret' | 'minutes'
   members: number
   entitled: number
   present: number

@@ -1,15 +1,17 @@
 // The agenda item by which a meeting confirms the minutes of an earlier one. It follows what other meetings do in the
 // meantime; members who already have the agenda are told.
 import type {Tx} from '#core'
-import {comingMeetings} from '../meeting/meeting.store.ts'
-import {meetingSubject} from '../meeting/meeting.ts'
+import {comingMeetings, meetingBefore, meetingById, meetingsNotBegun} from '../meeting/meeting.store.ts'
+import {isFromPaper, meetingSubject} from '../meeting/meeting.ts'
 import type {MeetingTable} from '../tables.ts'
 import {putOnAgenda, withdraw} from './agenda-item.actions.ts'
 import {allItems} from './agenda-item.store.ts'
 
+const titleOf = ({number, year}: MeetingTable) => `รับรองรายงานการประชุม ครั้งที่ ${number}/${year}`
+
 /** Puts the minutes of a meeting that was held last in the second part of an agenda. */
 export async function addConfirmation(tx: Tx, meeting: MeetingTable, earlier: MeetingTable): Promise<void> {
-  const title = `รับรองรายงานการประชุม ครั้งที่ ${earlier.number}/${earlier.year}`
+  const title = titleOf(earlier)
   await putOnAgenda(tx, meeting, {part: 2, title, sourceSubject: meetingSubject, sourceId: earlier.id}, [])
 }
 
@@ -24,4 +26,22 @@ export async function confirmNoMore(tx: Tx, earlier: MeetingTable): Promise<void
     for (const item of await allItems(tx.db, meeting.id))
       if (item.sourceSubject === meetingSubject && item.sourceId === earlier.id && item.state === 'waiting')
         await withdraw(tx, item)
+}
+
+/**
+ * After a meeting from paper was recorded, corrected or withdrawn, each agenda to come confirms the meeting from paper
+ * that is now the last before it, and no other such.
+ */
+export async function confirmInstead(tx: Tx, {committeeId}: MeetingTable): Promise<void> {
+  for (const meeting of await meetingsNotBegun(tx.db, committeeId)) {
+    const last = await meetingBefore(tx.db, committeeId, meeting.heldOn)
+    let isThere = false
+    for (const item of await allItems(tx.db, meeting.id)) {
+      if (item.sourceSubject !== meetingSubject || item.state !== 'waiting') continue
+      const earlier = await meetingById(tx.db, item.sourceId ?? '')
+      if (last && earlier?.id === last.id && item.title === titleOf(last)) isThere = true
+      else if (!earlier || isFromPaper(earlier)) await withdraw(tx, item)
+    }
+    if (last && isFromPaper(last) && !isThere) await addConfirmation(tx, meeting, last)
+  }
 }

@@ -3,6 +3,7 @@ import {conflict} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {itemForms} from '../agenda/item-reading.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
+import {isFromPaper} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
@@ -10,12 +11,16 @@ import {choiceRows, countWidgets} from '../resolution/resolution.fields.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
 import {ballotsOf} from '../resolution/resolution.store.ts'
 import {tookPart} from '../room/sitting.ts'
+import type {ResolutionTable} from '../tables.ts'
 import {correctRecord, correctVote} from './correction.actions.ts'
 import {recordFields, voteCorrectionFields} from './correction.fields.ts'
 import {recordPath, votePath} from './correction.ts'
 
 const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
 const hourOf = (instant: string | null) => instant && hours.format(new Date(instant))
+
+/** A resolution from paper has no vote, and its form does not open. */
+const methodOf = ({way}: ResolutionTable) => (way === 'minutes' ? 'assent' : way)
 
 export function correctionRoutes(router: Routes, deps: Deps): void {
   const meetingForm = formGroup(router, deps, {
@@ -50,10 +55,10 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     fields: voteCorrectionFields,
     messages: 'resolution',
     adapt({sitting, item, resolution}, {state}) {
-      const method = state.body.way === 'by-name' ? 'by-name' : resolution.way
+      const method = state.body.way === 'by-name' ? 'by-name' : methodOf(resolution)
       return {choices: choiceRows(method, tookPart(sitting, item, sitting.recusals))}
     },
-    widgets: ({resolution}) => countWidgets(resolution.way),
+    widgets: ({resolution}) => countWidgets(methodOf(resolution)),
     async values({resolution: {id, votesFor, votesAgainst, casting, text}}) {
       const choices = (await ballotsOf(deps.db, id)).map(({memberId, choice}) => [`choice-${memberId}`, choice])
       return {for: votesFor, against: votesAgainst, casting, text, ...Object.fromEntries(choices)}
@@ -69,7 +74,9 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
 }
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
-async function requireCorrectable(ctx: Ctx, deps: Deps, {id, state}: MeetingRow): Promise<void> {
+async function requireCorrectable(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<void> {
+  const {id, state} = row
+  if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
   if (state !== 'ended') throw conflict('minutes.problem.notEnded')
   const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, id)
   if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')

@@ -34,7 +34,7 @@ export const daysOfMeetings = (db: Reader, committeeIds: string[]) =>
     ? Promise.resolve([])
     : db
         .selectFrom('meeting')
-        .select(['id', 'committeeId', 'heldOn', 'state'])
+        .select(['id', 'committeeId', 'heldOn', 'state', 'noticeSentOn', 'openedAt'])
         .where('committeeId', 'in', committeeIds)
         .where('state', 'not in', ['failed', 'cancelled'])
         .orderBy('heldOn')
@@ -68,7 +68,7 @@ export async function accountedFor(db: Reader, meetingIds: string[]): Promise<Ma
 }
 
 /** Events that change whether or when a meeting takes place. */
-const datings = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ended'].map(
+const datings = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ended', 'copied'].map(
   (verb) => `committee.meeting.${verb}`,
 )
 

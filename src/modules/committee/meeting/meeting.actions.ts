@@ -32,7 +32,7 @@ export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<strin
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
   const failed = input.recallOf === null ? null : await failedMeeting(tx, input.recallOf, committee.id)
   const problems = placeProblems(input)
-  if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
+  if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.heldAlready'}})
   else if (failed && input.heldOn <= failed.heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
   const year = meetingYearOf(input.heldOn)

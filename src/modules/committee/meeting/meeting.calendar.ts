@@ -29,7 +29,7 @@ function entryOf(row: MeetingRow): CalendarEntry {
 export async function meetingEntries({db}: Deps, {ability}: Caller, days: Days): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'read', meetingSubject)) return []
   const rows = await meetingsBetween(db, ability, days)
-  return rows.filter(({state, noticeSentOn}) => state !== 'cancelled' || noticeSentOn !== null).map(entryOf)
+  return rows.filter(({state, noticeSentOn}) => state === 'draft' || noticeSentOn !== null).map(entryOf)
 }
 
 /** For the committee's own mail to those it calls. */

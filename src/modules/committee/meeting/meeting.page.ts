@@ -7,7 +7,7 @@ import type {CopyOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
-import {lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
+import {isFromPaper, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
 import {mayEdit, meetingCrumbs, meetingName} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
@@ -41,18 +41,22 @@ export function meetingPage(
   const path = meetingPath(row.id)
   const own = seats.find((seat) => accountId !== null && seat.accountId === accountId)
   const isCalled = row.state === 'called'
+  const isPast = isFromPaper(row)
+  const wasInRoom = row.state === 'ended' && !isPast
   const came = new Set(file.stays.map(({memberId}) => memberId))
   // after the meeting only the reasons for absence are still recorded
-  const asksFor = ({id, counts}: Seat) => canEdit && counts && (isCalled || (row.state === 'ended' && !came.has(id)))
+  const asksFor = ({id, counts}: Seat) => canEdit && counts && (isCalled || (wasInRoom && !came.has(id)))
   const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
-  const begins = canEdit && row.state === 'ended' && minutes === null
+  const begins = canEdit && wasInRoom && minutes === null
   const crumbs = meetingCrumbs(row, t)
   return {
     title: meetingName(row, t),
     crumbs: crumbs.map((crumb, at) => (at === crumbs.length - 1 ? {...crumb, href: null} : crumb)),
     badge: meetingBadge(row, t),
-    lead: t('meeting.when', {day: row.heldOn, hour: row.startsAt, place: row.place ?? t('meeting.online')}),
-    stages: meetingStages(row, minutes, reader),
+    lead: isPast
+      ? t('pastMeeting.when', {day: row.heldOn})
+      : t('meeting.when', {day: row.heldOn, hour: row.startsAt, place: row.place ?? t('meeting.online')}),
+    stages: isPast ? null : meetingStages(row, minutes, reader),
     notices: [
       ...noticesOf(file, canEdit, reader),
       ...(begins ? [{tone: 'info', title: t('minutes.begin.what'), text: null, items: []}] : []),
@@ -61,10 +65,12 @@ export function meetingPage(
     main: minutes
       ? {href: minutesPath(row.id), label: t('minutes.link'), icon: 'file'}
       : canEdit
-        ? mainAction(row.state, path, row.id, t)
+        ? mainAction(row, path, t)
         : null,
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: menuOf(row, path, canEdit, row.state === 'ended' && minutes?.state !== 'confirmed', t),
+    menu: isPast
+      ? pastMenu(path, canEdit, t)
+      : menuOf(row, path, canEdit, row.state === 'ended' && minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
     changes: changes.map((change) => ({
@@ -91,9 +97,12 @@ const fact = (label: string, value: string | null, note: string | null = null) =
 function factsOf({row}: MeetingFile, {t}: PersonalReader) {
   const day = (of: string | null) => (of === null ? null : t('meeting.onDay', {day: of}))
   return [
-    fact(t('meeting.field.heldOn'), t('meeting.atHour', {day: row.heldOn, hour: row.startsAt})),
+    fact(
+      t('meeting.field.heldOn'),
+      t(row.startsAt ? 'meeting.atHour' : 'meeting.onDay', {day: row.heldOn, hour: row.startsAt}),
+    ),
     fact(t('meeting.field.place'), row.place, row.electronic === 1 ? t('meeting.online') : null),
-    fact(t('meeting.field.sentOn'), day(row.noticeSentOn), row.noticeLetter),
+    ...(isFromPaper(row) ? [] : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), row.noticeLetter)]),
     ...(row.urgentReason ? [fact(t('meeting.field.urgentReason'), row.urgentReason)] : []),
   ]
 }
@@ -127,13 +136,19 @@ function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalRea
 }
 
 /** The secretary's next step. */
-function mainAction(state: string, path: string, id: string, t: PersonalReader['t']) {
+function mainAction(row: MeetingFile['row'], path: string, t: PersonalReader['t']) {
+  const {id, state} = row
+  if (isFromPaper(row))
+    return {href: `${path}/resolutions/new`, label: t('pastMeeting.form.resolution.title'), icon: 'plus'}
   if (state === 'draft') return {href: `${path}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
   if (state === 'called' || state === 'open') return {href: roomPath(id), label: t('room.enter'), icon: 'people'}
   if (state === 'failed')
     return {href: `${meetingsPath}/new?recall=${id}`, label: t('meeting.recall.title'), icon: 'calendar'}
   return null
 }
+
+const pastMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
+  canEdit ? [{label: t('pastMeeting.form.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []
 
 function menuOf(
   {state, heldOn}: MeetingFile['row'],

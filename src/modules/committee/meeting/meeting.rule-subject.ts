@@ -1,7 +1,8 @@
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {kindOn} from '../committee/committee-kind.ts'
-import {electronicControls, meetingPath, meetingSubject} from './meeting.ts'
+import {confirmationDays} from '../from-paper/past-meeting.store.ts'
+import {electronicControls, isFromPaper, meetingPath, meetingSubject} from './meeting.ts'
 import {accountedFor, daysOfMeetings, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
 import {meetingFacts} from './meeting-facts.ts'
 
@@ -34,20 +35,34 @@ export const meetingRuleSubject: RuleSubject = {
       db,
       rows.map(({id}) => id),
     )
+    const confirmed = await confirmationDays(
+      db,
+      rows.filter(isFromPaper).map(({id}) => id),
+    )
     return rows.map((row) => {
       const members = row.members ?? 0
       const later = days.filter(
         ({committeeId, heldOn, id}) =>
           committeeId === row.committeeId && (heldOn > row.heldOn || (heldOn === row.heldOn && id > row.id)),
       )
+      const next = later.find(({state}) => state === 'ended')
+      const record = {id: row.id, unitId: row.unitId, label: `${row.committeeName} ครั้งที่ ${row.number}/${row.year}`}
+      const dates = {
+        heldOn: row.heldOn,
+        nextMeetingHeldOn: next?.heldOn ?? null,
+        nextMeetingPlannedOn: later[0]?.heldOn ?? null,
+      }
+      const confirmedOn = row.confirmedOn ?? confirmed.get(row.id) ?? null
+      // whether a meeting from paper confirmed the minutes before it is not recorded
+      const confirmation = confirmedOn === null && next && isFromPaper(next) ? {} : {minutesConfirmedOn: confirmedOn}
+      if (isFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}
       return {
-        id: row.id,
-        unitId: row.unitId,
-        label: `${row.committeeName} ครั้งที่ ${row.number}/${row.year}`,
+        ...record,
         facts: {
+          ...dates,
+          ...confirmation,
           members,
           present: row.present ?? 0,
-          heldOn: row.heldOn,
           noticeSentOn: row.noticeSentOn,
           urgent: row.urgentReason !== null,
           announcedAtPreviousMeeting: row.announcedBefore === 1,
@@ -56,9 +71,6 @@ export const meetingRuleSubject: RuleSubject = {
           decidesDisputes: kindOn(row.committeeKind, row.heldOn).decidesDisputes,
           absentWithoutReason: Math.max(0, members - (accounted.get(row.id)?.size ?? 0)),
           minutesPartsMissing: partsMissing(row),
-          minutesConfirmedOn: row.confirmedOn,
-          nextMeetingHeldOn: later.find(({state}) => state === 'ended')?.heldOn ?? null,
-          nextMeetingPlannedOn: later[0]?.heldOn ?? null,
           ...controlsOf(row),
         },
       }

@@ -67,7 +67,7 @@ const listed = (db: Reader) =>
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['meeting.id', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.startsAt', 'meeting.place'])
-    .select(['meeting.state', 'committee.name as committeeName'])
+    .select(['meeting.state', 'meeting.electronic', 'committee.name as committeeName'])
 
 export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof listed>['execute']>>[number]
 
@@ -206,17 +206,18 @@ export const meetingAfter = (db: Reader, {committeeId, id}: MeetingTable): Promi
     .limit(sql.lit(1))
     .executeTakeFirst()
 
-/** The committee's meetings on or after the day of this one that have not begun. */
-export const comingMeetings = (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
+export const meetingsNotBegun = (db: Reader, committeeId: string): Promise<MeetingTable[]> =>
   db
     .selectFrom('meeting')
     .selectAll()
     .where('committeeId', '=', committeeId)
-    .where('id', '<>', id)
     .where('state', 'in', ['draft', 'called'])
-    .where('heldOn', '>=', heldOn)
     .orderBy('id')
     .execute()
+
+/** The committee's meetings on or after the day of this one that have not begun. */
+export const comingMeetings = async (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
+  (await meetingsNotBegun(db, committeeId)).filter((each) => each.id !== id && each.heldOn >= heldOn)
 
 const repliesTo = cachedQuery((db: Reader, {meetingId}: {meetingId: string}) =>
   db.selectFrom('meetingReply').selectAll().where('meetingId', '=', meetingId).orderBy('id'),

@@ -6,6 +6,7 @@ import type {MeetingState, MeetingTable} from '../tables.ts'
 
 export const meetingsPath = '/meetings'
 export const meetingPath = (id: string): string => `${meetingsPath}/${id}`
+export const pastMeetingPath = `${meetingsPath}/from-paper`
 export const roomPath = (id: string): string => `${meetingPath(id)}/room`
 
 export const meetingSubject = 'Meeting'
@@ -67,6 +68,10 @@ export const isRecalled = (
 
 export const isOver = ({state}: Pick<MeetingTable, 'state'>): boolean =>
   state === 'ended' || state === 'failed' || state === 'cancelled'
+
+/** A meeting that was recorded from its minutes: no notice of it was recorded, and its room was never opened. */
+export const isFromPaper = (row: Pick<MeetingTable, 'state' | 'noticeSentOn' | 'openedAt'>): boolean =>
+  row.state === 'ended' && row.noticeSentOn === null && row.openedAt === null
 
 /** Such a committee is often named after the accused, so only the time of its meeting leaves the program. */
 export const isInquiry = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'

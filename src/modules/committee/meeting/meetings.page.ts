@@ -3,7 +3,7 @@ import {cacheFor} from '#lib'
 import {daysBetween} from '#thai'
 import {type PersonalReader, pagerOf, withQuery} from '#web'
 import type {CommitteeRef, MeetingListRow} from './meeting.store.ts'
-import {meetingPath, meetingsPath, meetingTones} from './meeting.ts'
+import {meetingPath, meetingsPath, meetingTones, pastMeetingPath} from './meeting.ts'
 
 export const meetingBadge = ({state}: Pick<MeetingListRow, 'state'>, t: Translate) => ({
   tone: meetingTones[state],
@@ -33,7 +33,7 @@ const rowOf = (row: MeetingListRow, t: Translate) => ({
   committee: row.committeeName,
   heldOn: row.heldOn,
   startsAt: row.startsAt,
-  place: row.place ?? t('meeting.online'),
+  place: row.place ?? t(row.electronic === 1 ? 'meeting.online' : 'pastMeeting.unrecorded'),
   badge: cachedBadges(t, row.state, () => meetingBadge(row, t)),
 })
 
@@ -52,6 +52,7 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
     crumbs: [{label: title, href: null}],
     lead: t('meeting.lead', {count: committees.length}),
     add: plans ? `${meetingsPath}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
+    addPast: plans ? withQuery(pastMeetingPath, {committee: committeeId}) : null,
     coming: next.map((row) => ({
       ...rowOf(row, t),
       days: row.heldOn === today ? t('meeting.today') : t('meeting.inDays', {count: daysBetween(today, row.heldOn)}),

@@ -2,7 +2,7 @@
 import type {PersonalReader} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
-import {countIn} from '../resolution/decided.ts'
+import {countIn, hasCount} from '../resolution/decided.ts'
 import {quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {meetingPath} from './meeting.ts'
@@ -19,7 +19,7 @@ export const itemBadge = (state: keyof typeof itemTones, t: PersonalReader['t'])
 export function outcomeOf({resolutions}: Pick<Sitting, 'resolutions'>, itemId: string, t: PersonalReader['t']) {
   const found = resolutions.find((each) => each.itemId === itemId)
   if (!found) return null
-  return found.way === 'assent' ? t('resolution.outcome.assent') : countIn(found, t)
+  return hasCount(found) ? countIn(found, t) : t(`resolution.outcome.${found.way}`)
 }
 
 /** Leads to minutes that this item confirmed but whose confirmation is not recorded yet. */

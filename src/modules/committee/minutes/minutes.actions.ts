@@ -5,6 +5,7 @@ import {items, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemSubject} from '../agenda/agenda-item.ts'
 import {confirmNoMore} from '../agenda/confirmation-item.ts'
 import {meetings, visibleMeeting} from '../meeting/meeting.store.ts'
+import {isFromPaper} from '../meeting/meeting.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {resolutionOfItem} from '../resolution/resolution.store.ts'
@@ -27,6 +28,7 @@ import {drawMinutes, hashOfMinutes, headOfMinutes} from './minutes-document.ts'
 export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
+  if (isFromPaper(meeting)) throw conflict('pastMeeting.problem.onPaper')
   const {committeeId, unitId} = meeting
   const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name} as const
   await insertOrRefuse({execute: () => allMinutes.add(tx, null, begun, 'begun')}, () =>

@@ -15,3 +15,5 @@ export const countIn = ({carried, casting, votesFor, votesAgainst, abstained}: C
     against: votesAgainst,
     abstained,
   })
+
+export const hasCount = ({way}: Pick<ResolutionTable, 'way'>): boolean => way !== 'assent' && way !== 'minutes'

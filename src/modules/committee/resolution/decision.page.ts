@@ -24,12 +24,13 @@ export function decisionOf(
   if (!resolution) return null
   const nameOf = (member: string) => sitting.seats.find((seat) => seat.id === member)?.name ?? ''
   const path = itemPath(item)
-  const names = canEdit && !confirmed
+  const isCopy = resolution.way === 'minutes'
+  const names = canEdit && !confirmed && !isCopy
   return {
     text: decidedIn(resolution, t),
     how: outcomeOf(sitting, item.id, t),
     way: t(`resolution.way.${resolution.way}`),
-    quorum: t('resolution.quorum', {present: resolution.present, entitled: resolution.entitled}),
+    quorum: isCopy ? null : t('resolution.quorum', {present: resolution.present, entitled: resolution.entitled}),
     ballots: ballots.map(({id, memberId, choice, reason}) => {
       const name = nameOf(memberId)
       return {
@@ -52,6 +53,7 @@ export function decisionOf(
     }),
     tasks: tasks.map(({what, who, dueOn}) => ({what, who, dueOn})),
     correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,
+    reword: canEdit && isCopy ? `${path}/wording` : null,
     dissent: names && resolution.votesAgainst > 0 ? `${path}/dissents` : null,
     task: canEdit ? `${path}/tasks` : null,
   }

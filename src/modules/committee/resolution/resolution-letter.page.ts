@@ -7,7 +7,7 @@ import {formatDay} from '#thai'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {countIn, decidedIn} from './decided.ts'
+import {countIn, decidedIn, hasCount} from './decided.ts'
 import {letterWithResolution, type ToldResolution} from './resolution-letter.store.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
@@ -46,8 +46,8 @@ export const resolutionLetter: DocumentTemplate = {
 }
 
 function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, office: string) {
-  const {committeeName, number, year, heldOn, title, way, secrecy} = resolution
-  const vote = way === 'assent' ? [] : [countIn(resolution, thai)]
+  const {committeeName, number, year, heldOn, title, secrecy} = resolution
+  const vote = hasCount(resolution) ? [countIn(resolution, thai)] : []
   return {
     title: `แจ้งมติ${afterWord(committeeName)}`,
     crumbs: [],

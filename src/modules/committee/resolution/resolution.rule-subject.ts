@@ -23,21 +23,25 @@ export const resolutionRuleSubject: RuleSubject = {
       id: row.id,
       unitId: row.unitId,
       label: `${row.title} (ครั้งที่ ${row.number}/${row.year})`,
-      facts: {
-        entitled: row.entitled,
-        present: row.present,
-        quorum: recalledOf(row) ? 'third' : 'half',
-        votesFor: row.votesFor,
-        votesAgainst: row.votesAgainst,
-        castingVote: row.casting,
-        carried: row.carried === 1,
-        dissentersWithoutReason: dissents(row.way, row.votesAgainst, reasons.get(row.id) ?? 0),
-        conflictedVoters: row.conflicted,
-        challengedPresent: row.challengedPresent,
-        keptBySecretVote: row.challengedPresent > 0,
-        keepVotesFor: row.keepVotesFor ?? 0,
-        unchallengedMembers: row.unchallenged ?? 0,
-      },
+      // of a resolution that was copied from minutes, the vote is not recorded
+      facts:
+        row.way === 'minutes'
+          ? {}
+          : {
+              entitled: row.entitled,
+              present: row.present,
+              quorum: recalledOf(row) ? 'third' : 'half',
+              votesFor: row.votesFor,
+              votesAgainst: row.votesAgainst,
+              castingVote: row.casting,
+              carried: row.carried === 1,
+              dissentersWithoutReason: dissents(row.way, row.votesAgainst, reasons.get(row.id) ?? 0),
+              conflictedVoters: row.conflicted,
+              challengedPresent: row.challengedPresent,
+              keptBySecretVote: row.challengedPresent > 0,
+              keepVotesFor: row.keepVotesFor ?? 0,
+              unchallengedMembers: row.unchallenged ?? 0,
+            },
     }))
   },
   mend: resolutionPath,

@@ -25,7 +25,7 @@ export async function yearsOfMeetings(db: Reader, ability: Ability, committeeId:
 export async function readYear(db: Reader, ability: Ability, {committeeId, year}: Year) {
   const ofYear = meetings(db, ability, committeeId).where('meeting.year', '=', year)
   const rows = await ofYear
-    .select(['id', 'number', 'heldOn', 'state', 'members', 'present'])
+    .select(['id', 'number', 'heldOn', 'state', 'members', 'present', 'noticeSentOn', 'openedAt'])
     .orderBy('heldOn')
     .orderBy('id')
     .execute()

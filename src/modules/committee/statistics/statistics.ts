@@ -2,6 +2,7 @@
 import type {Day} from '#thai'
 import {committeePath} from '../committee/committee.ts'
 import {counts, sitsOn} from '../committee/member.ts'
+import {isFromPaper} from '../meeting/meeting.ts'
 import type {CommitteeMemberTable, ResolutionTaskTable} from '../tables.ts'
 import type {YearRead} from './statistics.store.ts'
 
@@ -26,7 +27,8 @@ export function attendanceOf(
   seats: readonly CommitteeMemberTable[],
   {meetings, stays}: Pick<YearRead, 'meetings' | 'stays'>,
 ): Attended[] {
-  const ended = meetings.filter(({state}) => state === 'ended')
+  // who came to a meeting from paper is not recorded
+  const ended = meetings.filter((each) => each.state === 'ended' && !isFromPaper(each))
   const members = Map.groupBy(
     seats.filter((seat) => counts(seat.capacity) && ended.some(({heldOn}) => sitsOn(seat, heldOn))),
     whose,

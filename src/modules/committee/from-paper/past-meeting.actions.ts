@@ -1,0 +1,125 @@
+// A meeting that was held before anybody typed it. Its minutes stay on paper; its resolutions are copied from them.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, invalid, invalidField, type Problem} from '#lib'
+import {filesOfRecord, removeFile} from '#services/files'
+import {markFromPaper, type Paper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import {arabicDigits, type Day} from '#thai'
+import {problemAt} from '#web/fields'
+import {items} from '../agenda/agenda-item.store.ts'
+import {confirmInstead} from '../agenda/confirmation-item.ts'
+import {dropReplies, lockedCommittee, meetingById, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
+import {isFromPaper, meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
+import {shelveResolution} from '../register/search.store.ts'
+import {resolutions} from '../resolution/resolution.store.ts'
+import type {CommitteeTable, MeetingTable} from '../tables.ts'
+import type {PastMeetingInput} from './past-meeting.fields.ts'
+import {confirmationDays, isNamedInOpinion, resolutionsTakenAt} from './past-meeting.store.ts'
+import {copyResolution, removeResolution} from './past-resolution.actions.ts'
+
+function dayProblems({establishedOn, closedOn}: CommitteeTable, day: Day, today: Day): Problem[] {
+  if (day > today) return [problemAt('doneOn', 'pastMeeting.problem.notYet')]
+  if (establishedOn !== null && day < establishedOn)
+    return [problemAt('doneOn', 'pastMeeting.problem.beforeCommittee', {day: establishedOn})]
+  return closedOn !== null && closedOn <= day
+    ? [problemAt('doneOn', 'meeting.problem.committeeClosed', {day: closedOn})]
+    : []
+}
+
+type PastMeeting = Omit<Paper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'>
+
+/** The caller has locked the committee and may edit it. @throws Refusal invalid at `doneOn` and `number` */
+export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, input: PastMeeting) {
+  const {id: committeeId, unitId} = committee
+  const {number, doneOn: heldOn, startsAt, place} = input
+  const year = meetingYearOf(heldOn)
+  const problems = dayProblems(committee, heldOn, tx.today)
+  if (await meetingNumbered(tx.db, committeeId, year, number))
+    problems.push(problemAt('number', 'meeting.problem.numberTaken', {number, year}))
+  if (problems.length > 0) throw invalid(problems)
+  const held = {committeeId, unitId, number, year, heldOn, startsAt, place, state: 'ended'} as const
+  const id = await meetings.add(tx, null, {...held, electronic: 0, announcedBefore: 0, recallStated: 0}, 'copied')
+  await markFromPaper(tx, deps, 'meeting-held', {subjectId: id, unitId}, {...input, paperNumber: `${number}/${year}`})
+  const row = await meetings.locked(tx, id, null)
+  await confirmInstead(tx, row)
+  return row
+}
+
+/** @returns its id @throws Refusal invalid */
+export async function recordPastMeeting(tx: Tx, deps: Deps, input: PastMeetingInput): Promise<string> {
+  const committee = await lockedCommittee(tx.db, input.committeeId)
+  if (!committee || !can(tx.ability, 'edit', 'Committee', committee))
+    throw invalidField('committeeId', 'form.choiceRequired')
+  const meeting = await addPastMeeting(tx, deps, committee, input)
+  for (const {title, text, who, dueOn} of input.resolutions)
+    if (title !== null && text !== null) await copyResolution(tx, meeting, {title, text, who, dueOn})
+  return meeting.id
+}
+
+/** @throws Refusal conflict: the meeting was not recorded from paper */
+export function requireFromPaper(row: MeetingTable): void {
+  if (!isFromPaper(row)) throw conflict('pastMeeting.problem.notFromPaper')
+}
+
+export async function lockedPastMeeting(tx: Tx, id: string, version: number | null): Promise<MeetingTable> {
+  const row = await meetings.lockForUpdate(tx, id, 'edit', version)
+  requireFromPaper(row)
+  return row
+}
+
+/**
+ * Deletes a meeting that was entered by mistake, so that its number is free again. The trail keeps what stood in it.
+ * @throws Refusal conflict: something rests on it
+ */
+export async function withdrawPastMeeting(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
+  const row = await lockedPastMeeting(tx, id, version)
+  if ((await confirmationDays(tx.db, [id])).size > 0 || (await isNamedInOpinion(tx.db, id)))
+    throw conflict('pastMeeting.problem.inUse')
+  for (const resolution of await resolutionsTakenAt(tx.db, id)) await removeResolution(tx, resolution, reason)
+  await withdrawMarks(tx, {subject: meetingSubject, id}, reason)
+  for (const file of await filesOfRecord(tx.db, meetingSubject, id)) await removeFile(tx, file.id, reason)
+  await dropReplies(tx.db, id)
+  await meetings.remove(tx, row, 'removed', {reason})
+  await confirmInstead(tx, row)
+}
+
+/** @throws Refusal invalid at `paperNumber` unless it is a number with the year of the meeting */
+function numberIn(paperNumber: string | null, year: number): number {
+  const [, number, written] = /^([1-9]\d{0,2}) ?\/ ?(\d{4})$/.exec(arabicDigits(paperNumber ?? '')) ?? []
+  if (Number(written) !== year) throw invalidField('paperNumber', 'pastMeeting.problem.number', {year})
+  return Number(number)
+}
+
+export const meetingHeld: PaperAct = {
+  label: 'pastMeeting.act',
+  subject: meetingSubject,
+  async mayKeep(db, ability, {subjectId}) {
+    const row = await meetingById(db, subjectId)
+    return row !== undefined && can(ability, 'edit', meetingSubject, row)
+  },
+  async correct(tx, {subjectId: id}, {doneOn: heldOn, paperNumber}) {
+    const row = await lockedPastMeeting(tx, id, null)
+    const committee = (await lockedCommittee(tx.db, row.committeeId)) as CommitteeTable
+    const problems = dayProblems(committee, heldOn, tx.today)
+    const year = meetingYearOf(heldOn)
+    const number = numberIn(paperNumber, year)
+    const other = await meetingNumbered(tx.db, row.committeeId, year, number)
+    if (other && other.id !== id) problems.push(problemAt('paperNumber', 'meeting.problem.numberTaken', {number, year}))
+    if (problems.length > 0) throw invalid(problems)
+    if (heldOn === row.heldOn && number === row.number) return
+    await meetings.change(tx, row, {heldOn, number, year})
+    for (const resolution of heldOn === row.heldOn ? [] : await resolutionsTakenAt(tx.db, id)) {
+      const {title} = await items.locked(tx, resolution.itemId, null)
+      const days = {before: {day: row.heldOn}, after: {day: heldOn}}
+      await resolutions.change(tx, resolution, {resolvedOn: heldOn}, 'copy-corrected', days)
+      await shelveResolution(tx.db, heldOn, [resolution.text, title])
+    }
+    await confirmInstead(tx, row)
+  },
+  async follows(db, {subjectId}, t) {
+    const row = await meetingById(db, subjectId)
+    const taken = await resolutionsTakenAt(db, subjectId)
+    return row && taken.length > 0
+      ? [{label: t('resolutions.resolvedOn'), value: t('meeting.onDay', {day: row.heldOn})}]
+      : []
+  },
+}

@@ -1,0 +1,78 @@
+// The fields with which a past meeting and its resolutions are copied from the minutes.
+import {z} from 'zod'
+import {paperFields} from '#services/from-paper'
+import {type Day, readClockTime} from '#thai'
+import {field, type Input} from '#web'
+import {optionalText, problemAt} from '#web/fields'
+
+export const wordingFields = {
+  title: field.text(240, {label: 'pastMeeting.field.title'}),
+  text: field.textarea(20_000, {label: 'resolution.field.text', rows: 3}),
+}
+
+export const followUpFields = {
+  who: field.text(240, {label: 'resolution.task.who', help: 'pastMeeting.help.who', optional: true}),
+  dueOn: field.date({label: 'resolution.task.dueOn', optional: true}),
+}
+
+export const pastResolutionFields = {...wordingFields, ...followUpFields}
+export type PastResolution = Input<typeof pastResolutionFields>
+
+/** Further resolutions are added on the meeting's page. */
+export const resolutionKeys = Array.from({length: 10}, (_, at) => String(at + 1))
+
+export const pastHourAndPlace = {
+  startsAt: field.custom(
+    {kind: 'text', label: 'meeting.field.startsAt', help: 'meeting.field.startsAtHelp', width: 'short', optional: true},
+    optionalText(20)
+      .transform((text) => (text === null ? '' : readClockTime(text)))
+      .pipe(z.string('meeting.problem.hour')),
+  ),
+  place: field.text(240, {label: 'meeting.field.place', optional: true}),
+}
+
+export const pastMeetingFields = {
+  committeeId: field.reference({label: 'meeting.field.committee'}),
+  number: field.integer(1, 999, {label: 'meeting.field.number', help: true}),
+  doneOn: field.custom(
+    {...paperFields.doneOn.widget, label: 'meeting.field.heldOn', help: true},
+    paperFields.doneOn.schema,
+  ),
+  ...pastHourAndPlace,
+  signer: field.text(200),
+  scans: field.custom(
+    {...paperFields.scans.widget, label: 'pastMeeting.field.scans', help: true},
+    paperFields.scans.schema,
+  ),
+  resolutions: field.rows({
+    keys: resolutionKeys,
+    nameOf: (name, key) => `${name}-${key}`,
+    // a row that is left empty is no resolution
+    fieldsOf: () => ({
+      title: field.parsedBy(wordingFields.title, optionalText(240)),
+      text: field.parsedBy(wordingFields.text, optionalText(20_000)),
+      ...followUpFields,
+    }),
+  }),
+}
+export type PastMeetingInput = Input<typeof pastMeetingFields>
+
+type FollowUp = {who?: string | null | undefined; dueOn?: Day | null | undefined}
+
+/** `suffix` ends the names of the fields in a row of resolutions. */
+export const followUpProblems = ({who, dueOn}: FollowUp, heldOn: Day | undefined, suffix = '') => [
+  ...(dueOn && who === null ? [problemAt(`who${suffix}`, 'pastMeeting.problem.whose')] : []),
+  ...(dueOn && heldOn && dueOn < heldOn
+    ? [problemAt(`dueOn${suffix}`, 'resolution.problem.dueBefore', {day: heldOn})]
+    : []),
+]
+
+export const checkResolutions = ({resolutions = [], doneOn}: Partial<PastMeetingInput>) =>
+  resolutions
+    .filter(({title, text, who, dueOn}) => title || text || who || dueOn)
+    .flatMap((row) => [
+      ...(['title', 'text'] as const).flatMap((name) =>
+        row[name] === null ? [problemAt(`${name}-${row.key}`, 'form.required')] : [],
+      ),
+      ...followUpProblems(row, doneOn, `-${row.key}`),
+    ])

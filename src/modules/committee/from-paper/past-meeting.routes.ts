@@ -1,0 +1,94 @@
+// The forms that record a past meeting from its minutes, and put it right.
+import {canSome, type Deps} from '#core'
+import {forbidden} from '#lib'
+import {type Ctx, type FormModel, field, formGroup, type Routes} from '#web'
+import {itemForms, itemRoute} from '../agenda/item-reading.ts'
+import {committeesFor} from '../meeting/meeting.store.ts'
+import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
+import {editableMeetingOf, idIn, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {decidedItem} from '../resolution/resolution.routes.ts'
+import {lockedPastMeeting, recordPastMeeting, requireFromPaper, withdrawPastMeeting} from './past-meeting.actions.ts'
+import {
+  checkResolutions,
+  followUpProblems,
+  pastMeetingFields,
+  pastResolutionFields,
+  resolutionKeys,
+  wordingFields,
+} from './past-meeting.fields.ts'
+import {copyResolution, correctCopy} from './past-resolution.actions.ts'
+
+const one = meetingPath(':id')
+const reason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})
+
+/** Register before the routes of a single meeting, whose `:id` would match the first address too. */
+export function pastMeetingRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'pastMeeting'})('new', {
+    path: pastMeetingPath,
+    load({state}: Ctx) {
+      if (!canSome(state.caller.ability, 'edit', 'Committee')) throw forbidden()
+      return committeesFor(deps.db, state.caller.ability, 'edit')
+    },
+    fields: pastMeetingFields,
+    widgets: (committees) => ({committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))}}),
+    values: (committees, {query}) => ({
+      committeeId: idIn(query.committee) ?? (committees.length === 1 ? committees[0]?.id : null),
+    }),
+    page: (_, t) => ({above: [{label: t('meeting.many'), href: meetingsPath}], back: meetingsPath}),
+    view: 'committee/meeting/from-paper',
+    async model(_, {page}) {
+      const shown = await page()
+      return {...shown, ...foldedRows(shown.form)}
+    },
+    check: checkResolutions,
+    run: (tx, _, input) => recordPastMeeting(tx, deps, input),
+    redirect: meetingPath,
+    created: true,
+  })
+  const form = formGroup(router, deps, {
+    messages: 'pastMeeting',
+    load: (ctx) => editableMeetingOf(ctx, deps),
+    above: meetingCrumbs,
+  })
+  form('resolution', {
+    path: `${one}/resolutions/new`,
+    requireOpen: requireFromPaper,
+    fields: pastResolutionFields,
+    check: (input, {heldOn}) => followUpProblems(input, heldOn),
+    run: async (tx, {id}, input) => copyResolution(tx, await lockedPastMeeting(tx, id, null), input),
+  })
+  form('withdrawal', {
+    path: `${one}/withdrawal`,
+    requireOpen: requireFromPaper,
+    fields: {reason},
+    version: (row) => row.version,
+    page: () => ({grave: true}),
+    run: (tx, {id}, input, {version}) => withdrawPastMeeting(tx, id, {...input, version}),
+    redirect: () => meetingsPath,
+  })
+  itemForms(
+    router,
+    deps,
+    'pastMeeting',
+  )('wording', {
+    path: `${itemRoute}/wording`,
+    load: (ctx) => decidedItem(ctx, deps),
+    requireOpen: ({row}) => requireFromPaper(row),
+    fields: {...wordingFields, remove: field.checkbox({label: 'pastMeeting.field.remove'}), reason},
+    values: ({item, resolution}) => ({title: item.title, text: resolution.text}),
+    version: ({item}) => item.version,
+    run: async (tx, {row, item}, input, {version}) =>
+      correctCopy(tx, await lockedPastMeeting(tx, row.id, null), item.id, {...input, version}),
+    redirect: (_, {row}) => meetingPath(row.id),
+    flash: 'pastMeeting.wording.said',
+  })
+}
+
+/** The fields of the meeting, and those of each resolution. Empty rows after the first are folded away. */
+function foldedRows({list}: FormModel) {
+  const rows = resolutionKeys.map((key, at) => {
+    const own = list.filter(({name}) => name.endsWith(`-${key}`))
+    return {key, list: own, open: at === 0 || own.some(({value}) => value)}
+  })
+  return {head: {list: list.filter(({name}) => !name.includes('-'))}, rows}
+}

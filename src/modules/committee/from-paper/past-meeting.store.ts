@@ -1,0 +1,31 @@
+import type {Reader, Writer} from '#core'
+import type {Day} from '#thai'
+import {meetingSubject} from '../meeting/meeting.ts'
+
+/** All resolutions of a meeting, whoever asks. */
+export const resolutionsTakenAt = (db: Reader, meetingId: string) =>
+  db.selectFrom('resolution').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
+
+/** The days on which later meetings resolved to confirm the minutes of these, by the earlier meeting. */
+export async function confirmationDays(db: Reader, meetingIds: readonly string[]): Promise<Map<string | null, Day>> {
+  if (meetingIds.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('agendaItem')
+    .innerJoin('resolution', 'resolution.itemId', 'agendaItem.id')
+    .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
+    .select(['agendaItem.sourceId', 'meeting.heldOn'])
+    .where('agendaItem.sourceSubject', '=', meetingSubject)
+    .where('agendaItem.sourceId', 'in', meetingIds)
+    .where('resolution.carried', '=', 1)
+    .orderBy('meeting.heldOn', 'desc')
+    .execute()
+  return new Map(rows.map(({sourceId, heldOn}) => [sourceId, heldOn]))
+}
+
+/** Whether an opinion on an appraisal round names this meeting. */
+export const isNamedInOpinion = async (db: Reader, meetingId: string): Promise<boolean> =>
+  (await db.selectFrom('appraisalOpinion').select('id').where('meetingId', '=', meetingId).executeTakeFirst()) !==
+  undefined
+
+export const dropNotes = (db: Writer, itemId: string) =>
+  db.deleteFrom('itemNote').where('itemId', '=', itemId).execute()

@@ -1,0 +1,73 @@
+// Resolutions that are copied from minutes on paper. How the members voted is not recorded.
+import type {Tx} from '#core'
+import {conflict, notFound} from '#lib'
+import {filesOfRecord, removeFile} from '#services/files'
+import {withdrawMarks} from '#services/from-paper'
+import {editableItem} from '../agenda/agenda-item.actions.ts'
+import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {shelveResolution} from '../register/search.store.ts'
+import {resolutionOfItem, resolutions, tasks, tasksOf} from '../resolution/resolution.store.ts'
+import {resolutionSubject} from '../resolution/resolution.ts'
+import {lettersOf} from '../resolution/resolution-letter.store.ts'
+import type {MeetingTable, ResolutionTable} from '../tables.ts'
+import type {PastResolution} from './past-meeting.fields.ts'
+import {dropNotes} from './past-meeting.store.ts'
+
+/** The part of the agenda for matters to be decided. */
+const part = 4
+
+const uncounted = {
+  way: 'minutes',
+  members: 0,
+  entitled: 0,
+  present: 0,
+  votesFor: 0,
+  votesAgainst: 0,
+  abstained: 0,
+  conflicted: 0,
+  challengedPresent: 0,
+  carried: 1,
+} as const
+
+/** Adds it with its item, and with a task if somebody is to carry it out. The caller has locked the meeting. */
+export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text, who, dueOn}: PastResolution) {
+  const {id: meetingId, committeeId, unitId, heldOn} = meeting
+  const place = Math.max(0, ...(await allItems(tx.db, meetingId)).map((item) => item.place)) + 1
+  const item = {meetingId, committeeId, unitId, part, place, title, secrecy: 'open', toldOn: tx.today}
+  const itemId = await items.add(tx, null, {...item, state: 'decided', resolution: text})
+  const taken = {...uncounted, itemId, meetingId, committeeId, unitId, text, resolvedOn: heldOn}
+  const resolutionId = await resolutions.add(tx, 'edit', taken, 'copied')
+  await shelveResolution(tx.db, heldOn, [text, title])
+  if (who !== null)
+    await tasks.add(tx, {resolutionId, committeeId, unitId, itemId, what: text, who, dueOn}, 'task-given')
+}
+
+/** @throws Refusal conflict: a letter has told of it */
+export async function removeResolution(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
+  const {id, itemId} = resolution
+  if ((await lettersOf(tx.db, id)).length > 0) throw conflict('pastMeeting.problem.told')
+  await withdrawMarks(tx, {subject: resolutionSubject, id}, reason)
+  for (const file of await filesOfRecord(tx.db, resolutionSubject, id)) await removeFile(tx, file.id, reason)
+  for (const task of await tasksOf(tx.db, id)) await tasks.remove(tx, task, 'task-removed', {reason})
+  await resolutions.remove(tx, resolution, 'removed', {reason})
+  await dropNotes(tx.db, itemId)
+  await items.remove(tx, await items.locked(tx, itemId, null), 'withdrawn', {reason})
+}
+
+type Correction = {title: string; text: string; remove: boolean; reason: string; version: number}
+
+/** Corrects or removes a copied resolution. The caller has locked the meeting. @throws Refusal not-found; conflict */
+export async function correctCopy(tx: Tx, meeting: MeetingTable, itemId: string, input: Correction): Promise<void> {
+  const {title, text, reason} = input
+  const item = await editableItem(tx, meeting.id, itemId, input.version)
+  const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
+  if (!resolution) throw notFound()
+  if (input.remove) return removeResolution(tx, resolution, reason)
+  await items.change(tx, item, {title, resolution: text}, 'changed', {reason})
+  await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})
+  await shelveResolution(tx.db, meeting.heldOn, [text, title])
+  // a task that only repeats the resolution follows its wording
+  for (const task of await tasksOf(tx.db, resolution.id))
+    if (task.what === resolution.text && task.what !== text)
+      await tasks.change(tx, task, {what: text}, 'task-corrected', {reason})
+}

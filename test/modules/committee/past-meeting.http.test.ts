@@ -1,0 +1,136 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {verifyTrail} from '#services/history'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {committeeOf, problemsIn, send} from '../../support/meetings.ts'
+
+const minutes = {
+  number: '3',
+  doneOn: '8/1/2570',
+  signer: 'นายสมชาย ใจดี',
+  'title-1': 'แผนอัตรากำลัง',
+  'text-1': 'ให้สำรวจตำแหน่งว่าง',
+  'who-1': 'สำนักงานจังหวัด',
+  'dueOn-1': '28/2/2570',
+  'title-4': 'หลักเกณฑ์การย้าย',
+  'text-4': 'เห็นชอบตามที่เสนอ',
+}
+const reason = 'พิมพ์ผิด'
+
+async function office(t: ExecutionContext) {
+  const made = await committeeOf(t, {members: 3})
+  const {deps, secretary, committeeId} = made
+  const scan = {field: 'scans', name: 'รายงาน.pdf', bytes: samples.pdf}
+  const record = (fields = {}) => secretary.upload('/meetings/from-paper', {committeeId, ...minutes, ...fields}, scan)
+  async function recorded(fields = {}) {
+    const answer = await record(fields)
+    t.is(answer.status, 303, problemsIn(answer.text))
+    return answer.location ?? ''
+  }
+  const page = async (path: string) => (await secretary.getJson(path)).json()
+  const plan = () =>
+    send(t, secretary, '/meetings', {committeeId, heldOn: '15/1/2570', startsAt: '9:30', place: 'ห้อง 1'})
+  const confirms = async (path: string) => (await page(path)).agenda[1].items.map(({title}: {title: string}) => title)
+  async function outcomes() {
+    await checkAll(deps)
+    const results = deps.db.selectFrom('ruleResult').select(['ruleId', 'outcome'])
+    return results.where('subject', 'in', ['meeting', 'resolution']).execute()
+  }
+  return {...made, record, recorded, page, plan, confirms, outcomes}
+}
+
+test('a past meeting is recorded from its minutes, and the next one follows it', async (t) => {
+  const {deps, secretary, members, committeeId, recorded, page, plan, confirms} = await office(t)
+  const past = await recorded()
+  const {text} = await members[1]!.client.get(past)
+  t.regex(text, /รายงาน\.pdf/)
+  t.regex(text, /หลักเกณฑ์การย้าย/)
+  t.notRegex(text, /withdrawal/)
+  for (const path of [past, '/meetings/from-paper', (await page(past)).agenda[3].items[0].href])
+    t.deepEqual(await htmlProblems((await secretary.get(path)).text), [])
+  t.like((await page('/resolutions?q=สำรวจ')).items, [{resolvedOn: '2027-01-08', meeting: '3/2570'}])
+  t.like((await page('/resolutions/tasks')).items, [{who: 'สำนักงานจังหวัด', dueOn: '2027-02-28'}])
+  const next = await plan()
+  t.regex((await page(next)).title, /4\/2570/)
+  t.deepEqual(await confirms(next), ['รับรองรายงานการประชุม ครั้งที่ 3/2570'])
+  t.deepEqual((await page(`/committees/${committeeId}/statistics`)).tables[1].rows, [], 'nobody counts as absent')
+  t.is((await secretary.post(`${past}/minutes`)).status, 409)
+  t.is((await secretary.get(`${past}/record`)).status, 409)
+  t.is((await secretary.post(`${next}/withdrawal`, {reason, version: '1'})).status, 409)
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+})
+
+test('what the minutes were not asked for is no breach, and the next meeting confirms them', async (t) => {
+  const {secretary, members, recorded, page, plan, outcomes} = await office(t)
+  await recorded({number: '9', doneOn: '8/12/2569'})
+  const past = await recorded()
+  const next = await plan()
+  t.deepEqual([...new Set((await outcomes()).map(({outcome}) => outcome))].sort(), ['not-applicable', 'undecided'])
+  await send(t, secretary, `${next}/notice`, {letter: 'ว 1', sentOn: '11/1/2570', version: '1'})
+  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
+  await send(t, secretary, `${next}/opening`)
+  const item = (await page(next)).agenda[1].items[0].href
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'รับรอง'})
+  await send(t, secretary, `${next}/ending`)
+  const confirmations = (await outcomes()).filter(({ruleId}) => ruleId.endsWith('minutes-confirmed-next-meeting'))
+  t.deepEqual(confirmations.map(({outcome}) => outcome).sort(), ['met', 'not-applicable', 'undecided'])
+  t.is((await secretary.post(`${past}/withdrawal`, {reason, version: '1'})).status, 409)
+})
+
+test('half a resolution, a day to come, a taken number and a stranger record nothing', async (t) => {
+  const {members, committeeId, record, recorded, page} = await office(t)
+  const {text} = await record({'text-4': '', 'who-1': '', 'dueOn-1': '1/1/2570', startsAt: 'เช้า'})
+  for (const said of [/href="#[\w-]*text-4"/, /โปรดระบุผู้รับผิดชอบ/, /ต้องไม่ก่อนวันที่มีมติ/, /พิมพ์เวลาเป็นชั่วโมง/])
+    t.regex(text, said)
+  t.regex((await record({doneOn: '16/1/2570'})).text, /ยังไม่ถึงวันดังกล่าว/)
+  t.regex((await record({doneOn: '8/1/2560'})).text, /คณะกรรมการนี้ตั้งเมื่อ/)
+  t.is((await members[0]!.client.post('/meetings/from-paper', {committeeId, ...minutes})).status, 403)
+  await recorded()
+  t.regex((await record()).text, /มีการประชุมครั้งที่ 3\/2570 อยู่แล้ว/)
+  t.is((await page('/meetings')).items.length, 1)
+})
+
+test('day, number and wording are corrected, and the register and the next agenda follow', async (t) => {
+  const {secretary, members, recorded, page, plan, confirms} = await office(t)
+  const next = await plan()
+  const past = await recorded()
+  const {correct} = (await page(past)).panels.find(({view}: {view: string}) => view === 'from-paper/_panel').model
+    .acts[0]
+  const fields = {doneOn: '8/12/2569', paperNumber: '9/2569', signer: minutes.signer, reason, version: '1'}
+  t.is((await members[0]!.client.post(correct, fields)).status, 403)
+  t.regex((await secretary.post(correct, {...fields, paperNumber: '3/2570'})).text, /เช่น 3\/2569/)
+  t.regex((await secretary.post(correct, {...fields, doneOn: '8/1/2570', paperNumber: '1/2570'})).text, /อยู่แล้ว/)
+  await send(t, secretary, correct, fields)
+  t.deepEqual(await confirms(next), ['รับรองรายงานการประชุม ครั้งที่ 9/2569'])
+  t.like((await page('/resolutions?q=สำรวจ')).items, [{resolvedOn: '2026-12-08'}])
+  const [first, second] = (await page(past)).agenda[3].items
+  const wording = {title: 'แผนอัตรากำลัง', text: 'ให้ทบทวนกรอบ', reason, version: '1'}
+  await send(t, secretary, `${first.href}/wording`, wording)
+  await send(t, secretary, `${second.href}/wording`, {...wording, remove: 'on'})
+  await send(t, secretary, `${past}/resolutions/new`, {title: 'การฝึกอบรม', text: 'รับทราบ'})
+  t.deepEqual(
+    (await page('/resolutions')).items.map(({text}: {text: string}) => text),
+    ['รับทราบ', 'ให้ทบทวนกรอบ'],
+  )
+  t.like((await page('/resolutions/tasks')).items, [{what: 'ให้ทบทวนกรอบ'}])
+})
+
+test('a withdrawn meeting leaves no task, result or item behind, and frees its number', async (t) => {
+  const {deps, secretary, recorded, page, plan, confirms, outcomes} = await office(t)
+  await recorded({number: '2', doneOn: '4/1/2570', 'who-1': '', 'dueOn-1': ''})
+  const before = (await outcomes()).length
+  const past = await recorded()
+  const next = await plan()
+  await outcomes()
+  t.is(await send(t, secretary, `${past}/withdrawal`, {reason, version: '1'}), '/meetings')
+  t.deepEqual(await confirms(next), ['รับรองรายงานการประชุม ครั้งที่ 2/2570'])
+  t.deepEqual((await page('/resolutions/tasks')).items, [])
+  t.is((await outcomes()).length, before)
+  t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
+  const again = await recorded()
+  const [{id}] = (await page('/resolutions')).items
+  await send(t, secretary, `/resolutions/${id}/letters`, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer: 'เลขานุการ'})
+  t.regex((await secretary.post(`${again}/withdrawal`, {reason, version: '1'})).text, /มีหนังสือแจ้งมติแล้ว/)
+})
