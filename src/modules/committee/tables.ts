@@ -33,17 +33,17 @@ export type CommitteeTable = Recorded & {
 
 /**
  * A seat and who holds it. `positionId`: an ex officio seat, which belongs to whoever holds that post; `office` does
- * the same for the governor and the inspector. `name` is then the name of the post. `toDay`: the end of the term, after
- * which the member stays until somebody succeeds him. `endedOn`: the first day on which he was no longer a member.
- * `fields`: a list as JSON. `otherCommittees`: for an expert, how many committees elsewhere he sits on. `replacesId`:
- * the seat of his predecessor.
+ * the same for the governor, the Chief and the inspector. `name` is then the name of the post. `toDay`: the end of the
+ * term, after which the member stays until somebody succeeds him. `endedOn`: the first day on which he was no longer a
+ * member. `fields`: a list as JSON. `otherCommittees`: for an expert, how many committees elsewhere he sits on.
+ * `replacesId`: the seat of his predecessor.
  */
 export type CommitteeMemberTable = Recorded & {
   id: string
   committeeId: string
   capacity: string
   positionId: string | null
-  office: 'governor' | 'inspector' | null
+  office: 'governor' | 'head-of-office' | 'inspector' | null
   officialId: string | null
   name: string
   post: string | null

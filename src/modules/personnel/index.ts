@@ -79,6 +79,7 @@ export {unitsFor, unitVocabularies} from './workbook/unit-words.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 
+export const officeHolders = lazy(async () => (await import('./office-holders.store.ts')).officeHolders)
 export const exportOfficials = lazy(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const describeEntryPayload = lazy(async () => (await import('./entry/entry-payload.ts')).describeEntryPayload)
 export const describeDifference = lazy(async () => (await import('./liaison/difference.page.ts')).describeDifference)
@@ -157,7 +158,7 @@ export const personnel: Module = {
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject],
   issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
-  officeHolders: lazy(async () => (await import('./office-holders.store.ts')).officeHolders),
+  officeHolders,
   livePages: {
     structure: lazy(async () => (await import('./live/live.ts')).structure),
     'hr-plan': lazy(async () => (await import('./live/live.ts')).hrPlan),

@@ -46,7 +46,7 @@ export function factsOf(
   const councils = as('local-council')
   return {
     kind: kindOf(kind),
-    ...(chair ? {chairRole: chair.office ?? 'other'} : {}),
+    ...(chair ? {chairRole: chair.office === 'governor' || chair.office === 'inspector' ? chair.office : 'other'} : {}),
     viceChairs: as('vice-chair').length,
     experts: experts.length,
     expertFields: [

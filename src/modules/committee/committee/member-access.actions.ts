@@ -7,6 +7,7 @@ import type {CommitteeTable} from '../tables.ts'
 import {openCommittees} from './committee.store.ts'
 import {standsOn} from './committee.ts'
 import {membersOn, seatsOf} from './member.store.ts'
+import {seatingOf} from './member.ts'
 import {members, openAmong, setAccess} from './member-record.store.ts'
 
 const role = 'committee-member'
@@ -37,7 +38,7 @@ export async function settleAccess(tx: Tx, committee: CommitteeTable): Promise<s
     const accountId = wanted.get(seat.id) ?? null
     const grantId = grants.get(accountId ?? '') ?? null
     // a member from outside keeps the account that was entered for him
-    const isNamed = seat.positionId === null && seat.officialId === null && seat.office !== 'governor'
+    const isNamed = seatingOf(seat).way === 'person'
     if (grantId === seat.grantId) continue
     await setAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
     moved.push(seat.name)

@@ -1,6 +1,6 @@
 // Writes seats and finds people who may be given one.
 import {sql} from 'kysely'
-import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} from '#core'
+import {type Ability, inBatches, matches, type Reader, visible, type Writer, withEvents} from '#core'
 import {isFoundNow, leftService} from '#modules/personnel'
 import {searchText} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
@@ -66,6 +66,7 @@ const seatable = (db: Reader, ability: Ability) =>
       'official.firstName',
       'official.surname',
       'official.positionTitle',
+      'official.positionId',
       'unit.name as unitName',
       'unit.ministry',
     ])
@@ -76,6 +77,16 @@ const seatable = (db: Reader, ability: Ability) =>
 export const officialsToSeat = (db: Reader, ability: Ability, text: string, limit: number) =>
   seatable(db, ability)
     .where(isFoundNow(searchText(text)))
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+    .limit(sql.lit(limit))
+    .execute()
+
+/** Officials who hold no post of the register of posts, found by part of their title. */
+export const unnumberedToSeat = (db: Reader, ability: Ability, text: string, limit: number) =>
+  seatable(db, ability)
+    .where('official.positionId', 'is', null)
+    .where(({ref}) => matches(ref('official.positionTitle'), text))
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .limit(sql.lit(limit))

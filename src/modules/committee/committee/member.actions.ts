@@ -10,7 +10,7 @@ import {editableCommittee} from './committee.actions.ts'
 import {kindOn} from './committee-kind.ts'
 import type {MemberChange, MemberEnd, NewMember, TermRenewal} from './member.fields.ts'
 import {seatsOf} from './member.store.ts'
-import {governorPost, type Seating, sitsOn} from './member.ts'
+import {type Seating, seatedOffice, sitsOn} from './member.ts'
 import {settleAccess} from './member-access.actions.ts'
 import {members, officialToSeat} from './member-record.store.ts'
 import {termEnd} from './standing.ts'
@@ -31,16 +31,19 @@ const nobody: Who = {
 
 /** @throws Refusal invalid at the field that names the person */
 async function whoIs(tx: Tx, {way}: Seating, input: NewMember): Promise<Who> {
-  if (way === 'official') {
-    const official = await officialToSeat(tx.db, tx.ability, input.officialId ?? '')
-    if (!official) throw invalidField('officialId', 'form.choiceUnknown')
-    return {...nobody, officialId: official.id, name: fullName(official), ministry: official.ministry}
-  }
+  if (way === 'official') return officialAt(tx, 'officialId', input.officialId)
   if (way === 'person') return {...nobody, ...(await named(tx, input))}
-  if (input.positionId === governorPost) return {...nobody, office: 'governor', name: 'ผู้ว่าราชการจังหวัด'}
+  const office = seatedOffice(input.positionId)
+  if (office) return {...nobody, ...office}
   const post = await postAllowed(tx.db, tx.ability, 'seat', input.positionId ?? '')
-  if (!post) throw invalidField('positionId', 'form.choiceUnknown')
-  return {...nobody, positionId: post.id, name: post.title}
+  // somebody whose post is not in the register of posts is offered by name
+  return post ? {...nobody, positionId: post.id, name: post.title} : officialAt(tx, 'positionId', input.positionId)
+}
+
+async function officialAt(tx: Tx, field: string, id: string | null | undefined): Promise<Who> {
+  const official = await officialToSeat(tx.db, tx.ability, id ?? '')
+  if (!official) throw invalidField(field, 'form.choiceUnknown')
+  return {...nobody, officialId: official.id, name: fullName(official), ministry: official.ministry}
 }
 
 /** A member from outside, with the account he signs in with, if any. @throws Refusal invalid at `accountName` */

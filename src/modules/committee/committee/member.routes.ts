@@ -1,9 +1,8 @@
 import type {Deps, Translate} from '#core'
 import {invalidField, notFound, once} from '#lib'
-import {postsFound} from '#modules/personnel'
-import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
+import {officialsOffered, postsOffered} from './candidates.ts'
 import {loadEditableCommittee, searchText} from './committee.routes.ts'
 import {committeeCrumbs, committeesPath} from './committee.ts'
 import {kindOn} from './committee-kind.ts'
@@ -11,11 +10,10 @@ import {changeMember, endMember, nameMember, renewMember} from './member.actions
 import {checkTerm, detailsFor, endFields, memberChangeFields, newMemberFields, renewalFields} from './member.fields.ts'
 import {namingHead, seatingPage} from './member.page.ts'
 import {seatsOf} from './member.store.ts'
-import {governorPost, type Seating, seatingIn, seatingOf} from './member.ts'
-import {accountNameOf, officialsToSeat} from './member-record.store.ts'
+import {type Seating, seatingIn, seatingOf} from './member.ts'
+import {accountNameOf} from './member-record.store.ts'
 
 const members = `${committeesPath}/:id/members`
-const offered = 20
 
 export function memberRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<{committee: CommitteeTable}>(router, deps, {
@@ -37,9 +35,9 @@ export function memberRoutes(router: Routes, deps: Deps): void {
       const former = await formerMembers(deps, committee, seating)
       return {officialId: {options}, positionId: {options}, replacesId: former.length > 0 ? {options: former} : null}
     },
-    async values({search, replacesId}) {
+    async values({search, q, replacesId}) {
       const found = await search()
-      const only = found.length === 1 ? found[0]?.value : null
+      const only = q !== '' && found.length === 1 ? found[0]?.value : null
       return {officialId: only, positionId: only, replacesId}
     },
     view: 'committee/member/form',
@@ -111,7 +109,7 @@ async function naming(ctx: Ctx, deps: Deps) {
   const params = ctx.method === 'POST' ? ctx.state.body : ctx.query
   const seating = seatingIn(params, kind)
   const q = searchText(params.q)
-  const search = once(() => candidates(ctx, deps, seating, q))
+  const search = once(() => candidates(ctx, deps, committee, seating, q))
   return {committee, kind, seating, capacity: params.capacity, q, replacesId: searchText(params.replacesId), search}
 }
 
@@ -129,20 +127,10 @@ async function formerMembers({db}: Deps, {id}: CommitteeTable, seating: Seating 
     .map(({id, name}) => ({value: id, label: name}))
 }
 
-/** Officials or posts found by part of their name. The governor's post is always offered. */
-async function candidates(ctx: Ctx, deps: Deps, seating: Seating | null, q: string) {
-  const {ability} = ctx.state.caller
+async function candidates(ctx: Ctx, deps: Deps, {unitId}: CommitteeTable, seating: Seating | null, q: string) {
   if (!seating || seating.way === 'person') return []
-  if (seating.way === 'official') {
-    const rows = q === '' ? [] : await officialsToSeat(deps.db, ability, q, offered)
-    return rows.map((row) => ({
-      value: row.id,
-      label: [fullName(row), row.positionTitle, row.unitName].filter(Boolean).join(' · '),
-    }))
-  }
-  const posts = q === '' ? [] : await postsFound(deps.db, ability, 'seat', q, offered)
-  return [
-    {value: governorPost, label: translatorFor(ctx)('committee.governor')},
-    ...posts.map(({id, number, title, unitName}) => ({value: id, label: `${title} (${number}) · ${unitName}`})),
-  ]
+  const reader = readerOf(ctx, deps)
+  return seating.way === 'post'
+    ? postsOffered(deps.db, reader, unitId, q)
+    : officialsOffered(deps.db, reader.ability, q)
 }

@@ -1,12 +1,12 @@
 // Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
 
 import {cachedQuery, inBatches, type Reader} from '#core'
-import {type PostOnDay, postsOnDay} from '#modules/personnel'
+import {officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
 import {holders} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {bySeat, counts, sitsOn} from './member.ts'
+import {bySeat, counts, seatedOffice, sitsOn} from './member.ts'
 
 /**
  * A seat on a day. `name`: null if the post is vacant and nobody acts in it. `counted`: he is a member with a vote,
@@ -62,9 +62,15 @@ export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day):
   const provinceIds = [...new Set(seats.flatMap(({office, provinceId}) => (office === 'governor' ? provinceId : [])))]
   const governors = await governorsOn(db, provinceIds, day)
   const acting = await actingOn(db, [...provinceIds, ...[...posts.values()].map(({unitId}) => unitId)], day)
+  const offices = await officesOn(
+    db,
+    seats.filter(({office, provinceId}) => office !== 'governor' || !governors.has(provinceId)),
+    day,
+  )
   const people = await peopleOf(
     db,
     [
+      ...[...offices.values()].flatMap(({holder, actor}) => [holder ?? [], actor ?? []].flat()),
       ...seats.flatMap(({officialId}) => officialId ?? []),
       ...[...posts.values()].flatMap((post) => post.officialId ?? []),
     ],
@@ -73,7 +79,7 @@ export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day):
   const counted = new Set<string>()
   return seats.map((seat) => {
     const {id, committeeId, capacity} = seat
-    const holder = holderOf(seat, {posts, governors, acting, people})
+    const holder = holderOf(seat, {posts, governors, offices, acting, people})
     // somebody with two seats, one of them by his post, is one member with one vote
     const person = `${committeeId} ${holder.officialId ?? holder.accountId ?? id}`
     const isMember = counts(capacity) && holder.name !== null && !counted.has(person)
@@ -85,26 +91,29 @@ export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day):
 type Known = {
   posts: Map<string, PostOnDay>
   governors: Map<string, string>
+  offices: Map<string, InOffice>
   acting: Map<string, string>
   people: {officials: Map<string, Person & {post: string | null}>; accounts: Map<string, Person>}
 }
 
 type Holder = Omit<Seated, 'id' | 'committeeId' | 'capacity' | 'counted'>
 
-function holderOf(seat: SeatRow, {posts, governors, acting, people}: Known): Holder {
+function holderOf(seat: SeatRow, {posts, governors, offices, acting, people}: Known): Holder {
   const {officialId, accountId, positionId, office, provinceId} = seat
-  if (positionId === null && office !== 'governor') {
+  if (positionId === null && !seatedOffice(office)) {
     const official = people.officials.get(officialId ?? '')
     const name = official?.name ?? seat.name
     const post = seat.post ?? official?.post ?? null
     return {name, post, officialId, accountId: accountId ?? official?.accountId ?? null, acting: false, standIn: null}
   }
   const post = posts.get(positionId ?? '')
-  const holder = post
-    ? people.officials.get(post.officialId ?? '')
-    : people.accounts.get(governors.get(provinceId) ?? '')
-  const unitId = post ? (post.heads ? post.unitId : '') : provinceId
-  const actor = people.accounts.get(acting.get(unitId) ?? '') ?? null
+  const registered = offices.get(`${office} ${provinceId}`)
+  const governed = office === 'governor' ? provinceId : ''
+  const holder =
+    people.accounts.get(governors.get(governed) ?? '') ??
+    people.officials.get(post?.officialId ?? registered?.holder ?? '')
+  const unitId = post?.heads ? post.unitId : governed
+  const actor = people.accounts.get(acting.get(unitId) ?? '') ?? people.officials.get(registered?.actor ?? '') ?? null
   const sits = holder ?? actor
   return {
     name: sits?.name ?? null,
@@ -112,8 +121,27 @@ function holderOf(seat: SeatRow, {posts, governors, acting, people}: Known): Hol
     officialId: sits?.officialId ?? null,
     accountId: sits?.accountId ?? null,
     acting: !holder && actor !== null,
-    standIn: holder ? actor : null,
+    standIn: holder && actor ? {name: actor.name, officialId: actor.officialId, accountId: actor.accountId} : null,
   }
+}
+
+/** The ids of the official who holds an office, and of the one who acts in it. */
+type InOffice = {holder: string | undefined; actor: string | undefined}
+
+/** By office and province. The personnel register knows them also if they have no account. */
+async function officesOn(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Map<string, InOffice>> {
+  const found = new Map<string, InOffice>()
+  for (const seat of seats) {
+    const office = seatedOffice(seat.office)?.office
+    const key = `${office} ${seat.provinceId}`
+    if (!office || found.has(key)) continue
+    const all = await officeHolders(db, {office, unitId: seat.provinceId, from: day, to: day})
+    found.set(key, {
+      holder: all.find(({mandate}) => mandate === null)?.officialId,
+      actor: all.find(({mandate}) => mandate !== null && mandate.kind !== 'delegated')?.officialId,
+    })
+  }
+  return found
 }
 
 const governorGrants = cachedQuery((db: Reader, {provinceIds, day}: {provinceIds: readonly string[]; day: Day}) =>

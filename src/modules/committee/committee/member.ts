@@ -42,6 +42,14 @@ export type MemberSource = (typeof memberSources)[number]
 /** Stands among the posts for whoever is governor. */
 export const governorPost = 'governor'
 
+/** Offices with one holder in a province. They stand among the posts, whether or not they have a number. */
+export const seatedOffices = [
+  {office: governorPost, name: 'ผู้ว่าราชการจังหวัด'},
+  {office: 'head-of-office', name: 'หัวหน้าสำนักงานจังหวัด'},
+] as const
+
+export const seatedOffice = (value: string | null | undefined) => seatedOffices.find(({office}) => office === value)
+
 /** How a seat is filled. */
 export type Seating = {way: MemberSource; capacity: string}
 
@@ -55,5 +63,5 @@ export function seatingIn(input: Record<string, unknown>, {seats}: Pick<KindVers
 /** How the person was named when he was given the seat. */
 export const seatingOf = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Seating => ({
   capacity,
-  way: officialId !== null ? 'official' : positionId !== null || office === 'governor' ? 'post' : 'person',
+  way: officialId !== null ? 'official' : positionId !== null || seatedOffice(office) ? 'post' : 'person',
 })

@@ -1,0 +1,47 @@
+import test, {type ExecutionContext} from 'ava'
+import {serve, testDeps} from '../../support/app.ts'
+import {committeeIn} from '../../support/committees.ts'
+import {send} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
+import {person} from '../../support/people.ts'
+import {province} from '../../support/province.ts'
+
+async function office(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const unitId = id('สำนักงานจังหวัดมุกดาหาร')
+  const {cookie} = await person(deps, {roles: ['committee-secretary'], unitId: id('จังหวัดมุกดาหาร')})
+  const secretary = (await serve(t, deps)).as(cookie)
+  const head = {positionType: 'อำนวยการ', positionLevel: 'สูง'} as const
+  await officialIn(deps, unitId, {firstName: 'ปกครอง', positionTitle: 'ผู้ว่าราชการจังหวัด'})
+  await officialIn(deps, unitId, {firstName: 'สำรอง', positionTitle: 'รองผู้ว่าราชการจังหวัด'})
+  await officialIn(deps, unitId, {firstName: 'ประสาน', positionTitle: 'หัวหน้าสำนักงานจังหวัด', ...head})
+  await officialIn(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'มั่งมี', positionTitle: 'ผู้อำนวยการ', ...head})
+  const path = `/committees/${await committeeIn(deps, unitId, {kind: 'working-group'})}`
+  async function offered(q: string): Promise<{value: string; label: string; selected: boolean}[]> {
+    const {form} = (await secretary.getJson(`${path}/members/new?way=post&capacity=member&q=${q}`)).json()
+    return form.fields.positionId.options.filter(({value}: {value: string}) => value !== '')
+  }
+  return {secretary, path, offered}
+}
+
+test('governor, deputy, Chief and a head are seated by post, though none has an account', async (t) => {
+  const {secretary, path, offered} = await office(t)
+  const options = [...(await offered('')), ...(await offered('คลังจังหวัด'))]
+  for (const {value: positionId} of options)
+    await send(t, secretary, `${path}/members`, {way: 'post', capacity: 'member', positionId, fromDay: '1/5/2567'})
+  const {members} = (await secretary.getJson(path)).json()
+  t.deepEqual(
+    members.map(({name}: {name: string}) => name),
+    ['นายปกครอง ใจดี', 'นายประสาน ใจดี', 'นายสำรอง ใจดี', 'นายมั่งมี ใจดี'],
+  )
+  const unknown = {way: 'post', capacity: 'member', positionId: 'inspector', fromDay: '1/5/2567'}
+  t.is((await secretary.post(`${path}/members`, unknown)).status, 422)
+})
+
+test('a search for another post does not offer the governor, and nobody is chosen before a search', async (t) => {
+  const {secretary, path, offered} = await office(t)
+  t.deepEqual(await offered('นายอำเภอ'), [])
+  t.regex((await offered('รองผู้ว่า')).map(({label}) => label).join(), /^นายสำรอง ใจดี[^,]*$/)
+  t.notRegex((await secretary.get(`${path}/members/new?way=post&capacity=member`)).text, /value="[^"]+" selected/)
+})
