@@ -44,8 +44,14 @@ export function factsOf(
   const [vacancy] = vacanciesOn(seats, day)
   const term = lastTerm(seats, day)
   const councils = as('local-council')
-  return {
+  const standing = {
     kind: kindOf(kind),
+    termEndedOn: term.endedOn,
+    renewedOn: term.renewedOn,
+    oldestVacancyOn: vacancy?.since ?? null,
+    termDaysLeftAtVacancy: vacancy?.daysLeft ?? 0,
+  }
+  const composition = {
     ...(chair ? {chairRole: chair.office === 'governor' || chair.office === 'inspector' ? chair.office : 'other'} : {}),
     viceChairs: as('vice-chair').length,
     experts: experts.length,
@@ -63,15 +69,13 @@ export function factsOf(
     ...(experts.every(({otherCommittees}) => otherCommittees !== null)
       ? {mostCommitteesOfAnExpert: most(experts.map(({otherCommittees}) => 1 + (otherCommittees ?? 0)))}
       : {}),
-    termEndedOn: term.endedOn,
-    renewedOn: term.renewedOn,
-    oldestVacancyOn: vacancy?.since ?? null,
-    termDaysLeftAtVacancy: vacancy?.daysLeft ?? 0,
     ...slowestRefill(seats, day),
     ...(councils.every(({localExecutive}) => localExecutive !== null)
       ? {executiveMembersFromLocalCouncils: councils.filter(({localExecutive}) => localExecutive === 1).length}
       : {}),
   }
+  // until its first member is entered, nothing is known of who sits on it
+  return {...standing, ...(seats.length > 0 && composition)}
 }
 
 export const committeeRuleSubject: RuleSubject = {

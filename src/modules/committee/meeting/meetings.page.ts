@@ -2,6 +2,7 @@ import {canSome, type Translate} from '#core'
 import {cacheFor} from '#lib'
 import {daysBetween} from '#thai'
 import {type PersonalReader, pagerOf, withQuery} from '#web'
+import {committeesPath} from '../committee/committee.ts'
 import type {CommitteeRef, MeetingListRow} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones, pastMeetingPath} from './meeting.ts'
 
@@ -71,10 +72,17 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
     next: nextPage,
     first: firstPage,
     pager: pagerOf(firstPage, nextPage),
-    empty: {
-      why: t('meeting.none'),
-      todo: plans ? t('meeting.noneTodo') : null,
-      action: plans ? {label: t('meeting.new.title'), href: `${meetingsPath}/new`} : null,
-    },
+    empty:
+      committees.length === 0 && canSome(ability, 'edit', 'Committee')
+        ? {
+            why: t('committee.list.none'),
+            todo: t('meeting.committeeFirst'),
+            action: {label: t('committee.form.new.title'), href: `${committeesPath}/new`},
+          }
+        : {
+            why: t('meeting.none'),
+            todo: plans ? t('meeting.noneTodo') : null,
+            action: plans ? {label: t('meeting.new.title'), href: `${meetingsPath}/new`} : null,
+          },
   }
 }

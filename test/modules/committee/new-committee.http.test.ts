@@ -1,0 +1,21 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {committeeIn, memberOf} from '../../support/committees.ts'
+import {newOffice} from '../../support/new-office.ts'
+
+test('an office without a committee is led to add one, which is in no breach until a member is entered', async (t) => {
+  const {deps, as, addUnits} = await newOffice(t)
+  const unitId = (await addUnits()).units.find(({kind}) => kind === 'province')?.id ?? ''
+  const secretary = await as('committee-secretary', unitId)
+  t.is((await secretary.getJson('/meetings')).json().empty.action.href, '/committees/new')
+  const id = await committeeIn(deps, unitId)
+  async function outcomes() {
+    await checkAll(deps)
+    const rules = ['civil-service/subcommittee-composition', 'civil-service/expert-fields-covered']
+    const rows = await deps.db.selectFrom('ruleResult').select('outcome').where('ruleId', 'in', rules).execute()
+    return rows.map(({outcome}) => outcome)
+  }
+  t.deepEqual(await outcomes(), ['undecided', 'undecided'])
+  await memberOf(deps, id, {capacity: 'chair'})
+  t.deepEqual(await outcomes(), ['breached', 'breached'])
+})
