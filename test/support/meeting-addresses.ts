@@ -71,6 +71,8 @@ export const meetingAddresses: Record<string, May> = {
   'POST /meetings/:id/withdrawal': keeps,
   'GET /meetings/:id/items/:item/wording': keeps,
   'POST /meetings/:id/items/:item/wording': keeps,
+  'GET /committees/:id/members/import': keeps,
+  'POST /committees/:id/members/import': keeps,
   'GET /meetings/offers': keeps,
   'GET /meetings/offers/new': offers,
   'POST /meetings/offers': offers,

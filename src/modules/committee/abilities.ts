@@ -33,6 +33,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (has('committee-secretary')) {
     const ownUnits = {unitId: {$in: units('committee-secretary')}}
     for (const subject of subjects) allow(['read', 'edit'], subject, ownUnits)
+    allow('read', 'SentTable', {area: 'committee', accountId: actor.accountId, ...ownUnits})
     allow('place', 'AgendaOffer', ownUnits)
     allow('read', 'Reading', {...ownUnits, subject: {$in: [...subjects]}})
     // people and posts to which he may give a seat; he sees only their names

@@ -64,6 +64,9 @@ export const committee: Module = {
   paperActs: {
     'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingHeld,
   },
+  imports: {
+    'committee-members': lazy(async () => (await import('./from-paper/member-import.actions.ts')).membersIntake),
+  },
   search: {
     hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],
     sources: async () => (await import('./search.store.ts')).sources,

@@ -50,6 +50,7 @@ export function committeePage(
     menu: keeps
       ? [
           {label: t('committee.form.change.title'), href: `${path}/change`, icon: 'pencil'},
+          {label: t('committee.form.import.title'), href: `${path}/members/import`, icon: 'people'},
           {label: t('committee.form.closure.title'), href: `${path}/closure`, icon: 'circle-minus'},
         ]
       : [],

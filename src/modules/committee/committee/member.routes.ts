@@ -1,6 +1,8 @@
 import type {Deps, Translate} from '#core'
 import {invalidField, notFound, once} from '#lib'
+import {receiving, tableUpload} from '#services/imports'
 import {type Ctx, formGroup, type Routes, readerOf, translatorFor} from '#web'
+import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {officialsOffered, postsOffered} from './candidates.ts'
 import {loadEditableCommittee, searchText} from './committee.routes.ts'
@@ -52,6 +54,16 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {committee, seating}, input) => nameMember(tx, committee.id, requireSeating(seating), input),
     flash: 'committee.said.named',
+  })
+  form('import', {
+    path: `${members}/import`,
+    load: async (ctx: Ctx) => ({committee: await loadEditableCommittee(ctx, deps)}),
+    fields: {file: tableUpload('committee.import.file', mostMembers)},
+    lead({committee}) {
+      const {columns} = membersForm(kindOn(committee.kind, deps.clock.today()))
+      return {columns: columns.map(({heading}) => heading).join(', ')}
+    },
+    ...receiving(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({committee: committee.id})),
   })
 
   const ofSeat = (name: string, path = name, grave = false) => ({

@@ -1,0 +1,31 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {committeeIn} from '../../support/committees.ts'
+import {committeeOf} from '../../support/meetings.ts'
+import {committeeMovesIn, membersTable} from '../../support/moving-in/committee.ts'
+import {officialIn} from '../../support/officials.ts'
+
+test('a committee moves in with its members, its last meeting and the next, and is in no breach', async (t) => {
+  const {deps, unitId, secretary} = await committeeOf(t, {members: 0, today: '2027-01-25'})
+  const officialId = await officialIn(deps, unitId, {firstName: 'สำรอง', surname: 'มั่นคง'})
+  const {committee} = await committeeMovesIn(t, secretary, unitId)
+  t.is((await secretary.getJson(committee)).json().members.length, 8)
+  t.truthy(
+    await deps.db.selectFrom('committeeMember').select('id').where('officialId', '=', officialId).executeTakeFirst(),
+  )
+  await checkAll(deps)
+  const results = deps.db.selectFrom('ruleResult').select('ruleId').where('outcome', '=', 'breached')
+  t.deepEqual(await results.where('subject', 'in', ['committee', 'meeting', 'resolution']).execute(), [])
+})
+
+test('a table with wrong rows seats nobody, and names each of them', async (t) => {
+  const {deps, unitId, secretary, members} = await committeeOf(t, {members: 1})
+  const path = `/committees/${await committeeIn(deps, unitId)}`
+  const wrong = `${membersTable.replace('กฎหมาย', 'ดนตรี')}นายซ้ำ สองที่,ประธาน,,\n`
+  const file = {field: 'file', name: 'กรรมการ.csv', bytes: Buffer.from(wrong)}
+  const {text} = await secretary.upload(`${path}/members/import`, {}, file)
+  t.regex(text, /แถว 4 ด้านที่เชี่ยวชาญ/)
+  t.regex(text, /แถว 10 .*มีประธานอยู่แล้ว/)
+  t.deepEqual((await secretary.getJson(path)).json().members, [])
+  t.is((await members[0]!.client.upload(`${path}/members/import`, {}, file)).status, 404)
+})
