@@ -73,6 +73,8 @@ export const meetingAddresses: Record<string, May> = {
   'POST /meetings/:id/items/:item/wording': keeps,
   'GET /committees/:id/members/import': keeps,
   'POST /committees/:id/members/import': keeps,
+  'GET /meetings/:id/correction': keeps,
+  'POST /meetings/:id/correction': keeps,
   'GET /meetings/offers': keeps,
   'GET /meetings/offers/new': offers,
   'POST /meetings/offers': offers,

@@ -5,7 +5,14 @@ import {type Ctx, field, formGroup, optionsOf, type Routes} from '#web'
 import {kindOn} from '../committee/committee-kind.ts'
 import {putOffRest} from '../room/room.actions.ts'
 import {cancelMeeting, changeMeeting, planMeeting} from './meeting.actions.ts'
-import {meetingFields, newMeetingFields, noticeFields, postponementFields, replyFields} from './meeting.fields.ts'
+import {
+  meetingFields,
+  newMeetingFields,
+  noticeCorrectionFields,
+  noticeFields,
+  postponementFields,
+  replyFields,
+} from './meeting.fields.ts'
 import {committeesFor, lastNumber, type MeetingRow, repliesOf, visibleMeeting} from './meeting.store.ts'
 import {
   answers,
@@ -18,7 +25,7 @@ import {
   meetingYearOf,
 } from './meeting.ts'
 import {editableMeetingOf, idIn, mayEdit, meetingCrumbs, meetingOf} from './meeting-reading.ts'
-import {postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
+import {correctNotice, postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
 import {seatsOn} from './seat.store.ts'
 
 const one = meetingPath(':id')
@@ -121,6 +128,16 @@ export function meetingFormRoutes(router: Routes, deps: Deps): void {
     lead: (row) => ({days: lawOf(row).noticeDays}),
     run: (tx, {id}, input, {version}) => postponeMeeting(tx, deps, id, {...input, version}),
     flash: 'meeting.said.postponed',
+  })
+  form('correction', {
+    path: `${one}/correction`,
+    requireOpen({state}) {
+      if (state !== 'called') throw conflict('meeting.problem.notCorrectable')
+    },
+    fields: noticeCorrectionFields,
+    values: (row) => row,
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => correctNotice(tx, deps, id, {...input, version}),
   })
   form('cancel', {
     path: `${one}/cancellation`,

@@ -54,3 +54,11 @@ export const replyFields = {
   substitute: field.text(240, {optional: true}),
 }
 export type ReplyInput = Input<typeof replyFields>
+
+export const noticeCorrectionFields = {
+  heldOn: field.date({usualWithin: 180}),
+  ...hourAndPlace,
+  reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
+  urgentReason,
+}
+export type NoticeCorrection = Versioned<typeof noticeCorrectionFields>

@@ -166,6 +166,7 @@ function menuOf(
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
     ...(canEdit && corrects ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
     ...(canEdit && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),
+    ...(canEdit && state === 'called' ? [entry('meeting.correction.title', `${path}/correction`, 'pencil')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),
     ...(canEdit && (state === 'draft' || state === 'called')
       ? [entry('meeting.cancel.title', `${path}/cancellation`, 'close')]

@@ -37,7 +37,7 @@ export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
     if (!own?.counts && !(keeps && row.heldOn > today)) continue
     const answered = replies.some(({memberId}) => memberId === own?.id)
     const asks = own?.counts && row.state === 'called' && !answered
-    // only a postponement changes a called meeting, if just by an hour
+    // only a postponement or a correction changes a called meeting, if just by an hour
     const latest = String(row.version).padStart(6, '0')
     tiles.push({
       label: {key: `meeting.tile.${asks ? 'answer' : 'next'}`},

@@ -1,6 +1,6 @@
 // Calling the members to a meeting, moving it to another day, and their answers.
 
-import {can, type Deps, type Tx} from '#core'
+import {can, type Deps, differs, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {allItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
@@ -10,7 +10,7 @@ import type {MeetingTable} from '../tables.ts'
 import {agenda} from './agenda.paper.ts'
 import {invitation} from './invitation.paper.ts'
 import {placeProblems} from './meeting.actions.ts'
-import type {NoticeInput, PostponementInput, ReplyInput} from './meeting.fields.ts'
+import type {NoticeCorrection, NoticeInput, PostponementInput, ReplyInput} from './meeting.fields.ts'
 import {committeeOf, dropReplies, lastNumber, meetings, replies, repliesOf, visibleMeeting} from './meeting.store.ts'
 import {isOver, lastNoticeDay, meetingSubject, meetingYearOf} from './meeting.ts'
 import {seatsOn} from './seat.store.ts'
@@ -90,12 +90,49 @@ export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: Pos
   const before = {postponedFrom: row.heldOn, postponeReason: reason}
   const moved = {heldOn, startsAt, place, number, year, ...notice, ...before}
   await meetings.change(tx, row, moved, 'postponed', {reason})
+  await callAgain(tx, deps, {...row, heldOn}, {on: sentOn, reason})
+}
+
+/** Drops the members' answers, and issues the invitation and the agenda anew. */
+async function callAgain(
+  tx: Tx,
+  deps: Deps,
+  {id, committeeId, heldOn}: MeetingTable,
+  issued: {on: string; reason: string},
+) {
   await dropReplies(tx.db, id)
   // somebody else may be a member on the new day
-  const seats = await seatsOn(tx.db, row.committeeId, heldOn)
+  const seats = await seatsOn(tx.db, committeeId, heldOn)
   for (const item of await allItems(tx.db, id)) if (item.state === 'waiting') await findRecusals(tx, item, seats)
-  await archiveIssued(tx, deps, invitation, id, {on: sentOn, reason})
-  await archiveIssued(tx, deps, agenda, id, {on: sentOn, reason})
+  await archiveIssued(tx, deps, invitation, id, issued)
+  await archiveIssued(tx, deps, agenda, id, issued)
+}
+
+/**
+ * Corrects a mistyped day, hour or place of a called meeting. The notice keeps its number and day, and must be in time
+ * for the corrected day. The members are asked to answer again, which is how they are told.
+ * @throws Refusal conflict: not called, or nothing differs; invalid
+ */
+export async function correctNotice(tx: Tx, deps: Deps, id: string, input: NoticeCorrection): Promise<void> {
+  const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
+  if (row.state !== 'called' || row.noticeSentOn === null) throw conflict('meeting.problem.notCorrectable')
+  const {heldOn, startsAt, place, urgentReason, reason} = input
+  if (!differs(row, {heldOn, startsAt, place})) throw conflict('meeting.problem.unchanged')
+  const notice = {sentOn: row.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
+  const problems = [
+    ...placeProblems({place, electronic: row.electronic === 1}),
+    ...(await noticeProblems(tx, {...row, heldOn}, notice)),
+  ]
+  const {closedOn} = await committeeOf(tx.db, row.committeeId)
+  if (heldOn !== row.heldOn && heldOn < tx.today)
+    problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
+  else if (closedOn !== null && closedOn <= heldOn)
+    problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
+  if (problems.length > 0) throw invalid(problems)
+  const year = meetingYearOf(heldOn)
+  const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
+  await meetings.change(tx, row, {heldOn, startsAt, place, urgentReason, number, year}, 'changed', {reason})
+  await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
 }
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */

@@ -1,0 +1,19 @@
+import test from 'ava'
+import {heldMeeting, send} from '../../support/meetings.ts'
+
+test('the room of a called meeting is corrected, and a member who had answered is asked again', async (t) => {
+  const {secretary, members, meeting} = await heldMeeting(t, {members: 2, there: 0, items: []})
+  const {client, id} = members[1]!
+  await send(t, client, `${meeting}/members/${id}/reply`, {answer: 'attends'})
+  t.notRegex((await client.get('/')).text, /#reply/)
+  const path = `${meeting}/correction`
+  const fields = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องภูผาเทิบ', reason: 'พิมพ์ผิด', version: '2'}
+  t.is((await client.post(path, fields)).status, 403)
+  t.is((await secretary.post(path, {...fields, place: 'ห้องประชุมแก้วมุกดา'})).status, 409)
+  t.regex((await secretary.post(path, {...fields, heldOn: '6/1/2570'})).text, /วันประชุมผ่านไปแล้ว[\s\S]*ต้องส่งก่อนประชุม/)
+  await send(t, secretary, path, fields)
+  t.regex((await secretary.get(`${meeting}/invitation`)).text, /ห้องภูผาเทิบ/)
+  t.regex((await client.get('/')).text, /#reply/)
+  await send(t, secretary, `${meeting}/cancellation`, {reason: 'งด', version: '3'})
+  t.is((await secretary.post(path, {...fields, place: 'ห้อง 2', version: '4'})).status, 409)
+})
