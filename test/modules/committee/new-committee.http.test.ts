@@ -1,6 +1,6 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
-import {committeeIn, memberOf} from '../../support/committees.ts'
+import {committeeIn} from '../../support/committees.ts'
 import {newOffice} from '../../support/new-office.ts'
 
 test('an office without a committee is led to add one, which is in no breach until a member is entered', async (t) => {
@@ -16,6 +16,11 @@ test('an office without a committee is led to add one, which is in no breach unt
     return rows.map(({outcome}) => outcome)
   }
   t.deepEqual(await outcomes(), ['undecided', 'undecided'])
-  await memberOf(deps, id, {capacity: 'chair'})
+  await secretary.post(`/committees/${id}/members`, {
+    way: 'post',
+    capacity: 'chair',
+    positionId: 'governor',
+    fromDay: '1/5/2567',
+  })
   t.deepEqual(await outcomes(), ['breached', 'breached'])
 })
