@@ -28,7 +28,7 @@ function dayProblems({establishedOn, closedOn}: CommitteeTable, day: Day, today:
 type PastMeeting = Omit<Paper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'>
 
 /** The caller has locked the committee and may edit it. @throws Refusal invalid at `doneOn` and `number` */
-export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, input: PastMeeting) {
+async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, input: PastMeeting) {
   const {id: committeeId, unitId} = committee
   const {number, doneOn: heldOn, startsAt, place} = input
   const year = meetingYearOf(heldOn)

@@ -10,7 +10,7 @@ export const wordingFields = {
   text: field.textarea(20_000, {label: 'resolution.field.text', rows: 3}),
 }
 
-export const followUpFields = {
+const followUpFields = {
   who: field.text(240, {label: 'resolution.task.who', help: 'pastMeeting.help.who', optional: true}),
   dueOn: field.date({label: 'resolution.task.dueOn', optional: true}),
 }
@@ -21,7 +21,7 @@ export type PastResolution = Input<typeof pastResolutionFields>
 /** Further resolutions are added on the meeting's page. */
 export const resolutionKeys = Array.from({length: 10}, (_, at) => String(at + 1))
 
-export const pastHourAndPlace = {
+const pastHourAndPlace = {
   startsAt: field.custom(
     {kind: 'text', label: 'meeting.field.startsAt', help: 'meeting.field.startsAtHelp', width: 'short', optional: true},
     optionalText(20)
