@@ -75,6 +75,8 @@ export const meetingAddresses: Record<string, May> = {
   'POST /committees/:id/members/import': keeps,
   'GET /meetings/:id/correction': keeps,
   'POST /meetings/:id/correction': keeps,
+  'GET /resolutions/tasks/:id/correction': keeps,
+  'POST /resolutions/tasks/:id/correction': keeps,
   'GET /meetings/offers': keeps,
   'GET /meetings/offers/new': offers,
   'POST /meetings/offers': offers,

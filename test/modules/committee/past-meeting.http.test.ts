@@ -134,3 +134,21 @@ test('a withdrawn meeting leaves no task, result or item behind, and frees its n
   await send(t, secretary, `/resolutions/${id}/letters`, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer: 'เลขานุการ'})
   t.regex((await secretary.post(`${again}/withdrawal`, {reason, version: '1'})).text, /มีหนังสือแจ้งมติแล้ว/)
 })
+
+test('an answer is recorded from its letter, taken back, and its task removed', async (t) => {
+  const {secretary, members, recorded, page} = await office(t)
+  await recorded()
+  const [{done, href}] = (await page('/resolutions/tasks')).items
+  const answer = {doneOn: '12/1/2570', outcome: 'สำรวจแล้ว', paperNumber: 'มห 0003/45', version: '1'}
+  t.is((await secretary.upload(done, answer, {field: 'scans', name: 'ตอบ.pdf', bytes: samples.pdf})).status, 303)
+  t.regex((await secretary.get(href)).text, /สำรวจแล้ว[\s\S]*เลขที่ มห 0003/)
+  const path = `${done}/correction`
+  const task = {what: 'สำรวจ', who: 'คลังจังหวัด', reason, reopen: 'on', version: '2'}
+  t.is((await members[0]!.client.post(path, task)).status, 403)
+  t.is((await secretary.post(path, {...task, dueOn: '1/1/2570'})).status, 422)
+  await send(t, secretary, path, task)
+  t.like((await page('/resolutions/tasks')).items, [{who: 'คลังจังหวัด'}])
+  t.is((await secretary.post(path, task)).status, 409)
+  await send(t, secretary, path, {...task, remove: 'on', version: '3'})
+  t.deepEqual((await page('/resolutions/tasks')).items, [])
+})

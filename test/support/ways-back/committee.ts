@@ -24,4 +24,5 @@ export const committeeWaysBack: Record<string, WayBack> = {
   recusal: [`${item}/recusals/:recusal/lifting`],
   resolution: [`${item}/vote`, `${item}/wording`],
   resolution_letter: ['/resolutions/:id/letters/:letter'],
+  resolution_task: ['/resolutions/tasks/:id/correction'],
 }

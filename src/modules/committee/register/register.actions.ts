@@ -1,20 +1,47 @@
-import type {Tx} from '#core'
+import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {tasks} from '../resolution/resolution.store.ts'
+import {markFromPaper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import {resolutions, tasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import type {DoneInput} from './register.fields.ts'
+import type {DoneInput, TaskCorrection} from './register.fields.ts'
 import {visibleTask} from './register.store.ts'
 
-/**
- * Records the outcome of a task.
- * @throws Refusal not-found; conflict: already done, or changed by somebody else; invalid at `doneOn`: in the future
- */
-export async function recordDone(tx: Tx, id: string, {doneOn, outcome, version}: DoneInput): Promise<void> {
-  const seen = await visibleTask(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+async function editableTask(tx: Tx, id: string) {
+  if (!(await visibleTask(tx.db, tx.ability, id))) throw notFound()
   const row = await tasks.locked(tx, id, null)
   tx.require('edit', resolutionSubject, row)
+  return row
+}
+
+/**
+ * Records the outcome of a task, with the letter that tells of it if there is one.
+ * @throws Refusal not-found; conflict: already done, or changed by somebody else; invalid at `doneOn`: in the future
+ */
+export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInput): Promise<void> {
+  const {doneOn, outcome, paperNumber, scans, version} = input
+  const row = await editableTask(tx, id)
   if (row.doneOn !== null || row.version !== version) throw conflict('resolutions.problem.changedMeanwhile')
   if (doneOn > tx.today) throw invalidField('doneOn', 'resolutions.problem.notYet')
   await tasks.change(tx, row, {doneOn, outcome}, 'carried-out')
+  if (paperNumber === null && scans.length === 0) return
+  const on = {subjectId: row.resolutionId, partId: id, unitId: row.unitId}
+  await markFromPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
+}
+
+/** Its way back is the correction of the task. */
+export const resolutionAnswered: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
+
+/** Corrects a task, takes back its outcome, or removes it. @throws Refusal not-found; conflict; invalid at `dueOn` */
+export async function correctTask(tx: Tx, id: string, input: TaskCorrection): Promise<void> {
+  const {what, who, dueOn, reopen, remove, reason} = input
+  const row = await editableTask(tx, id)
+  assertUnchanged(row, input.version)
+  if (reopen || remove) await withdrawMarks(tx, {subject: resolutionSubject, id: row.resolutionId, partId: id}, reason)
+  if (remove) return tasks.remove(tx, row, 'task-removed', {reason})
+  const {resolvedOn} = await resolutions.locked(tx, row.resolutionId, null)
+  if (dueOn !== null && dueOn < resolvedOn)
+    throw invalidField('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn})
+  await tasks.change(tx, row, {what, who, dueOn, ...(reopen ? {doneOn: null, outcome: null} : {})}, 'task-corrected', {
+    reason,
+  })
 }

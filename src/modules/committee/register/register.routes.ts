@@ -5,8 +5,8 @@ import {type Ctx, formGroup, queryOf, type Routes, readerOf} from '#web'
 import {itemKinds} from '../agenda/agenda-item.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {recordDone} from './register.actions.ts'
-import {doneFields} from './register.fields.ts'
+import {correctTask, recordDone} from './register.actions.ts'
+import {doneFields, taskCorrectionFields} from './register.fields.ts'
 import {resolutionsPage, tasksPage} from './register.page.ts'
 import {openTasks, resolutionsAtOnce, visibleResolutions, visibleTask} from './register.store.ts'
 import {resolutionsPath, taskPath, tasksPath} from './register.ts'
@@ -31,8 +31,16 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     fields: doneFields,
     version: (row) => row.version,
     page: ({what, who}) => ({lead: `${what} · ${who}`}),
-    run: (tx, {id}, input, {version}) => recordDone(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordDone(tx, deps, id, {...input, version}),
     flash: 'resolutions.said.done',
+  })
+  form('correction', {
+    path: `${taskPath(':id')}/correction`,
+    fields: taskCorrectionFields,
+    adapt: ({doneOn}) => (doneOn === null ? {reopen: null} : {}),
+    values: ({what, who, dueOn}) => ({what, who, dueOn}),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => correctTask(tx, id, {...input, version}),
   })
 }
 

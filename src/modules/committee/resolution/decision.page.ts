@@ -3,6 +3,7 @@ import {confirmButton, type PersonalReader} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {outcomeOf} from '../meeting/now.page.ts'
+import {taskPath} from '../register/register.ts'
 import type {AgendaItemTable, BallotTable, ResolutionTaskTable} from '../tables.ts'
 import {decidedIn} from './decided.ts'
 
@@ -51,7 +52,14 @@ export function decisionOf(
             : null,
       }
     }),
-    tasks: tasks.map(({what, who, dueOn}) => ({what, who, dueOn})),
+    tasks: tasks.map(({id, what, who, dueOn, doneOn, outcome}) => ({
+      what,
+      who,
+      dueOn,
+      doneOn,
+      outcome,
+      correct: canEdit ? `${taskPath(id)}/correction` : null,
+    })),
     correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,
     reword: canEdit && isCopy ? `${path}/wording` : null,
     dissent: names && resolution.votesAgainst > 0 ? `${path}/dissents` : null,
