@@ -42,12 +42,11 @@ export function changesOf(ended: Ended): {
 /** Columns that no event needs tell: the one of the decision says by whom and on which day. */
 export const decided = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
 
-/** The menu entry that discards a draft. */
-export const discardLink = (path: string, t: Translate) => ({
-  label: t('audit.discard.title'),
-  href: `${path}/removal`,
-  icon: 'trash',
-})
+/** The menu of a draft. Whoever may propose it can also record that it was approved on paper. */
+export const draftMenu = (path: string, proposes: boolean, t: Translate) => [
+  {label: t('audit.discard.title'), href: `${path}/removal`, icon: 'trash'},
+  ...(proposes ? [{label: t('auditPaper.approval.title'), href: `${path}/from-paper`, icon: 'pencil'}] : []),
+]
 
 export const stateTones = {
   draft: 'neutral',

@@ -8,7 +8,7 @@ import {longTermPlanFor} from './long-term-plan/long-term-audit-plan.actions.ts'
 import {deleteItemsOf, longTermPlans} from './long-term-plan/long-term-audit-plan.store.ts'
 import {itemsOf as longTermItemsOf} from './long-term-plan/long-term-item.store.ts'
 import {draftOf} from './plan/annual-audit-plan.actions.ts'
-import {deleteEdition, editionsOfPlans, plans} from './plan/annual-audit-plan.store.ts'
+import {deleteEdition, editionsOfPlans, hasEngagements, plans} from './plan/annual-audit-plan.store.ts'
 import {itemsOf} from './plan/plan-item.store.ts'
 
 export type DraftDiscard = {reason: string; version: number}
@@ -38,6 +38,7 @@ export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}
   const items = await itemsOf(tx.db, edition.id)
   const name = (await plans.names(tx.db, [planId], 'th')).get(planId)
   const gone = editions.length === 1
+  if (gone && (await hasEngagements(tx.db, planId))) throw conflict('auditPaper.problem.hasEngagements')
   await deleteEdition(tx.db, edition.id)
   const payload = {before: {fiscalYear: plan.fiscalYear, edition: edition.number, items: items.length}, reason}
   if (gone) await plans.remove(tx, plan, 'discarded', payload)

@@ -84,6 +84,12 @@ export const audit: Module = {
     [reportMatter]: async () => (await import('./report/report.paper.ts')).reportApproval,
     [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportApproval,
   },
+  paperActs: {
+    [`${planMatter}-approved`]: async () => (await import('./from-paper/plan.actions.ts')).planApproved,
+    'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).risksAssessed,
+    [`${charterMatter}-approved`]: async () => (await import('./from-paper/approval.actions.ts')).charterApproved,
+    [`${longTermMatter}-approved`]: async () => (await import('./from-paper/approval.actions.ts')).longTermPlanApproved,
+  },
   records,
   imports: {
     universe: lazy(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),

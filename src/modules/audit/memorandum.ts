@@ -33,7 +33,10 @@ export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentT
     )
     const proposed = approvalRequests.find(({state}) => (on ? isIssuedState(state) : state === 'open'))
     const content = proposed ? {...proposed, document: contentOf(proposed)} : await draw(db, id, today, deps)
-    return content && memoToGovernor(deps, db, content, {day: proposed?.proposedOn ?? today, back: back(id)})
+    // a paper that is drawn anew after its decision keeps its day
+    const decided = approvalRequests.find(({state, title}) => isIssuedState(state) && title === content?.title)
+    const day = (proposed ?? decided)?.proposedOn ?? today
+    return content && memoToGovernor(deps, db, content, {day, back: back(id)})
   },
   unkept: unarchivedDecided(matter),
 })

@@ -6,7 +6,7 @@ import {lateEntriesPath} from './paper-record.ts'
 export {assertPast, markFromPaper, noteLateEntry, withdrawMarks} from './paper-record.actions.ts'
 export {paperFields, requiredScans, scanKinds} from './paper-record.fields.ts'
 export {paperEntriesOf} from './paper-record.store.ts'
-export type {Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
+export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
 
 export const fromPaper: Module = {
   name: 'from-paper',

@@ -4,7 +4,7 @@ import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {listPage, type Panel} from '#web'
-import {discardLink, stateTones} from '../approval.ts'
+import {draftMenu, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../tables.ts'
@@ -89,7 +89,7 @@ export function charterPage(
     publish: approved && may('propose') ? `${path}/publication` : null,
     review: approved && may('propose') ? `${path}/review` : null,
     print: `${path}/print`,
-    menu: row.state === 'draft' && may('draft') ? [discardLink(path, t)] : [],
+    menu: row.state === 'draft' && may('draft') ? draftMenu(path, may('propose'), t) : [],
     reviews: reviews.map(({reviewedOn, result, note, recordedByName}) => ({
       reviewedOn,
       result: t(`audit.charter.result.${result}`),

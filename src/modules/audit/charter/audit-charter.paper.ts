@@ -4,6 +4,7 @@ import type {Reader} from '#core'
 import {type ApprovalKind, type ApprovalRequest, nameFreezer} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {reopenCharter} from '../from-paper/undo-decision.actions.ts'
 import {memorandum} from '../memorandum.ts'
 import {charterEnded} from './audit-charter.actions.ts'
 import {charterById} from './audit-charter.store.ts'
@@ -24,6 +25,7 @@ export const charterApproval: ApprovalKind = {
   draw: drawCharter,
   printed: charterSheet,
   ended: charterEnded,
+  reopen: reopenCharter,
 }
 
 async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {

@@ -4,6 +4,8 @@ import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {recordCharterApproval} from '../from-paper/approval.actions.ts'
+import {checkPublication, fromPaperPage, publishedFields} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
 import type {AuditCharterTable} from '../tables.ts'
@@ -18,6 +20,10 @@ const one = `${chartersPath}/:id`
 
 const group = {messages: 'audit.charter', keyOf: (name: string) => `audit.charter.${name}`}
 const listCrumb = (t: Translate) => ({label: t('audit.charter.one'), href: chartersPath})
+
+function requireDraft({state}: AuditCharterTable): void {
+  if (state !== 'draft') throw conflict('audit.problem.notADraft')
+}
 
 export function charterRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: chartersPath, page: (ctx) => loadCharters(ctx, deps)})
@@ -34,8 +40,8 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   })
   router.get(one, (ctx) => showCharter(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {id} = await loadById(deps, charters, 'read')(ctx)
-    await showIssued(ctx, deps, charterSheet, id)
+    const {id, approvedOn} = await loadById(deps, charters, 'read')(ctx)
+    await showIssued(ctx, deps, charterSheet, id, {drafting: approvedOn === null})
   })
   const form = formGroup<AuditCharterTable>(router, deps, {
     ...group,
@@ -66,11 +72,19 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => reviewCharter(tx, id, {...input, version}),
     flash: 'audit.said.reviewed',
   })
+  form('fromPaper', {
+    path: `${one}/from-paper`,
+    requireOpen: requireDraft,
+    fields: publishedFields,
+    version: (row) => row.version,
+    page: fromPaperPage,
+    check: checkPublication,
+    run: (tx, {id}, input, {version}) => recordCharterApproval(tx, deps, id, {...input, version}),
+    flash: 'auditPaper.approval.said',
+  })
   form('proposal', {
     path: `${one}/proposal`,
-    requireOpen({state}) {
-      if (state !== 'draft') throw conflict('audit.problem.notADraft')
-    },
+    requireOpen: requireDraft,
     ...auditProposal(charterApproval.routes, nameOf),
     view: 'audit/proposal',
     model: async ({id, state}, {page}, ctx) => ({

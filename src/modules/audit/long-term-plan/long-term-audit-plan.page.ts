@@ -3,9 +3,9 @@ import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatDay, formatNumber} from '#thai'
-import type {PageReader} from '#web'
+import type {PageReader, Panel} from '#web'
 import {confirmButton} from '#web'
-import {discardLink, stateTones} from '../approval.ts'
+import {draftMenu, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
@@ -70,11 +70,12 @@ type LongTermAuditPlanPageData = {
   /** All editions that begin in the same first year. */
   editions: LongTermAuditPlanTable[]
   papers: ApprovalRef[]
+  panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }
 
 export function longTermPlanPage(
-  {row, items, editions, papers, history}: LongTermAuditPlanPageData,
+  {row, items, editions, papers, panels, history}: LongTermAuditPlanPageData,
   {ability, lang, t}: PageReader,
 ) {
   const path = longTermPlanPath(row.id)
@@ -103,7 +104,7 @@ export function longTermPlanPage(
     propose: proposes && ready ? `${path}/proposal` : null,
     next: nextOf(row, editions, may('draft'), t),
     print: `${path}/print`,
-    menu: drafts ? [discardLink(path, t)] : [],
+    menu: drafts ? draftMenu(path, proposes && ready, t) : [],
     editions:
       editions.length < 2
         ? []
@@ -115,6 +116,7 @@ export function longTermPlanPage(
           })),
     returned: returnedNotice(papers, row.state === 'draft', t),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
+    panels,
     history: history.events,
     allHistory: history.all,
   }

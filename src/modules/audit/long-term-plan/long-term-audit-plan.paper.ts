@@ -11,6 +11,7 @@ import {
 } from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {reopenLongTermPlan} from '../from-paper/undo-decision.actions.ts'
 import {memorandum} from '../memorandum.ts'
 import {longTermPlanEnded} from './long-term-audit-plan.actions.ts'
 import {longTermPlanById} from './long-term-audit-plan.store.ts'
@@ -32,6 +33,7 @@ export const longTermApproval: ApprovalKind = {
   draw: drawLongTermPlan,
   printed: longTermSheet,
   ended: longTermPlanEnded,
+  reopen: reopenLongTermPlan,
 }
 
 async function drawLongTermPlan(

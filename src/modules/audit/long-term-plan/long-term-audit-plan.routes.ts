@@ -1,10 +1,13 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
+import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, loadById, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {recordLongTermApproval} from '../from-paper/approval.actions.ts'
+import {fromPaperPage} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
@@ -62,8 +65,8 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   })
   router.get(one, (ctx) => showPlan(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {id} = await loadById(deps, longTermPlans, 'read')(ctx)
-    await showIssued(ctx, deps, longTermSheet, id)
+    const {id, approvedOn} = await loadById(deps, longTermPlans, 'read')(ctx)
+    await showIssued(ctx, deps, longTermSheet, id, {drafting: approvedOn === null})
   })
   const form = longTermForms(router, deps)
   form('edit', {
@@ -76,6 +79,16 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     check: checkSpan,
     run: (tx, {id}, input, {version}) => editLongTermPlan(tx, id, {...input, version}),
     flash: 'audit.said.edited',
+  })
+  form('fromPaper', {
+    path: `${one}/from-paper`,
+    load: loadById(deps, longTermPlans, 'propose'),
+    requireOpen: requireDraft,
+    fields: approvalFields,
+    version: (row) => row.version,
+    page: fromPaperPage,
+    run: (tx, {id}, input, {version}) => recordLongTermApproval(tx, deps, id, {...input, version}),
+    flash: 'auditPaper.approval.said',
   })
   form('proposal', {
     path: `${one}/proposal`,
@@ -117,6 +130,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
     }),
     editions: await editionsOf(deps.db, row),
     papers: await approvalRefs(deps.db, 'LongTermAuditPlan', row.id),
+    panels: await panelsOf(deps, caller, {subject: 'LongTermAuditPlan', id: row.id}, lang),
     history: await timelineFor(deps, caller, 'LongTermAuditPlan', row.id, lang),
   }
   show(ctx, deps, 'audit/long-term-plan/show', longTermPlanPage(data, readerOf(ctx, deps)))

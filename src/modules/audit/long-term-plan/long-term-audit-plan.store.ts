@@ -79,3 +79,6 @@ export const supersedeLongTermPlans = (db: Writer, {id, unitId, fromYear}: LongT
     .where('state', '=', 'approved')
     .where('id', '<>', id)
     .execute()
+
+export const isCited = async (db: Reader, id: string): Promise<boolean> =>
+  (await db.selectFrom('planEdition').select('id').where('longTermPlanId', '=', id).executeTakeFirst()) !== undefined

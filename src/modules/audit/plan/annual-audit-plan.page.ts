@@ -3,7 +3,7 @@ import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import type {PageReader, Panel} from '#web'
-import {discardLink, stateTones} from '../approval.ts'
+import {draftMenu, stateTones} from '../approval.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import {notWhole, riskPath} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../tables.ts'
@@ -89,7 +89,7 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
     publish: plan.approvedOn !== null && may('propose') ? `${path}/publication` : null,
     compare: inner ? `${path}/comparison` : null,
     print: inner ? `${path}/print` : null,
-    menu: edits ? [discardLink(path, t)] : [],
+    menu: edits ? draftMenu(path, may('propose'), t) : [],
     editions: inner
       ? editions.map((each) => ({
           href: latestFirst(editions, each) ? path : `${path}?edition=${each.number}`,

@@ -16,6 +16,7 @@ import {holidayCalendar} from '#services/settings'
 import {formatBaht, formatDay} from '#thai'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditorNames, auditUnitNames} from '../auditor/auditor.store.ts'
+import {reopenPlan} from '../from-paper/undo-decision.actions.ts'
 import {memorandum} from '../memorandum.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import {formatRisk, notWhole} from '../risk/risk-assessment.ts'
@@ -42,6 +43,7 @@ export const planApproval: ApprovalKind = {
   draw: drawPlan,
   printed: planSheet,
   ended: planEnded,
+  reopen: reopenPlan,
 }
 
 /** Official papers are in Thai, whatever the reader's language. */

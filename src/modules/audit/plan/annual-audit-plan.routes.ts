@@ -4,6 +4,8 @@ import {showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
+import {checkPublication, fromPaperPage, planPaperFields} from '../from-paper/approval.fields.ts'
+import {recordPlanApproval} from '../from-paper/plan.actions.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {auditProposal, returnedNotice} from '../paper-refs.ts'
@@ -101,6 +103,19 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     lead: yearOfPlan,
     run: (tx, {id}, input) => publishPlan(tx, id, input),
     flash: 'audit.said.published',
+  })
+  form('fromPaper', {
+    path: `${one}/from-paper`,
+    messages: 'auditPaper',
+    load: loadPlan(deps, 'propose'),
+    requireOpen: requireDraft,
+    fields: planPaperFields,
+    widgets: ({approvedOn}) => (approvedOn === null ? {} : {riskAssessedOn: null}),
+    version: ({edition}) => edition.version,
+    page: fromPaperPage,
+    check: checkPublication,
+    run: (tx, {id}, input, {version}) => recordPlanApproval(tx, deps, id, {...input, version}),
+    flash: 'auditPaper.approval.said',
   })
   form('proposal', {
     path: `${one}/proposal`,

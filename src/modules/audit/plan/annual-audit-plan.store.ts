@@ -84,3 +84,7 @@ export async function draftedOfYear(db: Reader, unitId: string, year: number): P
   const [latest] = plan ? await editionsOfPlans(db, [plan.id]) : []
   return latest?.state === 'draft' ? latest.planId : null
 }
+
+/** Cancelled engagements count too. */
+export const hasEngagements = async (db: Reader, planId: string): Promise<boolean> =>
+  (await db.selectFrom('engagement').select('id').where('planId', '=', planId).executeTakeFirst()) !== undefined

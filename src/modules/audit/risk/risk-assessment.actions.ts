@@ -2,6 +2,7 @@ import {can, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import {countYear, emptyYear} from '../audit-year.store.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
+import {planOfYear} from '../plan/annual-audit-plan.store.ts'
 import {bases, basesOf, isAssessedSince} from '../plan/planning-basis.store.ts'
 import {factorKeys, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
@@ -10,6 +11,7 @@ import {auditables, remitAnew} from '../universe/auditable.store.ts'
 import type {NewBasis, NewOpinion} from './risk-assessment.fields.ts'
 import {insertAssessment, lockedAssessment, opinionsOf, riskAssessments, saveOpinion} from './risk-assessment.store.ts'
 import {meanRisk} from './risk-assessment.ts'
+import {assessedOnPaper, freezeAssessment} from './risk-freeze.ts'
 
 /**
  * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.
@@ -86,8 +88,11 @@ export async function concludeAssessment(tx: Tx, unitId: string, {year, summary}
   if (row.completedOn) throw conflict('audit.problem.concluded')
   if (row.things === 0) throw conflict('risk.problem.empty')
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
-  const completed = {completedOn: tx.today, completedByName: tx.actor.name, summary}
+  // typing the scores of a paper later does not move its day
+  const onPaper = await assessedOnPaper(tx.db, row)
+  const completed = {completedOn: onPaper ?? tx.today, completedByName: tx.actor.name, summary}
   await riskAssessments.change(tx, row, completed, 'concluded', {after: {fiscalYear: year}, reason: summary})
+  if ((await planOfYear(tx.db, unitId, year))?.approvedOn) await freezeAssessment(tx, row)
 }
 
 export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: number}): Promise<void> {

@@ -1,0 +1,103 @@
+// A charter or a long-term plan that the governor approved on paper before it was typed.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, invalidField, Refusal} from '#lib'
+import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {type ActedOn, markFromPaper, type PaperAct} from '#services/from-paper'
+import type {Day} from '#thai'
+import {publishCharter} from '../charter/audit-charter.actions.ts'
+import {charterById, charters, chartersOf, reviewsOf} from '../charter/audit-charter.store.ts'
+import {charterMatter} from '../charter/audit-charter.ts'
+import {longTermPlanFor} from '../long-term-plan/long-term-audit-plan.actions.ts'
+import {editionsOf, longTermPlanById, longTermPlans} from '../long-term-plan/long-term-audit-plan.store.ts'
+import {longTermMatter, whyNotProposed} from '../long-term-plan/long-term-audit-plan.ts'
+import {itemsOf} from '../long-term-plan/long-term-item.store.ts'
+import type {Approval, PublishedApproval} from './approval.fields.ts'
+import {undoCharter, undoLongTermPlan} from './undo-decision.actions.ts'
+
+/** Marks a proposed record and ends its request as approved. Its act is named after its matter. */
+export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: ActedOn, paper: Approval) {
+  await markFromPaper(tx, deps, `${matter}-approved`, on, paper)
+  await propose(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier: paper})
+}
+
+type Edition = {id: string; approvedOn: Day | null}
+
+/**
+ * An approval lies between those of the editions around it, and before what was done about it.
+ * @param all the editions, the latest first
+ * @throws Refusal invalid at `doneOn`
+ */
+export function assertInOrder(doneOn: Day, id: string, all: readonly Edition[], since: readonly (Day | null)[] = []) {
+  const at = all.findIndex((each) => each.id === id)
+  const before = all.slice(at + 1).find(({approvedOn}) => approvedOn !== null && approvedOn > doneOn)?.approvedOn
+  if (before) throw invalidField('doneOn', 'auditPaper.problem.beforeEdition', {day: before})
+  const later = [...all.slice(0, at).map(({approvedOn}) => approvedOn), ...since]
+  const after = later.find((day) => day !== null && day < doneOn)
+  if (after) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: after})
+}
+
+/** @throws Refusal conflict unless it is a draft; invalid */
+export async function recordCharterApproval(tx: Tx, deps: Deps, id: string, input: PublishedApproval): Promise<void> {
+  const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
+  if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
+  assertInOrder(input.doneOn, id, await chartersOf(tx.db, [row.unitId]))
+  await charters.update(tx, row, {state: 'proposed'})
+  await approveFromPaper(tx, deps, charterMatter, {subjectId: id, unitId: row.unitId}, input)
+  const {publishedOn, publishedLetter} = input
+  if (publishedOn === null || publishedLetter === null) return
+  const {version} = await charters.locked(tx, id, null)
+  await publishCharter(tx, id, {publishedOn, publishedLetter, version})
+}
+
+export const charterApproved: PaperAct = {
+  label: 'auditPaper.act.approved',
+  subject: 'AuditCharter',
+  mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AuditCharter', entry),
+  async correct(tx, entry, facts, deps) {
+    const row = await charters.locked(tx, entry.subjectId, null)
+    const reviewed = (await reviewsOf(tx.db, row.id)).map(({reviewedOn}) => reviewedOn)
+    assertInOrder(facts.doneOn, row.id, await chartersOf(tx.db, [row.unitId]), [row.publishedOn, ...reviewed])
+    await charters.update(tx, row, {approvedOn: facts.doneOn})
+    await correctEarlierApproval(tx, deps, entry, facts)
+  },
+  async withdraw(tx, entry, reason) {
+    await undoCharter(tx, entry.subjectId, {state: 'draft', reason})
+    await withdrawEarlierApproval(tx, entry, reason)
+  },
+  async follows(db, {subjectId}, t) {
+    const row = await charterById(db, subjectId)
+    return [
+      {label: t('audit.state.title'), value: t(`audit.state.${row?.state}`)},
+      {label: t('audit.publishedLetter'), value: row?.publishedLetter ?? null},
+    ]
+  },
+}
+
+/** @throws Refusal conflict: no draft, empty, or items of closed agencies; invalid */
+export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, input: Approval): Promise<void> {
+  const row = await longTermPlanFor(tx, id, 'propose', input.version)
+  const why = whyNotProposed(await itemsOf(tx.db, id))
+  if (why) throw new Refusal('conflict', why)
+  assertInOrder(input.doneOn, id, await editionsOf(tx.db, row))
+  await longTermPlans.update(tx, row, {state: 'proposed'})
+  await approveFromPaper(tx, deps, longTermMatter, {subjectId: id, unitId: row.unitId}, input)
+}
+
+export const longTermPlanApproved: PaperAct = {
+  label: 'auditPaper.act.approved',
+  subject: 'LongTermAuditPlan',
+  mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
+  async correct(tx, entry, facts, deps) {
+    const row = await longTermPlans.locked(tx, entry.subjectId, null)
+    assertInOrder(facts.doneOn, row.id, await editionsOf(tx.db, row))
+    await longTermPlans.update(tx, row, {approvedOn: facts.doneOn})
+    await correctEarlierApproval(tx, deps, entry, facts)
+  },
+  async withdraw(tx, entry, reason) {
+    await undoLongTermPlan(tx, entry.subjectId, {state: 'draft', reason})
+    await withdrawEarlierApproval(tx, entry, reason)
+  },
+  follows: async (db, {subjectId}, t) => [
+    {label: t('audit.state.title'), value: t(`audit.state.${(await longTermPlanById(db, subjectId))?.state}`)},
+  ],
+}

@@ -1,0 +1,36 @@
+import type {Translate} from '#core'
+import {approvalFields} from '#services/approvals'
+import {field, type Versioned} from '#web'
+import {problemAt} from '#web/fields'
+
+export const publishedFields = {
+  ...approvalFields,
+  publishedOn: field.date({label: 'audit.publishedOn', help: 'auditPaper.help.publishedOn', optional: true}),
+  publishedLetter: field.text(120, {label: 'audit.publishedLetter', optional: true, width: 'medium'}),
+}
+
+export const planPaperFields = {
+  ...publishedFields,
+  riskAssessedOn: field.date({help: true, optional: true, usualWithin: 500}),
+}
+
+export type Approval = Versioned<typeof approvalFields>
+export type PublishedApproval = Versioned<typeof publishedFields>
+export type PlanApproval = Versioned<typeof planPaperFields>
+
+export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial<PublishedApproval>) {
+  if (publishedOn === null) return publishedLetter ? [problemAt('publishedOn', 'form.required')] : []
+  return [
+    ...(publishedOn && publishedLetter === null ? [problemAt('publishedLetter', 'form.required')] : []),
+    ...(publishedOn && doneOn && publishedOn < doneOn
+      ? [problemAt('publishedOn', 'audit.problem.beforeApproval')]
+      : []),
+  ]
+}
+
+/** The three papers share the words of this form. */
+export const fromPaperPage = (_: unknown, t: Translate) => ({
+  title: t('auditPaper.approval.title'),
+  lead: t('auditPaper.approval.lead'),
+  verb: t('auditPaper.approval.submit'),
+})

@@ -1,0 +1,120 @@
+// An annual plan that the governor approved on paper before it was typed, and the risk assessment it was based on.
+import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {correctEarlierApproval, withdrawEarlierApproval} from '#services/approvals'
+import {markFromPaper, type PaperAct, type PaperRecordTable, withdrawMarks} from '#services/from-paper'
+import type {Day} from '#thai'
+import {countYear} from '../audit-year.store.ts'
+import {engagementsOfItems} from '../engagement/engagement.store.ts'
+import {engagementFacts} from '../engagement/engagement-facts.store.ts'
+import {draftOf, publishPlan} from '../plan/annual-audit-plan.actions.ts'
+import {editions, editionsOfPlans, planById, plans} from '../plan/annual-audit-plan.store.ts'
+import {planMatter} from '../plan/annual-audit-plan.ts'
+import {itemsOf} from '../plan/plan-item.store.ts'
+import {lockedAssessment, riskAssessments} from '../risk/risk-assessment.store.ts'
+import {assessedOnPaper, freezeAssessment, riskAct, thawAssessment} from '../risk/risk-freeze.ts'
+import type {AnnualAuditPlanTable} from '../tables.ts'
+import {approveFromPaper, assertInOrder} from './approval.actions.ts'
+import type {PlanApproval} from './approval.fields.ts'
+import {approvalOf, undoPlan} from './undo-decision.actions.ts'
+
+async function assessmentFor(tx: Tx, {unitId, fiscalYear}: AnnualAuditPlanTable) {
+  await countYear(tx.db, unitId, fiscalYear)
+  const row = await lockedAssessment(tx.db, unitId, fiscalYear)
+  if (!row) throw notFound()
+  return row
+}
+
+/** Null opens the assessment again. */
+async function setAssessedOn(tx: Tx, plan: AnnualAuditPlanTable, completedOn: Day | null): Promise<void> {
+  const after = {fiscalYear: plan.fiscalYear, ...(completedOn && {day: completedOn})}
+  const changes = {completedOn, completedByName: null}
+  await riskAssessments.change(tx, await assessmentFor(tx, plan), changes, completedOn ? 'concluded' : 'reopened', {
+    after,
+  })
+}
+
+/** The risks are frozen only if all have their scores, so that those on the paper can still be typed. */
+async function recordRisks(tx: Tx, deps: Deps, plan: AnnualAuditPlanTable, partId: string, input: PlanApproval) {
+  const {completedOn, things, assessed} = await assessmentFor(tx, plan)
+  const {riskAssessedOn: doneOn} = input
+  if (doneOn === null && completedOn !== null && completedOn > input.doneOn)
+    throw invalidField('riskAssessedOn', 'auditPaper.problem.concludedLater', {day: completedOn})
+  if (doneOn !== null && doneOn > tx.today) throw invalidField('riskAssessedOn', 'audit.problem.notYet')
+  if (doneOn !== null && doneOn !== completedOn) {
+    const paper = {doneOn, paperNumber: null, signer: null, scans: []}
+    await markFromPaper(tx, deps, riskAct, {subjectId: plan.id, unitId: plan.unitId, partId}, paper)
+    await setAssessedOn(tx, plan, doneOn)
+  }
+  if ((doneOn ?? completedOn) !== null && things > 0 && assessed === things) await freezeAssessment(tx, plan)
+}
+
+/** @throws Refusal conflict: no draft, changed meanwhile, or empty; invalid */
+export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: PlanApproval): Promise<void> {
+  const {plan, edition} = await draftOf(tx, id, 'propose')
+  assertUnchanged(edition, input.version)
+  if ((await itemsOf(tx.db, edition.id)).length === 0) throw conflict('auditPaper.problem.noItems')
+  assertInOrder(input.doneOn, edition.id, await editionsOfPlans(tx.db, [id]))
+  if (plan.approvedOn === null) await recordRisks(tx, deps, plan, edition.id, input)
+  const changes = {state: 'proposed', earlierOn: null, earlierBy: null, earlierLetter: null} as const
+  plans.tell(tx, plan, 'proposed', await editions.update(tx, edition, changes))
+  await approveFromPaper(tx, deps, planMatter, {subjectId: id, unitId: plan.unitId, partId: edition.id}, input)
+  const {publishedOn, publishedLetter} = input
+  if (publishedOn !== null && publishedLetter !== null) await publishPlan(tx, id, {publishedOn, publishedLetter})
+}
+
+/** The plan and its editions, if the entry is about the latest. @throws Refusal conflict */
+async function latestFor(tx: Tx, {subjectId, partId}: PaperRecordTable) {
+  const plan = await plans.locked(tx, subjectId, null)
+  const [edition, ...earlier] = await editionsOfPlans(tx.db, [subjectId])
+  if (edition?.id !== partId) throw conflict('auditPaper.problem.laterEdition')
+  return {plan, edition, earlier}
+}
+
+const mayKeep: NonNullable<PaperAct['mayKeep']> = async (_, ability, entry) =>
+  can(ability, 'propose', 'AnnualAuditPlan', entry)
+
+async function follows(db: Reader, {subjectId, recordedOn}: PaperRecordTable, t: Translate) {
+  const plan = await planById(db, subjectId)
+  const [edition] = await editionsOfPlans(db, [subjectId])
+  const ids = (await engagementsOfItems(db, subjectId)).map(({id}) => id)
+  const covered = (await engagementFacts(db, {ids}, {day: recordedOn, past: false})).filter((it) => it.inApprovedPlan)
+  return [
+    {label: t('audit.state.title'), value: t(`audit.state.${edition?.state}`)},
+    {label: t('audit.publishedLetter'), value: plan?.publishedLetter ?? null},
+    {label: t('auditPaper.inApprovedPlan'), value: String(covered.length)},
+  ]
+}
+
+export const planApproved: PaperAct = {
+  label: 'auditPaper.act.approved',
+  subject: 'AnnualAuditPlan',
+  mayKeep,
+  follows,
+  async correct(tx, entry, facts, deps) {
+    const {plan, edition, earlier} = await latestFor(tx, entry)
+    const approval = approvalOf([{...edition, approvedOn: facts.doneOn}, ...earlier])
+    const published = approval.approvedOn === facts.doneOn ? [plan.publishedOn] : []
+    assertInOrder(facts.doneOn, edition.id, [edition, ...earlier], published)
+    await editions.update(tx, edition, {approvedOn: facts.doneOn})
+    await plans.update(tx, plan, approval)
+    await correctEarlierApproval(tx, deps, entry, facts)
+  },
+  // Engagements stay: the plan is withdrawn to put an item right, and then recorded again.
+  async withdraw(tx, entry, reason) {
+    const {plan, edition, earlier} = await latestFor(tx, entry)
+    await undoPlan(tx, plan.id, {state: 'draft', reason})
+    await withdrawEarlierApproval(tx, entry, reason)
+    if (approvalOf(earlier).approvedOn !== null) return
+    if (await assessedOnPaper(tx.db, plan)) await setAssessedOn(tx, plan, null)
+    await withdrawMarks(tx, {subject: entry.subject, id: plan.id, partId: edition.id}, reason)
+    await thawAssessment(tx, plan)
+  },
+}
+
+export const risksAssessed: PaperAct = {
+  label: 'auditPaper.act.risksAssessed',
+  subject: 'AnnualAuditPlan',
+  mayKeep,
+  correct: async (tx, {subjectId}, {doneOn}) => setAssessedOn(tx, await plans.locked(tx, subjectId, null), doneOn),
+}

@@ -1,0 +1,82 @@
+// Takes back the decision on a plan or a charter that was recorded wrongly. The edition before it is in force again.
+import type {Tx} from '#core'
+import {conflict} from '#lib'
+import {charters, chartersOf, reviewsOf} from '../charter/audit-charter.store.ts'
+import {editionsOf, isCited, lockedLongTermPlans, longTermPlans} from '../long-term-plan/long-term-audit-plan.store.ts'
+import {overlappingPlan} from '../long-term-plan/long-term-audit-plan.ts'
+import {editions, editionsOfPlans, hasEngagements, plans} from '../plan/annual-audit-plan.store.ts'
+import {freezeAssessment} from '../risk/risk-freeze.ts'
+import type {PlanEditionTable} from '../tables.ts'
+
+/** A draft again where the approval itself is withdrawn; proposed where only its signature is. */
+type Undone = {state: 'draft' | 'proposed'; reason?: string}
+
+const undecided = {approvedOn: null, approvedBy: null, decisionId: null}
+const unpublished = {publishedOn: null, publishedLetter: null}
+const verb = 'decision-undone'
+
+/** The approval of a plan, from its editions, the latest first: the first by somebody with the power to give it. */
+export function approvalOf(all: readonly PlanEditionTable[]) {
+  const approved = all.filter(({approvedOn}) => approvedOn !== null)
+  const first = approved.findLast(({approvedBy}) => approvedBy !== 'other') ?? approved[0]
+  return {approvedOn: first?.approvedOn ?? null, approvedBy: first?.approvedBy ?? null}
+}
+
+/** @throws Refusal conflict: another edition has been begun */
+export async function undoPlan(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+  const plan = await plans.locked(tx, id, null)
+  const [latest, ...earlier] = await editionsOfPlans(tx.db, [id])
+  if (!latest?.decisionId) throw conflict('auditPaper.problem.laterEdition')
+  await editions.update(tx, latest, {...undecided, state})
+  const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
+  if (before) await editions.update(tx, before, {state: 'approved'})
+  const approval = approvalOf(earlier)
+  await plans.change(tx, plan, {...approval, ...(approval.approvedOn === null && unpublished)}, verb, more)
+}
+
+/** @throws Refusal conflict: another edition has been begun, or it has been reviewed */
+export async function undoCharter(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+  const row = await charters.locked(tx, id, null)
+  const [latest, ...earlier] = await chartersOf(tx.db, [row.unitId])
+  if (latest?.id !== id) throw conflict('auditPaper.problem.laterEdition')
+  if ((await reviewsOf(tx.db, id)).length > 0) throw conflict('auditPaper.problem.followed')
+  const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
+  if (before) await charters.update(tx, before, {state: 'approved'})
+  await charters.change(tx, row, {...undecided, ...unpublished, state}, verb, more)
+}
+
+/** @throws Refusal conflict: another edition has been begun, or an annual plan cites it */
+export async function undoLongTermPlan(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+  const row = await longTermPlans.locked(tx, id, null)
+  const [latest, ...earlier] = await editionsOf(tx.db, row)
+  if (latest?.id !== id) throw conflict('auditPaper.problem.laterEdition')
+  if (await isCited(tx.db, id)) throw conflict('auditPaper.problem.cited')
+  const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
+  if (before) await longTermPlans.update(tx, before, {state: 'approved'})
+  await longTermPlans.change(tx, row, {...undecided, state}, verb, more)
+}
+
+/** @throws Refusal conflict: the plan was published or worked on since this approval */
+export async function reopenPlan(tx: Tx, id: string): Promise<void> {
+  const plan = await plans.locked(tx, id, null)
+  const [, ...earlier] = await editionsOfPlans(tx.db, [id])
+  const isFirst = approvalOf(earlier).approvedOn === null
+  if (isFirst && (plan.publishedOn !== null || (await hasEngagements(tx.db, id))))
+    throw conflict('auditPaper.problem.followed')
+  await undoPlan(tx, id, {state: 'proposed'})
+  await freezeAssessment(tx, plan)
+}
+
+/** @throws Refusal conflict: it has been published */
+export async function reopenCharter(tx: Tx, id: string): Promise<void> {
+  if ((await charters.locked(tx, id, null)).publishedOn !== null) throw conflict('auditPaper.problem.followed')
+  await undoCharter(tx, id, {state: 'proposed'})
+}
+
+export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
+  // the years of a rejected plan are free, so another may have taken them
+  const row = await longTermPlans.locked(tx, id, null)
+  const others = (await lockedLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
+  if (overlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')
+  await undoLongTermPlan(tx, id, {state: 'proposed'})
+}
