@@ -85,6 +85,14 @@ export const audit: Module = {
     [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportApproval,
   },
   paperActs: {
+    'fieldwork-begun': async () => (await import('./from-paper/engagement.actions.ts')).fieldworkBegun,
+    'engagement-notified': async () => ({label: 'engagement.state.notified', subject: 'Engagement'}),
+    'engagement-programme-approved': async () => ({
+      label: 'engagement.state.programme-approved',
+      subject: 'Engagement',
+    }),
+    'finding-issued': async () => ({label: 'auditPaper.act.issued', subject: 'Finding'}),
+    'finding-followed-up': async () => ({label: 'followUp.kind.followed-up', subject: 'Finding'}),
     [`${planMatter}-approved`]: async () => (await import('./from-paper/plan.actions.ts')).planApproved,
     'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).risksAssessed,
     [`${charterMatter}-approved`]: async () => (await import('./from-paper/approval.actions.ts')).charterApproved,
@@ -92,6 +100,8 @@ export const audit: Module = {
   },
   records,
   imports: {
+    'plan-items': lazy(async () => (await import('./from-paper/plan-import.actions.ts')).planItemsIntake),
+    'earlier-findings': lazy(async () => (await import('./from-paper/finding-import.actions.ts')).findingsIntake),
     universe: lazy(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
     ledger: lazy(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
     population: lazy(async () => (await import('./paper/sample.actions.ts')).populationIntake),

@@ -1,6 +1,6 @@
 // The audit unit somebody works for. A province has one.
 import {type Ability, type Action, can, canSome, type Reader, type Subject} from '#core'
-import {forbidden} from '#lib'
+import {forbidden, Refusal} from '#lib'
 import {type AuditUnit, auditUnits} from './auditor/auditor.store.ts'
 
 /** Cached by ability: abilities are rebuilt whenever units change. */
@@ -32,6 +32,8 @@ export async function ownAuditUnit<S extends Subject>(
   subject: S,
 ): Promise<AuditUnit> {
   const [unit] = await ownAuditUnits(db, ability, action, subject)
-  if (!unit) throw forbidden('audit.problem.noUnit')
-  return unit
+  if (unit) return unit
+  if (!canSome(ability, action, subject) || (await auditUnits(db)).length > 0) throw forbidden('audit.problem.noUnit')
+  const detail = canSome(ability, 'read', 'Unit') ? {remedy: {label: 'auditPaper.units', href: '/personnel/units'}} : {}
+  throw new Refusal('forbidden', {key: 'auditPaper.problem.noAuditUnit'}, [], detail)
 }

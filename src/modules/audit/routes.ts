@@ -16,6 +16,7 @@ import {followUpRoutes} from './finding/follow-up/follow-up.routes.ts'
 import {followUpReportRoutes} from './finding/follow-up-report/follow-up-report.routes.ts'
 import {otherFindingRoutes} from './finding/others/others.routes.ts'
 import {urgentRoutes} from './finding/urgent/urgent.routes.ts'
+import {fromPaperRoutes} from './from-paper/from-paper.routes.ts'
 import {ledgerRoutes} from './ledger/ledger.routes.ts'
 import {longTermPlanRoutes} from './long-term-plan/long-term-audit-plan.routes.ts'
 import {longTermItemRoutes} from './long-term-plan/long-term-item.routes.ts'
@@ -48,6 +49,7 @@ import {universeImportRoutes} from './universe/universe-import.routes.ts'
 export const routes: DefinePages = (router, deps) => {
   overviewRoutes(router, deps)
   draftDiscardRoutes(router, deps)
+  fromPaperRoutes(router, deps)
   planRoutes(router, deps)
   universeImportRoutes(router, deps)
   riskRoutes(router, deps)

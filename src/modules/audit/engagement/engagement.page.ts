@@ -79,6 +79,7 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
       ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
       : []),
   ]
+  const underWay = {label: t('auditPaper.underWay.title'), href: `${path}/from-paper`, icon: 'pencil'}
   const cancel = may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null
   return {
     title: engagement.title,
@@ -112,6 +113,7 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
     cancel,
     menu: [
       ...prints,
+      ...(may('lead') && engagement.state === 'planned' && !isConsulting(engagement) ? [underWay] : []),
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],
     panels,
@@ -144,7 +146,10 @@ function stepsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang,
     const taken = small.step.findLast(({words: text}) => text === state)?.fromDay ?? null
     return {
       label: t(`engagement.state.${state}`),
-      on: taken !== null && at <= reached ? formatDay(taken, lang, 'short') : null,
+      on:
+        taken !== null && at <= reached && (at > 0 || taken <= (engagement.notifiedOn ?? taken))
+          ? formatDay(taken, lang, 'short')
+          : null,
       done: at < reached || (at === reached && state === 'closed'),
       current: at === reached && state !== 'closed',
       place: String(at + 1),

@@ -140,7 +140,13 @@ export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step
   await comeInto(tx, row, 'closed', onDay, {closedOn: onDay})
 }
 
-const recordSent = async (tx: Tx, {id, agencyId}: EngagementTable, documentKind: string, letter: string, sentOn: Day) =>
+export const recordSent = async (
+  tx: Tx,
+  {id, agencyId}: EngagementTable,
+  documentKind: string,
+  letter: string,
+  sentOn: Day,
+) =>
   distributions.insert(tx, {
     engagementId: id,
     paper: documentKind,

@@ -4,8 +4,12 @@ import type {SignOffTable} from '../engagement/tables.ts'
 
 type Signed = Omit<SignOffTable, 'id' | 'accountId' | 'officialId' | 'name' | 'signedOn' | 'recordedAt'>
 
-/** Keeps the actor's signature with the text he signed. The event of what he signed tells of it. */
-export const insertSignOff = ({db, actor, today, now}: Tx, signed: Signed) =>
+/** Keeps the actor's signature, or with `pen` one on paper, with the text that was signed. The event of what he signed tells of it. */
+export const insertSignOff = (
+  {db, actor, today, now}: Tx,
+  signed: Signed,
+  pen?: Pick<SignOffTable, 'name' | 'signedOn'>,
+) =>
   db
     .insertInto('signOff')
     .values({
@@ -16,5 +20,6 @@ export const insertSignOff = ({db, actor, today, now}: Tx, signed: Signed) =>
       name: actor.name,
       signedOn: today,
       recordedAt: now,
+      ...(pen && {...pen, accountId: null, officialId: null}),
     })
     .execute()

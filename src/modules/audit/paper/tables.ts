@@ -86,7 +86,7 @@ export type ReviewNoteTable = {
  * 'own' is the preparer's signature. The others are reviews: by another auditor of the unit, by a peer from outside, or
  * by the preparer himself after a set time.
  */
-export type SignOffMethod = 'own' | 'colleague' | 'peer' | 'second-look'
+export type SignOffMethod = 'own' | 'colleague' | 'peer' | 'second-look' | 'paper'
 
 /**
  * A signature on a programme or a working paper, with the version and the text that were signed. Rows are only added.

@@ -80,6 +80,7 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
     },
     leftOut: inner ? inner.leftOut.map((each) => leftOutOf(each, read.basis, path, edits, t)) : [],
     showsLeftOut: inner !== null,
+    importItems: edits ? `${path}/import` : null,
     addItem: edits ? `${path}/items/new` : null,
     propose: draft && may('propose') ? `${path}/proposal` : null,
     newEdition:

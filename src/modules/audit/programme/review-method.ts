@@ -3,7 +3,7 @@ import type {Message} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {SignOffMethod} from '../engagement/tables.ts'
 
-export type ReviewMethod = Exclude<SignOffMethod, 'own'>
+export type ReviewMethod = Exclude<SignOffMethod, 'own' | 'paper'>
 
 /** Somebody who can sign: his account, and the official it belongs to, if any. */
 export type Signer = {accountId: string; officialId: string | null}

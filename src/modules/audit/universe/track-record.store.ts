@@ -51,6 +51,7 @@ async function foundByOthers(db: Reader, unitId: string): Promise<Sources['other
     .select(['finding.id', 'title', 'source', 'finding.agencyId', 'damage', 'wronglyPaid', 'toReturn'])
     .select(({fn}) => fn.coalesce('auditable.originId', 'auditable.id').as('line'))
     .where('engagementId', 'is', null)
+    .where('source', '<>', 'own')
     .orderBy('finding.id')
     .execute()
   // the three amounts of a finding are mostly the same money

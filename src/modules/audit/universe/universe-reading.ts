@@ -20,7 +20,7 @@ export type UniverseRow = {row: number; sheet?: string; name: string; agency: st
 )
 
 /** In both languages in which they are exported. */
-const translatedVocabulary = (key: string, values: readonly string[]): Vocabulary =>
+export const translatedVocabulary = (key: string, values: readonly string[]): Vocabulary =>
   vocabularyOf(
     key,
     values.map((value) => ({

@@ -118,7 +118,9 @@ function walkOf(
     ...(between?.above === undefined ? [] : [{text: 'severity > ?', values: [between.above]}]),
     ...(between?.below === undefined ? [] : [{text: 'severity < ?', values: [between.below]}]),
     ...(what ? [asks[what](today)] : []),
-    ...(origin ? [{text: `engagement_id is ${origin === 'own' ? 'not ' : ''}null`, values: []}] : []),
+    ...(origin
+      ? [{text: `${origin === 'own' ? '' : 'not '}(engagement_id is not null or source = 'own')`, values: []}]
+      : []),
     ...(from && from.rank === rank ? [beyond(day, from)] : []),
   ]
   return {

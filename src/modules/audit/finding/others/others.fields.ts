@@ -5,9 +5,17 @@ import {field, type Input, type Versioned} from '#web'
 import {anyTicked, problemAt, requiredText} from '#web/fields'
 import {otherSources} from './others.ts'
 
+type Source = (typeof otherSources)[number] | 'own'
+
+const sourceOf = (sources: readonly Source[]) =>
+  field.select(sources, 'followUp.source', {label: 'followUp.otherForm.source'})
+
+/** For a finding of the unit itself from before its records began. */
+export const ownSource = sourceOf(['own'])
+
 /** `issuedOn`: the date of the letter that reported it. */
 const letterFields = {
-  source: field.select(otherSources, 'followUp.source', {label: 'followUp.otherForm.source'}),
+  source: sourceOf(otherSources),
   sourceLetter: field.text(120, {label: 'followUp.otherForm.letter'}),
   issuedOn: field.date({label: 'followUp.otherForm.issuedOn'}),
   receivedOn: field.date({optional: true}),

@@ -14,7 +14,7 @@ import {assertFollowedUp} from '../follow-up/follow-up.actions.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {correctOtherFinding, recordReply, registerFinding, withdrawReply} from './others.actions.ts'
-import {checkDays, correctionFields, otherFindingFields, replyFields} from './others.fields.ts'
+import {checkDays, correctionFields, otherFindingFields, ownSource, replyFields} from './others.fields.ts'
 import {ofSameLetter, repliesTo, subjectOf, subjectsSince} from './others.store.ts'
 import {lastReply, othersPath, replyProblems} from './others.ts'
 
@@ -63,6 +63,7 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     load: loadOther('draft'),
     requireOpen: assertFollowedUp,
     fields: correctionFields,
+    adapt: ({source}) => (source === 'own' ? {source: ownSource} : {}),
     widgets: (row, _, ctx) => choicesFor(ctx, deps, row, row.severity),
     values: (row) => row,
     version: (row) => row.version,
@@ -133,7 +134,7 @@ async function choicesFor(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undef
   }))
   return {
     agencyId: {options: agencyOptions([...agencies.values()], row?.agencyId)},
-    auditableId: {options: subjects},
+    auditableId: {options: subjects, ...(subjects.length === 0 && {help: 'auditPaper.help.noSubjects'})},
     severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
   }
 }

@@ -78,3 +78,14 @@ export async function subjectsSince(db: Reader, ability: Ability, fiscalYear: nu
     .execute()
   return [...new Map(rows.map((row) => [`${row.agencyId} ${row.kind} ${row.name}`, row])).values()]
 }
+
+/** The unit's own findings that came without an engagement. */
+export const earlierFindings = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('finding')
+    .select(['agencyId', 'sourceLetter', 'title'])
+    .where('unitId', '=', unitId)
+    .where('engagementId', 'is', null)
+    .where('source', '=', 'own')
+    .where('state', '<>', 'withdrawn')
+    .execute()

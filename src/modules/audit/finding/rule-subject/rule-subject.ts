@@ -48,9 +48,9 @@ export const findingRuleSubject: RuleSubject = {
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
-      label: `${row.engagementId === null ? 'ข้อตรวจพบของหน่วยงานอื่น' : `ข้อตรวจพบที่ ${row.number}`} ${row.title}`,
+      label: `${nameOf(row)} ${row.title}`,
       facts: {
-        foundBy: row.engagementId === null ? 'other-body' : 'unit',
+        foundBy: isOfOthers(row) ? 'other-body' : 'unit',
         ...partsOf(row),
         issuedOn: issuedOn(row, on),
         respondedOn: row.respondedOn,
@@ -73,3 +73,10 @@ const partsOf = (row: FindingFacts) => ({
   hasRecommendation: row.recommendation === 1,
   ownerNamed: row.owner === 1,
 })
+
+const isOfOthers = ({engagementId, source}: FindingFacts) => engagementId === null && source !== 'own'
+
+function nameOf(row: FindingFacts): string {
+  if (row.engagementId !== null) return `ข้อตรวจพบที่ ${row.number}`
+  return isOfOthers(row) ? 'ข้อตรวจพบของหน่วยงานอื่น' : 'ข้อตรวจพบค้างจากปีก่อน'
+}

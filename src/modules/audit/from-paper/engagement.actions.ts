@@ -1,0 +1,92 @@
+// An audit whose fieldwork began before it was typed. It passes no gates: the rules judge its true days and team.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, invalid, invalidField} from '#lib'
+import {markFromPaper, noteLateEntry, type PaperAct, requiredScans} from '#services/from-paper'
+import {field, type Versioned} from '#web'
+import {problemAt} from '#web/fields'
+import {visibleAuditor} from '../auditor/auditor.store.ts'
+import {engagementFor, recordStep} from '../engagement/engagement.actions.ts'
+import {engagements} from '../engagement/engagement.store.ts'
+import {isConsulting} from '../engagement/engagement.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {recordSent} from '../engagement/step.actions.ts'
+import {insertSignOff} from '../paper/sign-off.store.ts'
+import {procedures} from '../programme/procedure.store.ts'
+import {contentOf} from '../programme/programme.ts'
+import {editionOf} from '../programme/programme-review.ts'
+import {joinTeam} from '../team/join-team.ts'
+
+const day = field.date({usualWithin: 330})
+
+export const underWayFields = {
+  leadId: field.reference({kind: 'radios', help: true}),
+  scope: field.textarea(8000, {label: 'engagement.plan.scope', rows: 3}),
+  notifiedOn: day,
+  noticeLetter: field.text(120, {width: 'medium'}),
+  programmeApprovedOn: day,
+  signer: field.text(200),
+  procedures: field.textarea(8000, {help: true, optional: true, rows: 5}),
+  startedOn: day,
+  scans: requiredScans,
+}
+
+const steps = [
+  ['notified', 'notifiedOn'],
+  ['programme-approved', 'programmeApprovedOn'],
+  ['fieldwork', 'startedOn'],
+] as const
+
+/** @throws Refusal conflict: consulting, or under way already; invalid, with all fields at once */
+export async function recordUnderWay(tx: Tx, deps: Deps, id: string, input: Versioned<typeof underWayFields>) {
+  const row = await engagementFor(tx, id, 'lead', input.version)
+  if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')
+  const {leadId, scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, signer} = input
+  const {unitId} = row
+  const lines = (input.procedures ?? '').split('\n').filter((line) => line.trim() !== '')
+  const before = (await readEngagementFile(tx.db, row, tx.today)).procedures
+  const problems = steps.flatMap(([, name]) => (input[name] > tx.today ? problemAt(name, 'audit.problem.notYet') : []))
+  if (startedOn < notifiedOn) problems.push(problemAt('startedOn', 'auditPaper.problem.beforeNotice'))
+  if (lines.length + before.length === 0) problems.push(problemAt('procedures', 'form.required'))
+  if ((await visibleAuditor(tx.db, tx.ability, leadId))?.unitId !== unitId)
+    problems.push(problemAt('leadId', 'form.choiceUnknown'))
+  if (problems.length > 0) throw invalid(problems)
+  await joinTeam(tx, row, leadId, {fromDay: notifiedOn, toDay: tx.today})
+  for (const [at, what] of lines.entries()) {
+    const texts = {subject: row.title, purpose: scope.slice(0, 2000), what, officialId: leadId}
+    const position = (before.at(-1)?.position ?? 0) + at + 1
+    await procedures.add(tx, {...texts, engagementId: id, position}, 'procedure-added', {unitId})
+  }
+  const file = await readEngagementFile(tx.db, row, tx.today)
+  const programme = {engagementId: id, unitId, subject: 'programme', subjectId: id, content: contentOf(file)} as const
+  const approval = {
+    role: 'reviewer',
+    way: 'paper',
+    signedVersion: editionOf(file),
+    checklist: null,
+    note: null,
+  } as const
+  await insertSignOff(tx, {...programme, ...approval}, {name: signer, signedOn: programmeApprovedOn})
+  await recordSent(tx, row, 'notice', noticeLetter, notifiedOn)
+  for (const [state, name] of steps) await recordStep(tx, id, state, input[name], null)
+  const changes = {scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, state: 'fieldwork'} as const
+  await engagements.change(tx, row, changes, 'fieldwork')
+  const paper = {doneOn: startedOn, paperNumber: null, signer: null, scans: input.scans}
+  await markFromPaper(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
+  for (const [state, name] of steps.slice(0, 2))
+    await noteLateEntry(tx, deps, `engagement-${state}`, {subjectId: id, unitId}, input[name])
+}
+
+export const fieldworkBegun: PaperAct = {
+  label: 'auditPaper.act.fieldwork',
+  subject: 'Engagement',
+  mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
+  async correct(tx, {subjectId}, {doneOn}) {
+    const row = await engagementFor(tx, subjectId, 'lead', null)
+    if (row.reportSubmittedOn !== null) throw conflict('auditPaper.problem.reported')
+    if (doneOn < (row.notifiedOn ?? doneOn)) throw invalidField('doneOn', 'auditPaper.problem.beforeNotice')
+    const ended = row.fieldworkEndedOn ?? doneOn
+    if (doneOn > ended) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: ended})
+    await recordStep(tx, subjectId, 'fieldwork', doneOn, null)
+    await engagements.update(tx, row, {startedOn: doneOn})
+  },
+}

@@ -1,0 +1,87 @@
+// The unit's own open findings of earlier years, from its table. They have no engagement here.
+import type {Caller, Deps, Tx} from '#core'
+import {type Column, type Table, vocabularyOf} from '#lib/tables'
+import {noteLateEntry} from '#services/from-paper'
+import type {Intake} from '#services/imports'
+import {field, rowSchema} from '#web'
+import {problemAt, zodProblems} from '#web/fields'
+import type {AuditUnit} from '../auditor/auditor.store.ts'
+import {requireUnbarred} from '../finding/bars.ts'
+import {findings} from '../finding/finding.store.ts'
+import {findingsPath} from '../finding/finding.ts'
+import {saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
+import {checkDays, otherFindingFields} from '../finding/others/others.fields.ts'
+import {earlierFindings} from '../finding/others/others.store.ts'
+import {severitiesOn} from '../finding/severity.ts'
+import {ownAuditUnit} from '../own-unit.ts'
+import {agencyColumn, mostOpeningRows, wholeTable} from './opening-table.ts'
+
+const ownColumns: Column[] = [
+  {field: 'title', heading: 'ข้อตรวจพบ', also: ['เรื่อง', 'ประเด็น'], kind: 'text', needed: true, key: true},
+  {field: 'sourceLetter', heading: 'เลขที่หนังสือ', also: ['เลขที่รายงาน'], kind: 'code', needed: true},
+  {field: 'issuedOn', heading: 'วันที่แจ้ง', also: ['ลงวันที่'], kind: 'day', needed: true},
+  {field: 'conditionFound', heading: 'สภาพที่พบ', kind: 'lines', needed: true},
+  {field: 'recommendation', heading: 'ข้อเสนอแนะ', kind: 'lines', needed: true},
+  {field: 'dueOn', heading: 'กำหนดแล้วเสร็จ', kind: 'day', needed: true},
+  {field: 'owner', heading: 'ผู้รับผิดชอบ', kind: 'text'},
+  {field: 'toReturn', heading: 'เงินที่ต้องส่งคืน', kind: 'money'},
+  {field: 'respondedOn', heading: 'วันที่ชี้แจง', kind: 'day'},
+  {field: 'followedOn', heading: 'วันที่ติดตามล่าสุด', kind: 'day'},
+  {field: 'words', heading: 'ผลการติดตาม', kind: 'lines'},
+]
+
+const {source: _source, files: _files, ...parts} = otherFindingFields
+const day = field.date({optional: true})
+const words = field.textarea(8000, {optional: true})
+const findingRow = rowSchema({...parts, respondedOn: day, followedOn: day, words}, (row) => checkDays(row))
+
+/** @throws Refusal forbidden */
+export async function findingsIntake(deps: Deps, {ability}: Caller): Promise<Intake> {
+  const {db, clock} = deps
+  const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
+  const severities = (await severitiesOn(db, clock.today())).map((value) => ({value, label: value}))
+  const kind = vocabularyOf('audit.severities', severities)
+  const severity = {field: 'severity', heading: 'ระดับความสำคัญ', kind, needed: true}
+  const columns = [...(await agencyColumn(db, ability)), ...ownColumns, severity]
+  return {
+    office: {area: 'audit', unitId: unit.id},
+    from: {label: 'auditPaper.findings.title', href: `${findingsPath}/import`},
+    form: {name: 'earlier-findings', mostRows: mostOpeningRows, columns},
+    atOnce: true,
+    take: async (tx, _, table) => ({
+      location: findingsPath,
+      flash: {key: 'auditPaper.imported', values: await addFindings(tx, deps, unit, table, columns)},
+    }),
+  }
+}
+
+const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: string}) =>
+  `${row.agencyId} ${row.sourceLetter} ${row.title}`
+
+async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: Table, columns: Column[]) {
+  const rows = wholeTable(table, columns, (values) => {
+    const {data, error} = findingRow.safeParse(values)
+    if (!data) return {data, problems: zodProblems(error)}
+    const problems = (['issuedOn', 'respondedOn', 'followedOn'] as const).flatMap((name) => {
+      const on = data[name] ?? data.issuedOn
+      if (data[name] !== null && on > tx.today) return [problemAt(name, 'audit.problem.notYet')]
+      return on < data.issuedOn ? [problemAt(name, 'others.problem.beforeLetter')] : []
+    })
+    if (data.words !== null && data.followedOn === null) problems.push(problemAt('followedOn', 'form.required'))
+    return {data, problems}
+  })
+  const known = new Set((await earlierFindings(tx.db, unitId)).map(keyOf))
+  const fresh = rows.filter((row) => !known.has(keyOf(row)))
+  for (const {followedOn, words: text, ...row} of fresh) {
+    await requireUnbarred(tx, {unitId, agencyId: row.agencyId, engagementId: null})
+    const state = row.respondedOn === null ? 'issued' : 'in-progress'
+    const own = {unitId, provinceId, source: 'own', number: 0, state, closureVerified: 0} as const
+    const id = await findings.add(tx, 'draft', {...row, ...own}, 'registered')
+    await noteLateEntry(tx, deps, 'finding-issued', {subjectId: id, unitId}, row.issuedOn)
+    if (followedOn === null) continue
+    const step = {onDay: followedOn, words: text ?? ''}
+    await saveFollowUp(tx, await findings.locked(tx, id, null), 'followed-up', step, {lastFollowedUpOn: followedOn})
+    await noteLateEntry(tx, deps, 'finding-followed-up', {subjectId: id, unitId}, followedOn)
+  }
+  return {added: fresh.length, known: rows.length - fresh.length}
+}

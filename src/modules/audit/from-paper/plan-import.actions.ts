@@ -1,0 +1,86 @@
+// The items of a plan from its table. Subjects that the year's universe lacks are added to it.
+import type {Caller, Deps, Tx} from '#core'
+import {newId} from '#lib'
+import type {Column, Table} from '#lib/tables'
+import type {About, Intake} from '#services/imports'
+import {field, rowSchema} from '#web'
+import {problemAt, zodProblems} from '#web/fields'
+import {agenciesById} from '../agencies.ts'
+import {auditKinds} from '../audit-kind.ts'
+import {draftOf} from '../plan/annual-audit-plan.actions.ts'
+import {itemFields} from '../plan/annual-audit-plan.fields.ts'
+import {plans} from '../plan/annual-audit-plan.store.ts'
+import {planPath} from '../plan/annual-audit-plan.ts'
+import {deleteOmission, items, itemsOf} from '../plan/plan-item.store.ts'
+import {assessmentOf} from '../risk/risk-assessment.store.ts'
+import {addAuditable} from '../universe/auditable.actions.ts'
+import {auditablesOfYear} from '../universe/auditable.store.ts'
+import {unspaced} from '../universe/auditable.ts'
+import {translatedVocabulary} from '../universe/universe-reading.ts'
+import {monthsIn} from './months.ts'
+import {agencyColumn, mostOpeningRows, wholeTable} from './opening-table.ts'
+
+const ownColumns: Column[] = [
+  {field: 'what', heading: 'เรื่องที่ตรวจสอบ', also: ['เรื่อง', 'กิจกรรม'], kind: 'text', needed: true, key: true},
+  {field: 'kind', heading: 'ประเภท', kind: translatedVocabulary('audit.kind', auditKinds), needed: true},
+  {field: 'months', heading: 'เดือน', also: ['ระยะเวลา', 'ระยะเวลาที่ตรวจสอบ'], kind: 'any', needed: true},
+  {field: 'personDays', heading: 'คนวัน', also: ['จำนวนคนวัน'], kind: 'number', needed: true},
+  {field: 'objective', heading: 'วัตถุประสงค์', kind: 'lines', needed: true},
+  {field: 'budget', heading: 'งบประมาณ (บาท)', also: ['งบประมาณ'], kind: 'money'},
+]
+
+const {agencyId, what, kind, personDays, objective} = itemFields
+const budget = field.money({zero: true}, {optional: true})
+const itemRow = rowSchema({agencyId, what, kind, personDays, objective, budget})
+
+/** @throws Refusal not-found, forbidden */
+export async function planItemsIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
+  const {id, unitId} = await plans.require(db, ability, String(about.plan), 'draft')
+  const columns = [...(await agencyColumn(db, ability)), ...ownColumns]
+  return {
+    office: {area: 'audit', unitId},
+    from: {label: 'auditPaper.items.title', href: `${planPath(id)}/import`},
+    form: {name: 'plan-items', mostRows: mostOpeningRows, columns},
+    atOnce: true,
+    take: async (tx, _, table) => ({
+      location: planPath(id),
+      flash: {key: 'auditPaper.imported', values: await addItems(tx, id, table, columns)},
+    }),
+  }
+}
+
+const keyOf = (agency: string, name: string) => `${agency} ${unspaced(name)}`
+const unknown = {budgetSource: null, budget: null, disbursed: null, contract: null, lastAuditedOn: null, detail: null}
+
+async function addItems(tx: Tx, planId: string, table: Table, columns: Column[]) {
+  const {plan, edition} = await draftOf(tx, planId)
+  const {unitId, fiscalYear: year} = plan
+  const agencies = await agenciesById(tx.db, tx.ability)
+  const rows = wholeTable(table, columns, (values) => {
+    const {data, error} = itemRow.safeParse(values)
+    const months = monthsIn(values.months ?? '')
+    const problems = error ? zodProblems(error) : []
+    if (months.length === 0) problems.push(problemAt('months', 'auditPaper.problem.months'))
+    if (data && agencies.get(data.agencyId)?.closedOn)
+      problems.push(problemAt('agencyId', 'audit.problem.agencyClosed'))
+    return {data: data && {...data, months: JSON.stringify(months)}, problems}
+  })
+  const there = await itemsOf(tx.db, edition.id)
+  const known = new Set(there.map((each) => keyOf(each.agencyId, each.what)))
+  const fresh = rows.filter((row) => !known.has(keyOf(row.agencyId, row.what)))
+  const universe = await auditablesOfYear(tx.db, unitId, year)
+  const things = new Map(universe.map((each) => [keyOf(each.agencyId, each.name), each.id]))
+  const isFrozen = Boolean((await assessmentOf(tx.db, unitId, year))?.frozenAt)
+  for (const [at, row] of fresh.entries()) {
+    const key = keyOf(row.agencyId, row.what)
+    const thing = {...unknown, agencyId: row.agencyId, name: row.what, kind: 'duty', openFindings: null} as const
+    if (!things.has(key) && !isFrozen) things.set(key, await addAuditable(tx, unitId, year, thing))
+    const auditableId = things.get(key) ?? null
+    if (auditableId) await deleteOmission(tx.db, edition.id, auditableId)
+    const id = newId()
+    const place = {editionId: edition.id, lineageId: id, position: (there.at(-1)?.position ?? 0) + at + 1}
+    const item = {...row, ...place, auditableId, budget: row.budget ?? 0, times: 1, auditors: '[]'}
+    await items.add(tx, item, 'item-added', {subjectId: planId, unitId}, id)
+  }
+  return {added: fresh.length, known: rows.length - fresh.length}
+}
