@@ -94,7 +94,7 @@ export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>)
       ...(lead && {lead: t(lead)}),
       ...(add && {add: add.allows(ability) ? add.path : null, addLabel: t(add.label)}),
       ...(perPage && {next, pager: pagerOf(offset > 0 ? at('', null) : null, next)}),
-      ...(exportEvent && items.length > 0 && {export: {href: at('/export.xlsx', null)}}),
+      ...(exportEvent && items.length > 0 && {export: {href: at('/export.xlsx', null), count: null}}),
       ...list.place?.(reader, items, ctx),
     }
     const shown = columns.map((column) => onPage(column, reader))
