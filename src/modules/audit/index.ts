@@ -85,6 +85,8 @@ export const audit: Module = {
     [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportApproval,
   },
   paperActs: {
+    'agency-answered': async () => (await import('./from-paper/letter.actions.ts')).agencyAnswered,
+    'agency-progressed': async () => (await import('./from-paper/letter.actions.ts')).agencyProgressed,
     'fieldwork-begun': async () => (await import('./from-paper/engagement.actions.ts')).fieldworkBegun,
     'engagement-notified': async () => ({label: 'engagement.state.notified', subject: 'Engagement'}),
     'engagement-programme-approved': async () => ({

@@ -1,8 +1,10 @@
 import test from 'ava'
+import {checkAll} from '#modules/compliance'
 import {auditOffice} from '../../support/audit-office.ts'
 import {fill, marksOf, unitWithPast} from '../../support/audit-paper.ts'
 import {auditMovesIn, findingHeadings, tableOf} from '../../support/moving-in/audit.ts'
 import {newOffice} from '../../support/new-office.ts'
+import {officialIn} from '../../support/officials.ts'
 
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
@@ -54,4 +56,44 @@ test('an office without an audit unit is told who adds one', async (t) => {
   await deps.db.updateTable('unit').set({kind: 'group'}).where('kind', '=', 'audit-unit').execute()
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
   t.regex((await (await as('chief-auditor', provinceId)).get('/audit')).text, /โปรดแจ้งงานบุคคลให้เพิ่มหน่วยงาน/)
+})
+
+test('an agency’s letters are recorded with their days and withdrawn in turn, and so is a mistaken finding', async (t) => {
+  const {deps, chief, record, refused} = await unitWithPast(t)
+  const table = tableOf([findingHeadings, `${agency},เรื่อง,ยส 1/2,15/6/2569,ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`])
+  await record('/audit/findings/import', {}, table)
+  const row = () => deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
+  const path = `/audit/findings/${(await row()).id}`
+  const answer = {doneOn: '1/7/2569', signer: 'คลังจังหวัด', stance: 'disagree', reasons: 'มีครบ'}
+  const progress = {doneOn: '1/8/2569', signer: 'คลังจังหวัด', percent: '100', words: 'ครบแล้ว'}
+  t.regex(await refused(`${path}/progress-letter`, progress), /คำชี้แจงของหน่วยรับตรวจก่อน/)
+  t.regex(await refused(`${path}/answer-letter`, {...answer, doneOn: '1/6/2569'}), /ต้องไม่ก่อน/)
+  await record(`${path}/answer-letter`, answer)
+  t.regex(await refused(`${path}/answer-letter`, answer), /ชี้แจงแล้ว/)
+  await record(`${path}/progress-letter`, progress)
+  t.like(await row(), {respondedOn: '2026-07-01', doneReportedOn: '2026-08-01'})
+  const [first = '', second = ''] = (await marksOf(chief.client, path)).map(({withdraw}) => withdraw)
+  t.regex(await refused(first, {reason: 'ผิด'}, []), /มีขั้นตอนถัดมาแล้ว/)
+  for (const each of [second, first]) await record(each, {reason: 'ผิด'}, [])
+  t.like(await row(), {state: 'issued', respondedOn: null, percent: null, doneReportedOn: null})
+  await record(`${path}/mistake`, {reason: 'ผิด'}, [])
+  t.like(await row(), {state: 'withdrawn'})
+  t.is((await chief.client.get(path)).status, 200)
+})
+
+test('moving in to a new office shows no breach in its plan, its audit or its findings', async (t) => {
+  const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
+  await start()
+  await addUnits()
+  const unit = await deps.db.selectFrom('unit').selectAll().where('kind', '=', 'audit-unit').executeTakeFirstOrThrow()
+  await officialIn(deps, unit.id)
+  await auditMovesIn(await as('chief-auditor', unit.provinceId), 'สำนักงานคลังจังหวัดยโสธร')
+  await checkAll(deps, {full: true})
+  const results = await deps.db.selectFrom('ruleResult').select(['subject', 'ruleId', 'outcome']).distinct().execute()
+  const own = results.filter(({subject}) => /plan|engagement|finding/i.test(subject))
+  t.true(own.length > 5)
+  t.deepEqual(
+    own.filter(({outcome}) => outcome.startsWith('breach')),
+    [],
+  )
 })

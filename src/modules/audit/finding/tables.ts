@@ -127,6 +127,7 @@ export type FindingResponseTable = {
 
 export type FollowUpKind =
   | 'progress'
+  | 'progress-withdrawn'
   | 'done-confirmed'
   | 'done-returned'
   | 'followed-up'

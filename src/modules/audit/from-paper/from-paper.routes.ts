@@ -1,20 +1,26 @@
 // The tables of opening balances, and an audit that was under way before it was typed.
+
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {receiving, tableUpload} from '#services/imports'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
+import {checkResponse} from '../auditee/response.fields.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
-import {findingsPath} from '../finding/finding.ts'
-import {boardCrumb} from '../finding/finding-forms.ts'
+import {findings} from '../finding/finding.store.ts'
+import {findingPath, findingsPath} from '../finding/finding.ts'
+import {boardCrumb, crumbsFromBoard} from '../finding/finding-forms.ts'
+import {assertFollowedUp} from '../finding/follow-up/follow-up.actions.ts'
+import type {FindingTable} from '../finding/tables.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {nameOf} from '../plan/annual-audit-plan.page.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {type LoadedPlan, loadPlan, requireDraft} from '../plan/plan-forms.ts'
 import {recordUnderWay, underWayFields} from './engagement.actions.ts'
+import {answerFields, progressFields, recordAnswer, recordProgress, withdrawMistaken} from './letter.actions.ts'
 import {mostOpeningRows} from './opening-table.ts'
 
 const group = {messages: 'auditPaper', keyOf: (name: string) => `auditPaper.${name}`}
@@ -22,6 +28,7 @@ const fields = {file: tableUpload('audit.import.file', mostOpeningRows)}
 
 /** Register before the routes of a single finding, whose `:id` would match these addresses too. */
 export function fromPaperRoutes(router: Routes, deps: Deps): void {
+  letterRoutes(router, deps)
   formGroup<LoadedPlan>(router, deps, {
     ...group,
     load: loadPlan(deps, 'draft'),
@@ -55,4 +62,30 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
       run: (tx, {id}, input, {version}) => recordUnderWay(tx, deps, id, {...input, version}),
     },
   )
+}
+
+function letterRoutes(router: Routes, deps: Deps): void {
+  const load = loadById(deps, findings, 'follow-up')
+  const form = formGroup<FindingTable>(router, deps, {...group, load, above: crumbsFromBoard})
+  const common = {requireOpen: assertFollowedUp, version: (row: FindingTable) => row.version}
+  form('answer', {
+    ...common,
+    path: `${findingPath(':id')}/answer-letter`,
+    fields: answerFields,
+    check: checkResponse,
+    run: (tx, {id}, input, {version}) => recordAnswer(tx, deps, id, {...input, version}),
+  })
+  form('progress', {
+    ...common,
+    path: `${findingPath(':id')}/progress-letter`,
+    fields: progressFields,
+    run: (tx, {id}, input, {version}) => recordProgress(tx, deps, id, {...input, version}),
+  })
+  form('mistake', {
+    ...common,
+    path: `${findingPath(':id')}/mistake`,
+    load: loadById(deps, findings, 'issue'),
+    fields: {reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})},
+    run: (tx, {id}, input, {version}) => withdrawMistaken(tx, id, {...input, version}),
+  })
 }

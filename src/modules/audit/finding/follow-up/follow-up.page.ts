@@ -9,7 +9,7 @@ import {describeDue, standingBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
-import {agencyFiles, auditorFiles, isFollowedUp, notHeard} from './follow-up.ts'
+import {agencyFiles, auditorFiles, isFollowedUp, isUnderWay, notHeard} from './follow-up.ts'
 
 type FollowUpPageData = {
   finding: FindingRow
@@ -79,6 +79,9 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
       })),
     ways: {
       followUp: linkTo('follow-up', 'follow-ups', open),
+      answerLetter: linkTo('follow-up', 'answer-letter', finding.state === 'issued'),
+      progressLetter: linkTo('follow-up', 'progress-letter', isUnderWay(finding) && finding.verifiedOn === null),
+      mistake: linkTo('issue', 'mistake', open && finding.engagementId === null),
       extension: linkTo('extend', 'extension', open && finding.extensionAskedOn !== null),
       verification: linkTo('verify', 'verification', open && waiting === null),
       closure: linkTo('close', 'closure', open && finding.verifiedOn !== null),

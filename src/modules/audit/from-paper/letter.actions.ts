@@ -1,0 +1,118 @@
+// What an agency says of a finding by letter, and the ways back for what an auditor typed about it.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {markFromPaper, type PaperAct, paperFields, requiredScans} from '#services/from-paper'
+import {field, type Versioned} from '#web'
+import {responseFields} from '../auditee/response.fields.ts'
+import {currentOf} from '../auditee/response.ts'
+import {findings} from '../finding/finding.store.ts'
+import {assertFollowedUp, findingToFollow, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
+import {answers, followUpsOf, responsesOf} from '../finding/follow-up/follow-up.store.ts'
+import type {FindingTable, FollowUpTable} from '../finding/tables.ts'
+
+const letter = {...paperFields, scans: requiredScans}
+const {stance, reasons, action, owner, actionDueOn} = responseFields
+
+export const answerFields = {...letter, stance, reasons, action, owner, actionDueOn}
+export const progressFields = {
+  ...letter,
+  percent: field.integer(0, 100, {label: 'auditee.progressForm.percent'}),
+  words: field.textarea(8000, {label: 'auditee.progressForm.words'}),
+}
+
+/** Steps are only added, so a withdrawal is a step too. It cancels the last report of progress before it. */
+async function standingSteps(tx: Tx, id: string): Promise<FollowUpTable[]> {
+  const steps: FollowUpTable[] = []
+  for (const step of await followUpsOf(tx.db, id))
+    if (step.kind === 'progress-withdrawn') steps.splice(steps.map(({kind}) => kind).lastIndexOf('progress'), 1)
+    else steps.push(step)
+  return steps
+}
+
+/** A letter comes after the finding, its amendments and the agency's earlier words. */
+async function findingOfLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: string; version: number}) {
+  const finding = await findingToFollow(tx, id, 'follow-up', version)
+  assertFollowedUp(finding)
+  const steps = (await standingSteps(tx, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
+  const days = [...steps.map(({onDay}) => onDay), ...(await responsesOf(tx.db, id)).map((it) => it.confirmedOn ?? '')]
+  const day = [finding.issuedOn ?? '', ...days].sort().at(-1) ?? ''
+  if (doneOn < day) throw invalidField('doneOn', 'auditPaper.problem.beforeEarlier', {day})
+  return finding
+}
+
+/** @throws Refusal conflict: it has its answer, or the agency is writing one; invalid at `doneOn` */
+export async function recordAnswer(tx: Tx, deps: Deps, id: string, input: Versioned<typeof answerFields>) {
+  const finding = await findingOfLetter(tx, id, input)
+  if (finding.state !== 'issued' || currentOf(await responsesOf(tx.db, id)).waiting)
+    throw conflict('auditPaper.problem.answered')
+  const {doneOn, signer, paperNumber: _number, scans: _scans, version: _version, ...answer} = input
+  const {unitId, edition} = finding
+  const signed = {givenByName: signer, givenOn: doneOn, confirmedByName: signer, confirmedOn: doneOn}
+  const {id: partId, payload} = await answers.insert(tx, {...answer, ...signed, findingId: id, edition})
+  const changes = {state: 'responded', respondedOn: finding.respondedOn ?? doneOn} as const
+  await findings.change(tx, finding, changes, 'response-confirmed', payload)
+  await markFromPaper(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
+}
+
+/** @throws Refusal conflict: not answered yet, or verified already; invalid at `doneOn` */
+export async function recordProgress(tx: Tx, deps: Deps, id: string, input: Versioned<typeof progressFields>) {
+  const finding = await findingOfLetter(tx, id, input)
+  if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
+  if (finding.verifiedOn !== null) throw conflict('auditee.problem.verifiedAlready')
+  const {doneOn: onDay, words, percent} = input
+  const done = {percent, doneReportedOn: percent === 100 ? onDay : null, doneAwaitsHeadOn: null}
+  const partId = await saveFollowUp(tx, finding, 'progress', {onDay, words, percent}, {state: 'in-progress', ...done})
+  await markFromPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
+}
+
+async function openFinding(tx: Tx, id: string): Promise<FindingTable> {
+  const finding = await findingToFollow(tx, id, 'follow-up', (await findings.locked(tx, id, null)).version)
+  assertFollowedUp(finding)
+  return finding
+}
+
+const ofLetter = {
+  subject: 'Finding',
+  mayKeep: async (_, ability, entry) => can(ability, 'follow-up', 'Finding', entry),
+  async correct(_tx, entry, facts) {
+    if (facts.doneOn !== entry.doneOn || facts.signer !== entry.signer) throw conflict('auditPaper.problem.recordAgain')
+  },
+} satisfies Partial<PaperAct>
+
+export const agencyAnswered: PaperAct = {
+  ...ofLetter,
+  label: 'auditee.response.one',
+  async withdraw(tx, {subjectId, partId, doneOn}, reason) {
+    const finding = await openFinding(tx, subjectId)
+    const last = (await responsesOf(tx.db, subjectId)).at(-1)
+    const isUsed = finding.percent !== null || finding.verifiedOn !== null || last?.edition !== finding.edition
+    if (last?.id !== partId || last.reportedOn !== null || isUsed) throw conflict('auditPaper.problem.notLast')
+    await answers.remove(tx, last, 'letter-withdrawn', {unitId: finding.unitId, reason})
+    const respondedOn = finding.respondedOn === doneOn ? null : finding.respondedOn
+    await findings.change(tx, finding, {state: 'issued', respondedOn}, 'corrected', {reason})
+  },
+}
+
+export const agencyProgressed: PaperAct = {
+  ...ofLetter,
+  label: 'followUp.kind.progress',
+  async withdraw(tx, {subjectId, partId}, reason) {
+    const finding = await openFinding(tx, subjectId)
+    const [last, ...earlier] = (await standingSteps(tx, subjectId)).filter((it) => it.kind !== 'followed-up').reverse()
+    if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
+    const before = earlier.find(({kind}) => ['progress', 'reopened', 'amended'].includes(kind))
+    const isDone = before?.percent === 100 && before === earlier[0]
+    const changes = {percent: before?.percent ?? null, doneReportedOn: isDone ? before.onDay : null}
+    await saveFollowUp(tx, finding, 'progress-withdrawn', {onDay: tx.today, words: reason}, changes)
+  },
+}
+
+/** Withdraws a finding without an engagement that was entered by mistake. @throws Refusal conflict: money is involved */
+export async function withdrawMistaken(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
+  const finding = await findingToFollow(tx, id, 'issue', version)
+  if (finding.engagementId !== null) throw notFound()
+  assertFollowedUp(finding)
+  if (finding.damage || finding.returned) throw conflict('auditPaper.problem.money')
+  const changes = {state: 'withdrawn', replyDueOn: null, extensionAskedOn: null, doneAwaitsHeadOn: null} as const
+  await saveFollowUp(tx, finding, 'withdrawn', {onDay: tx.today, words: reason}, changes)
+}
