@@ -1,9 +1,7 @@
 import type {Client} from '../app.ts'
 import {approvedOnPaper, fill, scan} from '../audit-paper.ts'
 
-export const tableOf = (lines: string[]) => [
-  {field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(lines.join('\n'))},
-]
+export const tableOf = (lines: string[]) => [{field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(lines.join('\n'))}]
 
 export const findingHeadings =
   'หน่วยรับตรวจ,ข้อตรวจพบ,เลขที่หนังสือ,วันที่แจ้ง,สภาพที่พบ,ข้อเสนอแนะ,ระดับความสำคัญ,กำหนดแล้วเสร็จ,วันที่ชี้แจง,วันที่ติดตามล่าสุด,ผลการติดตาม'
