@@ -30,7 +30,7 @@ export const startFields = {
   places: field.textarea(20_000, {...settingField('centre.places'), rows: 6, optional: true}),
   lastNumbers: lastNumberRows([], 'th'),
   recordsBegin: field.date({...settingField('records.office'), optional: true}),
-  modules: field.checkboxes(optionalModules, 'setting.module', {help: true, optional: true}),
+  modules: field.checkboxes(optionalModules, 'setting.module', {help: true, optional: true, width: 'medium'}),
 }
 export type StartInput = Input<typeof startFields>
 

@@ -10,8 +10,7 @@ import {invitationsPath} from './invitation/invitation.ts'
 import {resetsToConfirm} from './mfa/reset.store.ts'
 import {records} from './records.ts'
 import {grantsToConfirm} from './role-grant.store.ts'
-import {confirmingRoles, orderedAct} from './role-grant.ts'
-import {roleOrderTiles} from './role-order.tiles.ts'
+import {confirmingRoles} from './role-grant.ts'
 import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
 import {undonePanels, undoneTiles} from './undone.ts'
@@ -25,6 +24,7 @@ export {
   anyAccount,
   invalidateAbility,
   officialsWithAccount,
+  otherHolder,
 } from './account.store.ts'
 export {actorNamed, actorOfAccount, actorOn} from './account-actor.ts'
 export {linkFor} from './account-link.actions.ts'
@@ -43,8 +43,17 @@ export {ownerOf} from './own-account.routes.ts'
 export {openUnits} from './person.store.ts'
 export {renewAbilities} from './renew-abilities.ts'
 export {confirmGrant, endGrantsOverRecord, endWithDuty, grantOverRecord, grantRole} from './role-grant.actions.ts'
-export {allGrantsInForce, holders, holdersOf, roleStartDays, rolesOfAccounts} from './role-grant.store.ts'
-export {isOfOneRecord, scopeKindOf} from './role-grant.ts'
+export {grantRows} from './role-grant.page.ts'
+export {
+  allGrantsInForce,
+  grantsByOrder,
+  grantsToConfirm,
+  holders,
+  holdersOf,
+  roleStartDays,
+  rolesOfAccounts,
+} from './role-grant.store.ts'
+export {confirmingRoles, isOfOneRecord, scopeKindOf, signersOffice} from './role-grant.ts'
 export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
 export {confirmSetupCode} from './setup.actions.ts'
 export {noteSignIn} from './sign-in.actions.ts'
@@ -103,14 +112,7 @@ export const accounts: Module = {
       shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
     },
   ],
-  tiles: tilesOf(confirmationsTile, roleOrderTiles, undoneTiles),
-  paperActs: {
-    [orderedAct]: async () => ({
-      label: 'identity.order.act',
-      subject: 'RoleGrant',
-      mayKeep: async (_, ability) => canSome(ability, 'record', 'RoleGrant'),
-    }),
-  },
+  tiles: tilesOf(confirmationsTile, undoneTiles),
   panels: undonePanels,
   jobs: {'identity.forget': (deps) => forgetOld(deps)},
   records,

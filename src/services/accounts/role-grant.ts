@@ -38,9 +38,6 @@ export const orderKeepers = ['hr-head', 'hr-officer'] as const satisfies Role[]
 /** They are told when a role is confirmed from a signed order. */
 export const signersOffice = [...confirmingRoles, 'front-office'] as const satisfies Role[]
 
-export const orderedAct = 'role-ordered'
-export const orderedPath = '/accounts/orders'
-
 /** These roles confirm others. So where nobody else could, they and links for their accounts wait for HR. */
 export const keyRoles: readonly Role[] = [...confirmingRoles, ...orderKeepers]
 

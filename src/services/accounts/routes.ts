@@ -4,7 +4,6 @@ import {confirmationRoutes} from './confirmation.routes.ts'
 import {invitationRoutes} from './invitation/invitation.routes.ts'
 import {ownAccountRoutes} from './own-account.routes.ts'
 import {roleGrantRoutes} from './role-grant.routes.ts'
-import {roleOrderRoutes} from './role-order.routes.ts'
 import {sessionRoutes} from './session.routes.ts'
 
 /** All pages of this service, in the order in which paths are matched. */
@@ -13,7 +12,6 @@ export const routes: DefinePages = (router, deps) => {
   sessionRoutes(router, deps)
   confirmationRoutes(router, deps)
   invitationRoutes(router, deps)
-  roleOrderRoutes(router, deps)
   roleGrantRoutes(router, deps)
   accountRoutes(router, deps)
 }

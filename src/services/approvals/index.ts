@@ -11,7 +11,6 @@ import {records} from './records.ts'
 export {
   approvalFields,
   correctEarlierApproval,
-  type EarlierApproval,
   withdrawEarlierApproval,
 } from './approved-earlier.ts'
 export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'

@@ -70,7 +70,7 @@ export type FormModel = ReturnType<typeof formModel>
 const keyboards: Partial<Record<FieldKind, string>> = {email: 'email', number: 'decimal', tel: 'tel'}
 const oneLine = new Set<FieldKind>(['text', 'email', 'tel', 'number'])
 /** A select with more options than this gets a search box. */
-const manyOptions = 12
+const manyOptions = 7
 
 const idOf = (name: string) => `f-${name.replace(/[^\w-]/g, '-')}`
 

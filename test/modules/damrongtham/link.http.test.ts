@@ -89,7 +89,8 @@ test('a returned letter is corrected, and a colleague records its pen signature'
   const pen = {signer: signer[0]?.accountId ?? '', signedOn: '18/1/2570', outcome: 'approve', version: String(version)}
   const record = (who: Client) =>
     who.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
-  t.deepEqual([(await record(officer)).status, (await record(head)).status], [403, 303])
+  t.is((await officer.post(`/decisions/${id}/paper`, pen)).status, 422, 'its proposer needs the scan')
+  t.is((await record(head)).status, 303)
   t.like(await link.row(), {state: 'sent', sentOn: '2027-01-18', number: 1})
 })
 

@@ -17,7 +17,7 @@ async function drafted(t: ExecutionContext) {
     return office.hr.client.upload(`${path}/from-paper`, {...paper, version, ...fields}, files)
   }
   const row = () => office.deps.db.selectFrom('agreement').selectAll().executeTakeFirstOrThrow()
-  const mark = async () => (await pageOf(office.hr, path)).panels?.[0]?.model.acts[0]
+  const mark = async () => (await pageOf(office.hr, path)).panels[0]?.model.acts?.[0]
   return {...office, path, record, row, mark}
 }
 
@@ -86,4 +86,5 @@ test('a withdrawal first shows what follows, and auditors still see the entry wi
   t.regex(items[0].under, /ถอนเมื่อ/)
   t.is(items[0].cells[2].text, '102')
   t.is((await hr.client.get('/recorded-later')).status, 403)
+  t.is((await auditor.client.get('/recorded-later')).status, 200)
 })

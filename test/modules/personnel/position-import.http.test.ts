@@ -157,3 +157,19 @@ test('an agency adds posts of its own units only, who only reads none, and nobod
   t.is((await head.get('/personnel/positions/imports')).status, 403)
   t.is((await send(await workbook([post()]), head)).status, 403)
 })
+
+test('the numbers in the files of officials become posts once their department is named', async (t) => {
+  const {deps, named, client, sign, numbers} = await office(t)
+  const held = {positionTitle: 'นักวิชาการคลัง', positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'} as const
+  await officialIn(deps, named(treasury).id, {...held, positionNumber: '2'})
+  await officialIn(deps, named(health).id, {...held, positionNumber: '7'})
+  const path = '/personnel/positions/from-officials'
+  t.is((await (await sign('unit-head', treasury)).get(path)).status, 403)
+  t.is((await client.post(path, {})).status, 422)
+  const {location} = await client.post(path, {[`department-${named(treasury).id}`]: 'กรมบัญชีกลาง'})
+  t.is((await client.get(location ?? '')).status, 200)
+  await client.post(`${location}/application`, {})
+  await runJobs(deps)
+  t.deepEqual(await numbers(), ['2'])
+  t.is((await client.getJson(path)).json().form.list.length, 1, 'its holder now holds the post')
+})

@@ -122,7 +122,7 @@ test('a holder of the same role confirms it, a holder of another does not', asyn
     .where('accountId', '=', malee.accountId)
     .executeTakeFirstOrThrow()
   t.is((await client.as(clerk.cookie).getJson('/accounts/confirmations')).json().total, 0)
-  t.is((await client.as(clerk.cookie).postJson(`/accounts/grants/${id}/confirmation`, {version: 1})).status, 404)
+  t.is((await client.as(clerk.cookie).postJson(`/accounts/grants/${id}/confirmation`, {version: 1})).status, 403)
   t.is((await client.as(auditor.cookie).getJson('/accounts/confirmations')).json().total, 1)
   t.is((await client.as(auditor.cookie).postJson(`/accounts/grants/${id}/confirmation`, {version: 1})).status, 200)
 })

@@ -1,14 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Actor, Role} from '#core'
 import {actorOfAccount} from '#services/accounts'
-import {roleOrderTiles} from '#services/accounts/role-order.tiles.ts'
 import {files} from '#services/files'
 import {fromPaper} from '#services/from-paper'
+import {mandates} from '#services/mandates'
+import {roleOrderTiles} from '#services/mandates/role-order.tiles.ts'
 import {samples} from '../../support/files.ts'
 import {account, office, unit} from './office.ts'
 
 async function newOffice(t: ExecutionContext) {
-  const {deps, client, clock} = await office(t, {modules: [files, fromPaper]})
+  const {deps, client, clock} = await office(t, {modules: [files, fromPaper, mandates]})
   const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const unitId = await unit(deps)
   const governor = await account(deps, 'governor', ['governor'], unitId)
@@ -52,16 +53,16 @@ test('once HR is at work, a governor is made only with the signed order, and his
   const governor = await grant('new', 'governor')
   const chief = await grant('chief', 'head-of-office')
   t.like([governor, chief], [{awaitsSecond: 1}, {awaitsSecond: 1}])
-  t.like(await tilesFor(hr.accountId), [{href: '/accounts/orders/new', count: 2, tone: 'due'}])
-  const path = '/accounts/orders/new'
+  t.like(await tilesFor(hr.accountId), [{href: '/role-orders/new', count: 2, tone: 'due'}])
+  const path = '/role-orders/new'
   const fields = {...order, grants: [governor.id, chief.id]}
   t.regex((await hr.own.post(path, fields)).text, /โปรดแนบไฟล์สแกน/)
   for (const other of [admin, front.own]) t.is((await other.upload(path, fields, scan)).status, 403)
   t.is((await hr.own.upload(path, fields, scan)).status, 303)
   t.is((await governor.own.get('/accounts/confirmations')).status, 200)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1, 'the scan is kept once')
-  t.like(await tilesFor(front.accountId), [{href: '/accounts/orders', count: 2}])
-  t.is((await front.own.getJson('/accounts/orders')).json().items.length, 2)
+  t.like(await tilesFor(front.accountId), [{href: '/role-orders', count: 2}])
+  t.is((await front.own.getJson('/role-orders')).json().items.length, 2)
   const [{model}] = (await front.own.getJson(`/accounts/grants/${chief.id}`)).json().panels
   t.is((await front.own.get(model.acts[0].shared[0])).status, 200)
 })
@@ -75,5 +76,5 @@ test('HR does not confirm his own role from an order', async (t) => {
   await admin.postJson(`/accounts/${hr.accountId}/grants`, fields)
   const waiting = deps.db.selectFrom('roleGrant').select('id').where('awaitsSecond', '=', 1)
   const own = await waiting.where('accountId', '=', hr.accountId).executeTakeFirstOrThrow()
-  t.is((await hr.own.upload('/accounts/orders/new', {...order, grants: [own.id, other.id]}, scan)).status, 422)
+  t.is((await hr.own.upload('/role-orders/new', {...order, grants: [own.id, other.id]}, scan)).status, 422)
 })

@@ -5,7 +5,7 @@ import type {Dispatching} from '#services/dispatch'
 import {wipe} from '#services/disposal'
 import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
-import {changeSetting} from '#services/settings'
+import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
 import {villager} from '../../support/centre.ts'
 import {engagementOffice, stages} from '../../support/engagement-walk.ts'
@@ -262,12 +262,12 @@ test('a Service Link letter goes without its informant, and not at all once its 
 test('a letter keeps the address and telephone of its day, and goes with the files that its module gives', async (t) => {
   const {deps, officer, sorted} = await linkOffice(t)
   const smtp = await withMail(t, deps)
-  const set = (key: 'office.address' | 'office.phone', value: string, version = 0) =>
-    past(deps, (_, tx) => changeSetting(tx, key, {value, from: null, to: null, version, reason: 'ตั้งค่า'}))
+  const set = (key: 'office.address' | 'office.phone', value: string) =>
+    past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {[key]: value}))
   await set('office.address', 'ถนนวิวิธสุรการ มห 49000')
   await set('office.phone', '0 4261 0000')
   const link = await (await sorted()).sent()
-  await set('office.phone', '0 4261 9999', 1)
+  await set('office.phone', '0 4261 9999')
   const photo = {name: 'สะพาน.png', bytes: samples.png, subject: 'Link', subjectId: link.id}
   await past(deps, (_, tx) => storeFile(tx, photo))
   const files = await filesOfRecord(deps.db, 'Link', link.id)

@@ -45,7 +45,11 @@ export async function positionsIntake({db, clock}: Deps, {actor, ability}: Calle
   }
 }
 
-export async function savePreview(tx: Tx, {id, name, again}: Pick<Taken, 'id' | 'name' | 'again'>, checked: CheckedPosts): Promise<void> {
+export async function savePreview(
+  tx: Tx,
+  {id, name, again}: Pick<Taken, 'id' | 'name' | 'again'>,
+  checked: CheckedPosts,
+): Promise<void> {
   const read = {accepted: checked.accepted.length, refused: checked.refused.length, content: JSON.stringify(checked)}
   if (again) {
     const row = await previewedImport(tx, id)

@@ -1,14 +1,16 @@
 import {type Caller, canSome, type Deps, hasRole} from '#core'
+import {confirmingRoles, grantsByOrder, grantsToConfirm, otherHolder, signersOffice} from '#services/accounts'
 import type {Tile} from '#services/tasks'
 import {addDays} from '#thai'
-import {otherHolder} from './account.store.ts'
-import {grantsByOrder, grantsToConfirm} from './role-grant.store.ts'
-import {confirmingRoles, orderedPath, signersOffice} from './role-grant.ts'
+import {orderedPath} from './role-order.ts'
 
 const toldDays = 14
 
 /** HR is asked for the signed order where nobody confirms on screen; the signer's office is told what was recorded. */
-export async function roleOrderTiles({db, clock}: Deps, {ability, actor}: Pick<Caller, 'ability' | 'actor'>): Promise<Tile[]> {
+export async function roleOrderTiles(
+  {db, clock}: Deps,
+  {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
+): Promise<Tile[]> {
   const today = clock.today()
   const tiles: Tile[] = []
   const waiting = canSome(ability, 'record', 'RoleGrant') ? await grantsToConfirm(db, ability, today, 'record') : []

@@ -1,14 +1,12 @@
 // Roles that are confirmed from the order by which they were given, because its signer does not sign in.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField} from '#lib'
+import {confirmGrant, grantRows, grantsByOrder, grantsToConfirm} from '#services/accounts'
 import {markFromPaper, paperFields, requiredScans} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
 import {anyTicked, problemAt} from '#web/fields'
-import {confirmGrant} from './role-grant.actions.ts'
-import {grantRows} from './role-grant.page.ts'
-import {grantsByOrder, grantsToConfirm} from './role-grant.store.ts'
-import {orderedAct, orderedPath} from './role-grant.ts'
+import {orderedAct, orderedPath} from './role-order.ts'
 
 const fields = {
   grants: field.custom({kind: 'checkboxes'}, anyTicked()),

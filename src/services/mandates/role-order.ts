@@ -1,0 +1,2 @@
+export const orderedAct = 'role-ordered'
+export const orderedPath = '/role-orders'
