@@ -1,6 +1,11 @@
+import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {provinceUnit} from '#modules/compliance'
+import {shippedUnits} from '#modules/personnel'
+import {samples} from '../support/files.ts'
+import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'
 
@@ -28,3 +33,39 @@ test.serial(
     t.deepEqual([await axe(auditor), await tooWide(auditor)], [[], []])
   },
 )
+
+test.serial('whole offices get their slips in one form, and HR confirms their heads from the order', async (t) => {
+  const {deps, holding} = house()
+  const {named} = await seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))
+  const unitId = named('สำนักงานคลังจังหวัดยโสธร').id
+  await officialIn(deps, unitId, {firstName: 'สมศรี', positionType: 'อำนวยการ', positionTitle: 'คลังจังหวัด'})
+  await officialIn(deps, unitId, {firstName: 'สมปอง'})
+  await person(deps, {roles: ['unit-head'], unitId})
+  const admin = await holding((await person(deps, {roles: ['administrator']})).cookie)
+  await admin.goto('/accounts/from-register')
+  await admin.locator('[name="all"]').check()
+  await admin.locator('main form button[type="submit"]').click()
+  await admin.locator('.account-slip').first().waitFor()
+  t.is(await admin.locator('.account-slip').count(), 2)
+
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await provinceUnit(deps.db)})
+  const hr = await holding(cookie, {refusals: true, viewport: {width: 375, height: 700}})
+  await hr.goto('/')
+  await hr.getByRole('link', {name: 'ยืนยันบทบาทจากคำสั่งที่ลงนามแล้ว'}).click()
+  await hr.getByLabel('สมศรี').check()
+  await hr.locator('[name="doneOn"]').fill('4/1/2560')
+  await hr.getByLabel('เลขที่คำสั่ง').fill('12/2570')
+  await hr.getByLabel('ชื่อผู้ลงนาม').fill('นายสมชาย ใจดี')
+  const scan = {name: 'คำสั่ง.pdf', mimeType: 'application/pdf', buffer: Buffer.from(samples.pdf)}
+  async function send() {
+    await hr.locator('[name="scans"]').setInputFiles(scan)
+    await hr.getByRole('button', {name: 'ยืนยันบทบาท', exact: true}).click()
+  }
+  await send()
+  await hr.getByText('เดือนและปีถูกต้องหรือไม่').waitFor()
+  await hr.locator('[name="doneOn"]').fill('4/1/2570')
+  await send()
+  await hr.getByRole('link', {name: 'สมศรี'}).click()
+  await hr.getByText('บันทึกจากกระดาษเมื่อ').waitFor()
+  t.deepEqual([await axe(hr), await tooWide(hr)], [[], []])
+})

@@ -75,6 +75,7 @@ export const approvals: Module = {
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,
   records,
+  paperActs: {'request-signed': async () => ({label: 'decision.earlier.act', subject: 'Decision'})},
   tiles,
   briefing: requestsToSign,
   overview: lazy(async () => (await import('./inbox.cards.ts')).overview),

@@ -1,6 +1,7 @@
 // Takes back a signature that was recorded wrongly from paper, so that it can be recorded as it stands there.
 import type {Ability, Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {paperEntriesOf} from '#services/from-paper'
 import {
   decisionsOf,
   deleteLaterRounds,
@@ -49,7 +50,11 @@ export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, 
   }
 }
 
-async function reopenRecord(tx: Tx, deps: Deps, {id, matter, subject, subjectId}: DecisionTable): Promise<void> {
+async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
+  const {id, matter, subject, subjectId, closedOn} = decision
+  // its mark on the record has the way back, and would be left standing
+  if ((await paperEntriesOf(tx.db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
+    throw conflict('decision.earlier.onRecord')
   const {reopen} = await approvalKind(deps.modules, matter)
   const [latest] = await decisionsOf(tx.db, subject, subjectId)
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')

@@ -2,7 +2,7 @@
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, notFound, type Problem} from '#lib'
 import {storeFile} from '#services/files'
-import {scanKinds} from '#services/from-paper'
+import {noteLateEntry, scanKinds} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {openRequest} from './decision.actions.ts'
@@ -55,6 +55,8 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
     const signature = {...pen, version: now.decision.version}
     await settle(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true})
   }
+  const last = signatures.at(-1)?.pen.signedOn ?? tx.today
+  await noteLateEntry(tx, deps, 'request-signed', {subjectId: id, unitId: decision.unitId}, last)
   if (trip.scan) await storeScan(tx, deps, decision, trip.scan)
   return decision
 }

@@ -37,7 +37,8 @@ async function listed(deps: Deps, {ability, lang, t}: PageReader, range: {offset
       recordedOn: isOpen(entry) ? entry.recordedOn : null,
       days: daysBetween(entry.doneOn, entry.recordedOn),
       recordedBy: entry.recordedByName,
-      hasScan: entry.scans !== '[]',
+      // the scan of any other late entry is with its record
+      hasScan: entry.fromPaper ? entry.scans !== '[]' : null,
     }
   })
   return Promise.all(items)
@@ -55,7 +56,11 @@ const lateList = (deps: Deps) =>
       {label: 'paperRecord.column.recordedOn', of: (it) => it.recordedOn, isDay: true, as: 'nowrap'},
       {label: 'paperRecord.column.days', of: (it) => String(it.days), as: 'number'},
       {label: 'paperRecord.column.recordedBy', of: (it) => it.recordedBy},
-      {label: 'paperRecord.column.scan', of: (it, {t}) => t(it.hasScan ? 'layout.yes' : 'layout.no')},
+      {
+        label: 'paperRecord.column.scan',
+        of: (it, {t}) =>
+          it.hasScan === null ? t('paperRecord.seeRecord') : t(it.hasScan ? 'layout.yes' : 'layout.no'),
+      },
     ],
     perPage: 50,
     exportEvent: {type: 'paper.record.exported', subject: 'PaperRecord'},

@@ -91,6 +91,8 @@ test('a returned letter is corrected, and a colleague records its pen signature'
     who.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
   t.is((await officer.post(`/decisions/${id}/paper`, pen)).status, 422, 'its proposer needs the scan')
   t.is((await record(head)).status, 303)
+  const late = await deps.db.selectFrom('paperRecord').selectAll().where('subjectId', '=', id).execute()
+  t.like(late, [{doneOn: '2027-01-18', recordedOn: '2027-01-19'}], 'auditors see that it was recorded a day later')
   t.like(await link.row(), {state: 'sent', sentOn: '2027-01-18', number: 1})
 })
 

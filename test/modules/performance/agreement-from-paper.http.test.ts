@@ -88,3 +88,12 @@ test('a withdrawal first shows what follows, and auditors still see the entry wi
   t.is((await hr.client.get('/recorded-later')).status, 403)
   t.is((await auditor.client.get('/recorded-later')).status, 200)
 })
+
+test('its request leads back to the mark, so that no mark is left on an unsigned agreement', async (t) => {
+  const {hr, deps, record} = await drafted(t)
+  await record()
+  const {id, version} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+  const step = await deps.db.selectFrom('decisionStep').select('id').orderBy('place', 'desc').executeTakeFirstOrThrow()
+  const fields = {stepId: step.id, reason: 'บันทึกผิด', version: String(version)}
+  t.regex((await hr.client.post(`/decisions/${id}/mistake`, fields)).text, /โปรดแก้ไขหรือถอนที่กล่อง/)
+})

@@ -89,6 +89,10 @@ export function slipsPage(ctx: Ctx, deps: Deps, invited: readonly Invited[]) {
     back: invitationsPath,
     sheet: {notes},
     counts,
-    offices: [...Map.groupBy(slips, ({office}) => office)].map(([name, own]) => ({name, slips: own})),
+    offices: [...Map.groupBy(slips, ({office}) => office)].map(([name, own], at, all) => ({
+      name,
+      slips: own,
+      isLast: at === all.length - 1,
+    })),
   }
 }
