@@ -49,7 +49,7 @@ test.serial('whole offices get their slips in one form, and HR confirms their he
   t.is(await admin.locator('.account-slip').count(), 2)
 
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await provinceUnit(deps.db)})
-  const hr = await holding(cookie, {refusals: true, viewport: {width: 375, height: 700}})
+  const hr = await holding(cookie, {refusals: 'expected', viewport: {width: 375, height: 700}})
   await hr.goto('/')
   await hr.getByRole('link', {name: 'ยืนยันบทบาทจากคำสั่งที่ลงนามแล้ว'}).click()
   await hr.getByLabel('สมศรี').check()

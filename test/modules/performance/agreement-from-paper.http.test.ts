@@ -85,7 +85,7 @@ test('a withdrawal first shows what follows, and auditors still see the entry wi
   t.is(items.length, 1, 'what was recorded on its day is not listed')
   t.regex(items[0].under, /ถอนเมื่อ/)
   t.is(items[0].cells[2].text, '102')
-  t.is((await hr.client.get('/recorded-later')).status, 403)
+  t.is((await hr.client.get('/recorded-later')).status, 404)
   t.is((await auditor.client.get('/recorded-later')).status, 200)
 })
 
