@@ -195,12 +195,13 @@ test.serial(
     await box(office, 'วันที่ลงนามบนกระดาษ').fill('15 ม.ค. 2570')
     await answer(office, 'อนุมัติ').check()
     await button(office, 'บันทึกผล').click()
-    await office.getByRole('alert').getByText('โปรดแนบภาพสแกน').waitFor()
+    await office.getByText('บันทึกผลจากกระดาษแล้ว').waitFor()
+    await link(office, 'แนบภาพสแกน').click()
     await office
       .locator('input[type=file]')
       .setInputFiles({name: 'slip.pdf', mimeType: 'application/pdf', buffer: signedSlip})
-    await button(office, 'บันทึกผล').click()
-    await office.getByText('บันทึกผลจากกระดาษแล้ว').waitFor()
+    await button(office, 'แนบภาพสแกน').click()
+    await office.getByText('แนบภาพสแกนแล้ว').waitFor()
 
     await chief.goto(plan)
     await chief.getByText('อนุมัติแล้ว', {exact: true}).first().waitFor()
