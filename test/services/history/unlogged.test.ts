@@ -71,7 +71,7 @@ const untoldAtFirst: Reasons = {
     'crossReference.fromKind crossReference.toKind decision.matter engagementSample.size ' +
     'engagementSample.populationHash mandate.awaitsSecond ' +
     'officialEntry.deed personnelOrder.origin qualityAssessment.kind qualityAssessment.onPaper ' +
-    'decision.subject agendaItem.sourceSubject ' +
+    'decision.subject agendaItem.sourceSubject paperRecord.act ' +
     'resolution.members resolution.entitled resolution.present',
 }
 
