@@ -4,7 +4,7 @@ import {lazy} from '#lib'
 import {lateEntriesPath} from './paper-record.ts'
 
 export {assertPast, markFromPaper, noteLateEntry, withdrawMarks} from './paper-record.actions.ts'
-export {paperFields, requiredScans, scanKinds} from './paper-record.fields.ts'
+export {paperFields, requiredScans, scanKinds, slipReason} from './paper-record.fields.ts'
 export {paperEntriesOf} from './paper-record.store.ts'
 export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
 

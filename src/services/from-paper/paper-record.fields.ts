@@ -20,3 +20,6 @@ export const requiredScans = field.custom(
   {...scans.widget, optional: false},
   z.custom<Upload[]>((uploads) => (uploads as Upload[]).length > 0, 'paperRecord.problem.scan'),
 )
+
+/** Why an entry is corrected or withdrawn. It goes into the event, as its `reason`. */
+export const slipReason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})

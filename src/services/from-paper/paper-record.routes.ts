@@ -5,7 +5,7 @@ import {listRoutes, plainList} from '#services/lists'
 import {daysBetween} from '#thai'
 import {type Ctx, type DefinePages, field, formGroup, type PageReader} from '#web'
 import {correctEntry, keptAct, withdrawEntry} from './paper-record.actions.ts'
-import {paperFields} from './paper-record.fields.ts'
+import {paperFields, slipReason} from './paper-record.fields.ts'
 import {entryById, lateEntries, readableEntries} from './paper-record.store.ts'
 import {entryPath, lateEntriesPath, type PaperRecordTable, paperAct} from './paper-record.ts'
 
@@ -112,7 +112,7 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
       if (!loaded.act.withdraw) throw notFound()
       return loaded
     },
-    fields: {reason: field.textarea(2000, {rows: 2})},
+    fields: {reason: slipReason},
     page: () => ({grave: true}),
     run: (tx, {entry}, {reason}, {version}) => withdrawEntry(tx, deps, entry.id, {reason, version}),
   })

@@ -26,7 +26,7 @@ export const mandateFields = (matters: readonly string[]) => ({
   accountId: field.reference(texts('account')),
   position: field.text(200, texts('position')),
   orderNumber: field.text(100, texts('orderNumber')),
-  orderedOn: field.date({label: 'mandate.orderedOn'}),
+  orderedOn: field.actDay({label: 'mandate.orderedOn'}),
   fromDay: field.date(texts('fromDay')),
   toDay: field.date({...texts('toDay'), optional: true}),
   matters: field.custom({kind: 'checkboxes', ...texts('matters'), optional: true}, choices(matters)),

@@ -77,7 +77,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
   const adding = (segment: string) => ({path: `${one}/${segment}/new`, postTo: `${one}/${segment}`, lead})
   const entry = {
     label: field.text(200, {label: 'register.label', help: 'register.labelHelp'}),
-    takenOn: field.date({label: 'register.takenOn'}),
+    takenOn: field.actDay({label: 'register.takenOn'}),
   }
   form('enter', {
     ...adding('entries'),

@@ -1,6 +1,7 @@
 // The kinds of form field. One declaration gives a field its widget, its validation and its description for programs.
 import {z} from 'zod'
 import type {Translate} from '#core'
+import type {Day} from '#thai'
 import * as parse from '#web/fields'
 import type {Upload} from '../http/context.ts'
 import type {FieldDefinition, Option} from './form.ts'
@@ -13,6 +14,8 @@ export type Widget = Omit<FieldDefinition, 'name' | 'kind' | 'label' | 'help' | 
   options?: readonly Option[] | ((t: Translate) => readonly Option[])
   /** For a date: a day that is more than so many days from today is asked back once. */
   usualWithin?: number
+  /** For a date: it says when something was done, so a day before today is a late entry. */
+  isActDay?: boolean
 }
 
 export type Field<T = unknown> = {widget: Widget; schema: z.ZodType<T>; rows?: Rows<Record<string, Field>>}
@@ -52,6 +55,13 @@ export const textarea = <const E extends Extras>(max: number, extras?: E) =>
 /** Typed in any form that Thai officials write; its value is `YYYY-MM-DD`. */
 export const date = <const E extends Extras>(extras?: E) =>
   either({kind: 'date'}, parse.thaiDate(), parse.optionalThaiDate(), extras)
+
+/**
+ * The day on which something was sent, received, held or decided. A day before today is listed for the auditors, and
+ * one about a year away is asked back, since its year is likely mistyped.
+ */
+export const actDay = <const E extends Extras>(extras?: E) =>
+  date({isActDay: true, usualWithin: 330, ...extras}) as Field<Value<Day, E>>
 
 export const integer = <const E extends Extras>(min: number, max: number, extras?: E) =>
   either({kind: 'number'}, parse.wholeNumber(min, max), parse.optionalWholeNumber(min, max), extras)

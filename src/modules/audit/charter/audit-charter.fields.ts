@@ -6,14 +6,14 @@ export const textFields = {
 
 /** The day and letter by which something was sent to the agencies. */
 export const publicationFields = {
-  publishedOn: field.date({label: 'audit.publishedOn'}),
+  publishedOn: field.actDay({label: 'audit.publishedOn'}),
   publishedLetter: field.text(120, {label: 'audit.publishedLetter', help: 'audit.publishedLetterHelp'}),
 }
 export type Publication = Versioned<typeof publicationFields>
 
 /** The yearly review. */
 export const reviewFields = {
-  reviewedOn: field.date({label: 'audit.charter.reviewedOn'}),
+  reviewedOn: field.actDay({label: 'audit.charter.reviewedOn'}),
   result: field.radios(['fit', 'revise'], 'audit.charter.result', {label: 'audit.charter.review.result'}),
   note: field.textarea(4000, {label: 'audit.charter.review.note', optional: true}),
 }

@@ -26,7 +26,7 @@ export type Planned = Versioned<typeof planFields>
 /** For consulting: who asked for it, and what was agreed. */
 export const agreementFields = {
   askedBy: field.text(200, {label: 'engagement.advice.askedBy'}),
-  askedOn: field.date({label: 'engagement.advice.askedOn'}),
+  askedOn: field.actDay({label: 'engagement.advice.askedOn'}),
   scope: field.textarea(8000, {label: 'engagement.plan.scope', rows: 5}),
 }
 export type Agreement = Versioned<typeof agreementFields>

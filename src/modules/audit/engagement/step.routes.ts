@@ -23,7 +23,7 @@ const one = `${engagementsPath}/:id`
 
 const answer = 'comptroller-general/finding-responded'
 
-const dayOf = (step: string) => field.date({label: `engagement.form.${step}.day`})
+const dayOf = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
 const letter = field.text(120, {label: 'engagement.form.letter'})
 
 export function stepRoutes(router: Routes, deps: Deps): void {

@@ -5,13 +5,13 @@ import {problemAt} from '#web/fields'
 
 export const publishedFields = {
   ...approvalFields,
-  publishedOn: field.date({label: 'audit.publishedOn', help: 'auditPaper.help.publishedOn', optional: true}),
+  publishedOn: field.actDay({label: 'audit.publishedOn', help: 'auditPaper.help.publishedOn', optional: true}),
   publishedLetter: field.text(120, {label: 'audit.publishedLetter', optional: true, width: 'medium'}),
 }
 
 export const planPaperFields = {
   ...publishedFields,
-  riskAssessedOn: field.date({help: true, optional: true, usualWithin: 500}),
+  riskAssessedOn: field.actDay({help: true, optional: true, usualWithin: 500}),
 }
 
 export type Approval = Versioned<typeof approvalFields>

@@ -97,7 +97,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/publication`,
     load: loadPlan(deps, 'propose'),
     fields: {
-      publishedOn: field.date({label: 'audit.publishedOn'}),
+      publishedOn: field.actDay({label: 'audit.publishedOn'}),
       publishedLetter: field.text(120, {label: 'audit.publishedLetter', help: 'audit.publishedLetterHelp'}),
     },
     lead: yearOfPlan,

@@ -30,7 +30,7 @@ export const distributionFields = {
     rows: 3,
   }),
   letter: field.text(120, {label: 'distribution.letter', help: 'finding.urgent.letterHelp'}),
-  sentOn: field.date({label: 'distribution.sentOn'}),
+  sentOn: field.actDay({label: 'distribution.sentOn'}),
   way: field.select(channels, 'distribution.way', {label: 'distribution.wayLabel'}),
 }
 export type NewDistribution = Input<typeof distributionFields>

@@ -13,7 +13,7 @@ export const requestFields = {
     requiredText(mostLines * longestLine),
   ),
   letter: field.text(120, {label: 'auditee.askForm.letter', optional: true}),
-  askedOn: field.date({label: 'auditee.askForm.askedOn'}),
+  askedOn: field.actDay({label: 'auditee.askForm.askedOn'}),
   dueOn: field.date({label: 'auditee.askForm.dueOn'}),
 }
 export type RequestsInput = Input<typeof requestFields>
@@ -30,7 +30,7 @@ export function checkRequests({what, askedOn, dueOn}: Partial<RequestsInput>): P
 
 /** What was delivered by hand or by letter, and by whom. */
 export const handDeliveryFields = {
-  deliveredOn: field.date({label: 'auditee.handForm.deliveredOn'}),
+  deliveredOn: field.actDay({label: 'auditee.handForm.deliveredOn'}),
   deliveredByName: field.text(240, {label: 'auditee.handForm.by'}),
   note: field.textarea(4000, {label: 'auditee.handForm.note', optional: true}),
 }

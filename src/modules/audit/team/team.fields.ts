@@ -20,7 +20,7 @@ export type NewPeer = Input<typeof peerFields>
 export const disclosureFields = {
   safeguard: field.textarea(4000, {help: 'team.field.safeguardHelp'}),
   disclosureLetter: field.text(120, {label: 'team.field.letter'}),
-  disclosedOn: field.date(),
+  disclosedOn: field.actDay(),
 }
 export type Disclosure = Versioned<typeof disclosureFields>
 

@@ -74,7 +74,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     path: `${team}/impairments/new`,
     postTo: `${team}/impairments`,
     load: (ctx: Ctx) => engagementForOwn(ctx, deps, 'declare'),
-    fields: {what: field.textarea(2000, {help: 'team.field.whatHelp'}), declaredOn: field.date()},
+    fields: {what: field.textarea(2000, {help: 'team.field.whatHelp'}), declaredOn: field.actDay()},
     values: () => ({declaredOn: clock.today()}),
     version: () => 0,
     run: (tx, {id}, input) => declareImpairment(tx, id, input),

@@ -15,7 +15,7 @@ function allFields(kind: StepKind) {
   const need = (part: Part) => ({optional: !parts[part]})
   const pays = kind === 'order' || kind === 'payment'
   return {
-    onDay: field.date({help: 'tort.form.onDayHelp'}),
+    onDay: field.actDay({help: 'tort.form.onDayHelp'}),
     letter: field.omissible(field.text(120, {...need('letter'), label: `tort.form.letter.${kind}`, width: 'medium'})),
     outcome: field.omissible(field.radios(outcomes, 'tort.outcome')),
     amount: field.omissible(

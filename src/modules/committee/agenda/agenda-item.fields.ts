@@ -31,12 +31,12 @@ export type NoteInput = Versioned<typeof noteFields>
 
 export const givingFields = {
   memberIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.members'}, ticked()),
-  givenOn: field.date({label: 'agenda.copy.givenOn'}),
+  givenOn: field.actDay({label: 'agenda.copy.givenOn'}),
 }
 export type GivingInput = Input<typeof givingFields>
 
 export const returnFields = {
   copyIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.many'}, ticked()),
-  returnedOn: field.date({label: 'agenda.copy.returnedOn'}),
+  returnedOn: field.actDay({label: 'agenda.copy.returnedOn'}),
 }
 export type ReturnInput = Input<typeof returnFields>

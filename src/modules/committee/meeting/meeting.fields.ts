@@ -12,7 +12,7 @@ const urgentReason = field.textarea(2000, {help: 'meeting.field.urgentReasonHelp
 
 export const meetingFields = {
   number: field.integer(1, 999, {help: 'meeting.field.numberHelp', optional: true}),
-  heldOn: field.date(),
+  heldOn: field.actDay(),
   ...hourAndPlace,
   electronic: field.checkbox({help: 'meeting.field.electronicHelp'}),
   controls: field.checkboxes(electronicControls, 'meeting.control', {
@@ -31,7 +31,7 @@ export type NewMeetingInput = Input<typeof newMeetingFields>
 
 export const noticeFields = {
   letter: field.text(120, {help: 'meeting.field.letterHelp'}),
-  sentOn: field.date(),
+  sentOn: field.actDay(),
   announcedBefore: field.checkbox(),
   urgentReason,
   recallStated: field.checkbox({help: 'meeting.field.recallStatedHelp'}),
@@ -43,7 +43,7 @@ export const postponementFields = {
   ...hourAndPlace,
   reason: field.textarea(2000, {label: 'meeting.field.postponeReason'}),
   letter: field.text(120, {label: 'meeting.field.postponeLetter'}),
-  sentOn: field.date({label: 'meeting.field.postponeSentOn'}),
+  sentOn: field.actDay({label: 'meeting.field.postponeSentOn'}),
   urgentReason,
 }
 export type PostponementInput = Versioned<typeof postponementFields>
@@ -56,7 +56,7 @@ export const replyFields = {
 export type ReplyInput = Input<typeof replyFields>
 
 export const noticeCorrectionFields = {
-  heldOn: field.date({usualWithin: 180}),
+  heldOn: field.actDay({usualWithin: 180}),
   ...hourAndPlace,
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
   urgentReason,

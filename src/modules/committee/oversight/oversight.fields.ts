@@ -21,7 +21,7 @@ export const membersField = (names: readonly string[]) =>
   field.custom({kind: 'checkboxes', options: plainOptions(names), optional: true}, choices(names))
 
 export const visitFields = {
-  visitedOn: field.date(),
+  visitedOn: field.actDay(),
   members: membersField([]),
   others: field.textarea(4000, {help: 'oversight.field.othersHelp', optional: true, rows: 2}),
   observations: field.textarea(20_000, {help: 'oversight.field.observationsHelp', rows: 8}),
@@ -37,13 +37,13 @@ export const checkVisit = ({visitedOn, members, others}: Partial<VisitInput>, to
 export const letterFields = {
   addressee: field.custom({kind: 'radios'}, choice(addressees)),
   letter: field.text(255, {help: 'oversight.field.letterHelp'}),
-  sentOn: field.date(),
+  sentOn: field.actDay(),
   text: field.textarea(20_000, {rows: 8}),
 }
 export type LetterInput = Input<typeof letterFields>
 
 export const answerFields = {
-  answeredOn: field.date(),
+  answeredOn: field.actDay(),
   answerLetter: field.text(255, {optional: true}),
   answer: field.textarea(20_000, {rows: 8}),
 }

@@ -3,7 +3,7 @@ import {field, type Versioned} from '#web'
 import {taskFields} from '../resolution/resolution.fields.ts'
 
 export const doneFields = {
-  doneOn: field.date(),
+  doneOn: field.actDay(),
   outcome: field.textarea(8000),
   paperNumber: field.text(100, {optional: true, help: true, width: 'medium'}),
   scans: paperFields.scans,

@@ -10,7 +10,7 @@ export const letterFields = {
   enclosure: field.text(2000, {optional: true}),
   signer: field.text(240),
   letter: field.text(120, {help: 'resolutionLetter.field.letterHelp', optional: true}),
-  sentOn: field.date({optional: true}),
+  sentOn: field.actDay({optional: true}),
   reason: field.textarea(2000, {help: 'resolutionLetter.field.reasonHelp', optional: true, rows: 2}),
 }
 export type LetterInput = Input<typeof letterFields>

@@ -162,7 +162,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   form('send', {
     path: `${one}/sending`,
     load: editable,
-    fields: {letter: field.text(120, {width: 'medium'}), sentOn: field.date()},
+    fields: {letter: field.text(120, {width: 'medium'}), sentOn: field.actDay()},
     values: ({letter, sentOn}) => ({letter, sentOn: sentOn ?? clock.today()}),
     version: ({version}) => version,
     check: ({sentOn}, {signedOn}) =>

@@ -11,7 +11,7 @@ const decorations = plainOptions(decorationNames)
 export const stepFields = {
   step: field.custom({kind: 'radios'}, z.unknown()),
   letter: field.omissible(field.text(100, {width: 'medium'})),
-  sentOn: field.omissible(field.date()),
+  sentOn: field.omissible(field.actDay()),
   gazette: field.omissible(field.text(200, {help: true})),
   grantedOn: field.omissible(field.date()),
   decoration: field.omissible(field.custom({kind: 'select', options: decorations}, choice(decorationNames))),

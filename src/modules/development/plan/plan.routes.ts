@@ -121,7 +121,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
   form('paper', {
     path: `${one}/paper`,
     load: planTo('transcribe'),
-    fields: {signedOn: field.date()},
+    fields: {signedOn: field.actDay()},
     version: ({version}) => version,
     run: (tx, {id}, {signedOn}, {version}) => act.agreeOnPaper(tx, id, signedOn, version),
   })

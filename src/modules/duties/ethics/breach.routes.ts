@@ -18,7 +18,7 @@ const breachFields = ({clock}: Deps) => ({
   measure: field.radios(measures, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
   orderedBy: field.text(240),
   orderedOn: field.parsedBy(
-    field.date(),
+    field.actDay(),
     thaiDate().refine((day) => day <= clock.today(), 'ethics.dayAhead'),
   ),
   result: field.textarea(2000, {optional: true}),

@@ -33,7 +33,7 @@ export async function nameResponsible(
 export const activityFields = {
   kind: field.radios(activityKinds, 'duty.activityKind', {label: 'duty.field.activityKind'}),
   title: field.text(240, {label: 'duty.field.activity'}),
-  heldOn: field.date(),
+  heldOn: field.actDay(),
   staff: field.integer(0, 100_000, {label: 'duty.field.attended'}),
   citizens: field.integer(0, 1_000_000),
   words: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'}),

@@ -34,7 +34,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   /** A day that fits the year and does not lie ahead. */
   const pastDay = (fits: (day: Day) => boolean, error: string) =>
     field.parsedBy(
-      field.date(),
+      field.actDay(),
       thaiDate()
         .refine(fits, {error, abort: true})
         .refine((day) => day <= deps.clock.today(), 'ethics.dayAhead'),
@@ -79,7 +79,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   })
   form('sending', {
     ...ofYear('sending'),
-    fields: {sentOn: field.date(), letter: field.text(120)},
+    fields: {sentOn: field.actDay(), letter: field.text(120)},
     adapt: ({duty}) => ({sentOn: pastDay((day) => day >= dueIn(duty.fiscalYear, '09-01'), 'ethics.tooEarly')}),
     values: () => ({sentOn: deps.clock.today()}),
     run: (tx, {duty}, input) => sendReport(tx, deps, duty.id, input),

@@ -21,7 +21,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   const today = () => ({onDay: deps.clock.today()})
   const title = field.text(240, {label: 'dutyItem.evidenceTitle'})
   const onDay = field.parsedBy(
-    field.date(),
+    field.actDay(),
     thaiDate().refine((day) => day <= deps.clock.today(), 'dutyItem.dayAhead'),
   )
   const accept = acceptedFiles()

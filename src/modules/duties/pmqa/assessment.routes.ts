@@ -111,7 +111,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
   })
   form('submission', {
     ...step('submission'),
-    fields: {submittedOn: field.date()},
+    fields: {submittedOn: field.actDay()},
     values: ({assessment}) => ({submittedOn: assessment?.submittedOn ?? deps.clock.today()}),
     run: (tx, {duty}, {submittedOn}, {version}) => recordSubmission(tx, duty.id, version, submittedOn),
   })

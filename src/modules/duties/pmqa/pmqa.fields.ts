@@ -41,7 +41,7 @@ export const scoreRows = (year?: Pick<Standing, 'marks' | 'own'>) =>
   })
 
 export const assessorFields = {
-  assessedOn: field.date(),
+  assessedOn: field.actDay(),
   assessorNote: field.textarea(4000, {optional: true}),
   scores: scoreRows(),
 }

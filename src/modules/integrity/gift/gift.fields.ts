@@ -53,15 +53,15 @@ export const rulingFields = {
 }
 export type RulingInput = Versioned<typeof rulingFields>
 
-export const paperRulingFields = {...rulingFields, decidedByName: field.text(240), decidedOn: field.date(), files}
+export const paperRulingFields = {...rulingFields, decidedByName: field.text(240), decidedOn: field.actDay(), files}
 export type PaperRulingInput = Versioned<typeof paperRulingFields>
 
-export const sendingFields = {sentUpTo: field.text(240), sentUpLetter: field.text(120), sentUpOn: field.date(), files}
+export const sendingFields = {sentUpTo: field.text(240), sentUpLetter: field.text(120), sentUpOn: field.actDay(), files}
 export type SendingInput = Versioned<typeof sendingFields>
 
 export const settlementFields = {
   outcome: field.radios(['returned', 'handed-over'], 'gift.outcome'),
-  settledOn: field.date(),
+  settledOn: field.actDay(),
   settledWords: field.textarea(2000, {help: true, optional: true}),
   files,
 }

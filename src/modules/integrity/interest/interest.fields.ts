@@ -11,8 +11,8 @@ export const interestFields = {
 }
 export type InterestInput = Input<typeof interestFields>
 
-export const endFields = {givenUpOn: field.date(), reason: field.textarea(1000)}
+export const endFields = {givenUpOn: field.actDay(), reason: field.textarea(1000)}
 export type EndInput = Versioned<typeof endFields>
 
-export const noticeFields = {naccLetter: field.text(120), naccToldOn: field.date(), files}
+export const noticeFields = {naccLetter: field.text(120), naccToldOn: field.actDay(), files}
 export type NoticeInput = Versioned<typeof noticeFields>

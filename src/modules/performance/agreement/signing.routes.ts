@@ -54,7 +54,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     load: proposable,
     fields: {
-      signedOn: field.omissible(field.date({help: 'agreement.field.signedOnHelp'})),
+      signedOn: field.omissible(field.actDay({help: 'agreement.field.signedOnHelp'})),
       scan,
       note: field.textarea(2000, {optional: true, help: 'agreement.field.noteHelp'}),
     },
@@ -77,7 +77,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     },
     fields: {
       ...approvalFields,
-      makerSignedOn: field.date({
+      makerSignedOn: field.actDay({
         label: 'agreement.fromPaper.makerSignedOn',
         help: 'agreement.fromPaper.makerSignedOnHelp',
         optional: true,
@@ -96,7 +96,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
   form('outside', {
     path: `${one}/signature`,
     load: proposable,
-    fields: {receiverName: field.text(255), signedOn: field.date(), scan},
+    fields: {receiverName: field.text(255), signedOn: field.actDay(), scan},
     values: ({receiverName}) => ({receiverName}),
     version: (row) => row.version,
     async run(tx, row, input, {version, ctx}) {

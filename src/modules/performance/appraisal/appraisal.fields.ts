@@ -13,13 +13,13 @@ export type Review = Versioned<typeof reviewFields>
 export const checkReview = ({agrees, reason}: Partial<Review>) =>
   agrees === false && reason === null ? [problemAt('reason', 'appraisal.problem.reason')] : []
 
-export const reviewOnPaperFields = {...reviewFields, on: field.date({label: 'appraisal.field.signedOn'})}
+export const reviewOnPaperFields = {...reviewFields, on: field.actDay({label: 'appraisal.field.signedOn'})}
 export type ReviewOnPaper = Versioned<typeof reviewOnPaperFields>
 
 /** What happened to the printed result: the official signed it, or refused to before a witness. */
 export const toldOnPaperFields = {
   signed: yesOrNo('appraisal.toldOnPaper.signed', 'appraisal.toldOnPaper.refused'),
-  on: field.date(),
+  on: field.actDay(),
   witness: field.text(240, {optional: true, help: 'appraisal.field.witnessHelp'}),
   reason: field.textarea(4000, {optional: true, label: 'appraisal.field.refusalReason'}),
 }
@@ -35,9 +35,9 @@ export type Development = Input<typeof developmentFields>
 export const grievanceFields = {
   reason: field.textarea(20_000, {rows: 8, label: 'appraisal.field.grievance'}),
   filedWith: field.text(240, {help: 'appraisal.field.filedWithHelp'}),
-  filedOn: field.date(),
+  filedOn: field.actDay(),
 }
 export type GrievanceInput = Input<typeof grievanceFields>
 
-export const outcomeFields = {outcome: field.textarea(20_000, {rows: 6}), decidedOn: field.date()}
+export const outcomeFields = {outcome: field.textarea(20_000, {rows: 6}), decidedOn: field.actDay()}
 export type Outcome = Versioned<typeof outcomeFields>

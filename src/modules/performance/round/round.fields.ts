@@ -100,5 +100,5 @@ function dayProblems(input: Partial<Announcement>, {startsOn, endsOn}: Appraisal
   })
 }
 
-export const publicationFields = {announcementNumber: field.text(120, {width: 'medium'}), announcedOn: field.date()}
+export const publicationFields = {announcementNumber: field.text(120, {width: 'medium'}), announcedOn: field.actDay()}
 export type Publication = Versioned<typeof publicationFields>

@@ -2,7 +2,7 @@ import {field, type Versioned} from '#web'
 import {optionalNumberText} from '#web/fields'
 
 export const signedFields = {
-  orderedOn: field.date({label: 'order.orderedOn'}),
+  orderedOn: field.actDay({label: 'order.orderedOn'}),
   signedByName: field.text(200, {label: 'order.signedByName'}),
   signedByPost: field.text(200, {label: 'order.signedByPost'}),
 }

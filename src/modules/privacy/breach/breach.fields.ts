@@ -16,7 +16,7 @@ const time = field.custom(
 
 export const dayBetween = (first: Day, today: Day) =>
   field.parsedBy(
-    field.date(),
+    field.actDay(),
     thaiDate().superRefine((day, context) => {
       if (day > today) context.addIssue({code: 'custom', message: 'privacy.ahead'})
       else if (day < first) context.addIssue({code: 'custom', message: 'privacy.notBefore', params: {day: first}})
@@ -25,7 +25,7 @@ export const dayBetween = (first: Day, today: Day) =>
 
 export const factFields = {
   title: field.text(240, {help: true}),
-  knownOn: field.omissible(field.date()),
+  knownOn: field.omissible(field.actDay()),
   knownTime: field.omissible(time),
   kinds: field.parsedBy(
     field.checkboxes(breachKinds, 'dataBreach.kinds'),
@@ -40,10 +40,10 @@ export const factFields = {
   measures: long,
   lateReason: long,
 }
-export const noticeFields = {notifiedOn: field.date(), notifiedTime: time, letter, lateReason: long}
-export const supplementFields = {lastSentOn: field.date(), letter}
+export const noticeFields = {notifiedOn: field.actDay(), notifiedTime: time, letter, lateReason: long}
+export const supplementFields = {lastSentOn: field.actDay(), letter}
 export const tellingFields = {
-  toldOn: field.date(),
+  toldOn: field.actDay(),
   toldHow: field.text(240, {help: true}),
   remedy: field.textarea(4000, {rows: 3, help: true}),
 }

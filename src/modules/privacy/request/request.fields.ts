@@ -16,7 +16,7 @@ export const letterFields = {
   contact: field.textarea(500, {rows: 2}),
   identifiedBy: field.text(240, {help: true}),
   words: field.textarea(4000),
-  receivedOn: field.date(),
+  receivedOn: field.actDay(),
   files: field.files({accept: acceptedFiles()}),
 }
 export type Letter = Input<typeof letterFields>
@@ -24,7 +24,7 @@ export type Letter = Input<typeof letterFields>
 export const answerFields = {
   state: field.radios(['granted', 'refused'], 'dataRequest.state'),
   answer: field.textarea(8000, {optional: true, help: true}),
-  answeredOn: field.date(),
+  answeredOn: field.actDay(),
   letter: field.text(120, {optional: true}),
   files: field.files({accept: acceptedFiles()}),
 }

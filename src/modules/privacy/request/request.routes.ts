@@ -92,7 +92,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   form('receipt', {
     path: `${one}/receipt`,
     load: loadById(deps, requests, 'redate'),
-    fields: {receivedOn: field.date(), reason: field.text(500)},
+    fields: {receivedOn: field.actDay(), reason: field.text(500)},
     values: () => ({receivedOn: deps.clock.today()}),
     page: ({id}) => ({back: requestPath(id)}),
     check: ({receivedOn}) => notAhead('receivedOn', receivedOn, deps.clock.today()),

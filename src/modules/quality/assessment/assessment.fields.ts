@@ -47,7 +47,7 @@ export const checkConclusion = ({completedOn, ...after}: Partial<ConclusionText>
 
 export const sendingFields = {
   sentLetter: field.text(255, {label: 'assessment.sentLetter'}),
-  sentOn: field.date({label: 'assessment.fact.sentOn'}),
+  sentOn: field.actDay({label: 'assessment.fact.sentOn'}),
 }
 export type Sending = Versioned<typeof sendingFields>
 

@@ -9,7 +9,7 @@ export type PlanText = Versioned<typeof planFields>
 
 const outcomeFields = <const V extends string>(outcomes: readonly V[]) => ({
   outcome: field.radios(outcomes, 'improvement.followed', {label: 'improvement.outcome'}),
-  onDay: field.date({label: 'improvement.onDay'}),
+  onDay: field.actDay({label: 'improvement.onDay'}),
   words: field.textarea(8000, {label: 'improvement.words'}),
 })
 

@@ -5,7 +5,7 @@ import {field, type Versioned} from '#web'
 export const followUpTextField = (form: string, max = 4000) =>
   field.textarea(max, {label: `followUp.form.${form}.words`})
 
-const onDay = field.date({label: 'followUp.form.onDay'})
+const onDay = field.actDay({label: 'followUp.form.onDay'})
 
 /** The total repaid so far. Null if it has not changed. */
 const returned = field.money(

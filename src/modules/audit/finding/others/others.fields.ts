@@ -18,7 +18,7 @@ const letterFields = {
   source: sourceOf(otherSources),
   sourceLetter: field.text(120, {label: 'followUp.otherForm.letter'}),
   issuedOn: field.date({label: 'followUp.otherForm.issuedOn'}),
-  receivedOn: field.date({optional: true}),
+  receivedOn: field.actDay({optional: true}),
   replyDueOn: field.date({help: 'others.replyDueHelp', optional: true}),
 }
 
@@ -60,7 +60,7 @@ export const checkDays = ({issuedOn = '', ...days}: Partial<OtherFinding>) =>
 /** `also`: other findings of the same letter that it answers. `nextDueOn`: when a further reply is owed. */
 export const replyFields = {
   letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
-  sentOn: field.date({label: 'finding.field.replySentOn'}),
+  sentOn: field.actDay({label: 'finding.field.replySentOn'}),
   also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, anyTicked()),
   words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
   nextDueOn: field.date({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),

@@ -31,7 +31,7 @@ export function urgentRoutes(router: Routes, deps: Deps): void {
       if (seriousNotedOn === null) throw conflict('finding.problem.notSerious')
     },
     fields: {
-      reportedOn: field.date({label: 'finding.urgent.reportedOn'}),
+      reportedOn: field.actDay({label: 'finding.urgent.reportedOn'}),
       letter: field.text(120, {label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp'}),
     },
     values: () => ({reportedOn: deps.clock.today()}),

@@ -17,7 +17,7 @@ export const measureFields = {
   ),
   result: field.textarea(2000, {rows: 3, optional: true, help: true}),
   spent: field.money({zero: true}, {optional: true}),
-  doneOn: field.date({optional: true}),
+  doneOn: field.actDay({optional: true}),
 }
 
 export function checkMeasure(

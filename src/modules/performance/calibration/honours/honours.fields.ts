@@ -20,5 +20,5 @@ export const percentRows = (bands: readonly Band[]) =>
     },
   })
 
-export const honoursFields = {publishedOn: field.date(), number: field.text(120), percents: percentRows([])}
+export const honoursFields = {publishedOn: field.actDay(), number: field.text(120), percents: percentRows([])}
 export type HonoursInput = Versioned<typeof honoursFields>

@@ -18,7 +18,7 @@ export type OpinionInput = Input<typeof opinionFields>
 
 export const answerFields = {
   answer: field.custom({kind: 'radios'}, choice(answers)),
-  answeredOn: field.date(),
+  answeredOn: field.actDay(),
   answerReason: field.textarea(8000),
 }
 export type AnswerInput = Versioned<typeof answerFields>

@@ -28,7 +28,7 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'appraisal', keyOf: () => 'calibration.signed'})('signed', {
     path: signedPath,
     load: (ctx) => signing(ctx, deps),
-    fields: {on: field.date(), forms: field.custom({kind: 'checkboxes'}, ticked())},
+    fields: {on: field.actDay(), forms: field.custom({kind: 'checkboxes'}, ticked())},
     widgets: async ({step, rows}) => ({
       on: step === 'review' ? {label: 'appraisal.field.signedOn'} : {},
       forms: {label: `calibration.signed.${step}.forms`, options: (await rows()).map(optionOf)},
