@@ -73,9 +73,7 @@ export async function enterOutsideDocument(
   {label, takenOn}: {label: string; takenOn: Day},
 ): Promise<NumberInput> {
   const register = await registerFor(tx, registerId)
-  if (takenOn > tx.today) throw invalidField('takenOn', 'register.problem.notYet')
-  if (registerYear(takenOn) !== register.year)
-    throw invalidField('takenOn', 'register.problem.otherYear', {year: register.year})
+  assertDayOf(tx, register, takenOn)
   return takeFrom(tx, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
 }
 
@@ -120,7 +118,13 @@ export async function addKind(
   return register.id
 }
 
-async function registerFor(tx: Tx, id: string): Promise<RegisterTable> {
+export function assertDayOf(tx: Tx, register: RegisterTable, takenOn: Day): void {
+  if (takenOn > tx.today) throw invalidField('takenOn', 'register.problem.notYet')
+  if (registerYear(takenOn) !== register.year)
+    throw invalidField('takenOn', 'register.problem.otherYear', {year: register.year})
+}
+
+export async function registerFor(tx: Tx, id: string): Promise<RegisterTable> {
   if (!(await visibleRegister(tx.db, tx.ability, id))) throw notFound()
   const register = await lockedRegister(tx.db, id)
   if (!register) throw notFound()

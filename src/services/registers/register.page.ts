@@ -92,6 +92,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
           ...(row.lastNumber === row.begunAfter
             ? [{label: t('register.settle.title'), href: `${path}/standing`, icon: 'settings'}]
             : []),
+          {label: t('register.rename.title'), href: `${path}/name`, icon: 'settings'},
         ]
       : [],
     tabs: [null, ...numberStates].map((each) => ({
@@ -110,6 +111,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
       day: each.takenOn,
       by: each.recordedByName,
       reason: each.subject !== null && !hrefs.has(each.id) ? null : each.reason,
+      correct: canEdit && each.state === 'taken' && each.subject === null ? `${path}/entries/${each.number}` : null,
       release:
         canEdit && each.state === 'reserved'
           ? confirmButton(

@@ -1,8 +1,10 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {correctNumber, renameKind, typedEntry} from './correction.actions.ts'
 import {readableHolders} from './holders.ts'
 import {
   addKind,
@@ -28,6 +30,11 @@ const one = `${registersPath}/:id`
 const pageSize = 50
 const highest = 999_999
 
+const kindFields = {
+  nameTh: field.text(120, {label: 'register.kind.nameTh'}),
+  nameEn: field.text(120, {label: 'register.kind.nameEn'}),
+}
+
 const listCrumb = (t: Translate) => ({label: t('register.title'), href: registersPath})
 
 export function registerRoutes(router: Routes, deps: Deps): void {
@@ -49,10 +56,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
   form('kind', {
     path: `${registersPath}/new`,
     postTo: `${registersPath}/kinds`,
-    fields: {
-      nameTh: field.text(120, {label: 'register.kind.nameTh'}),
-      nameEn: field.text(120, {label: 'register.kind.nameEn'}),
-    },
+    fields: kindFields,
     run: async (tx, _, input) => addKind(tx, await requireEditableProvince(tx), input, registerYear(tx.today)),
     redirect: registerPath,
     flash: 'register.said.kindAdded',
@@ -63,14 +67,15 @@ export function registerRoutes(router: Routes, deps: Deps): void {
 }
 
 function numberRoutes(router: Routes, deps: Deps): void {
+  async function load(ctx: Ctx) {
+    const row = await registerOf(ctx, deps)
+    if (!mayEdit(ctx.state.caller.ability, row.unitId)) throw forbidden()
+    return {...row, title: registerTitle(row, ctx.state.lang)}
+  }
   const form = formGroup(router, deps, {
     messages: 'register',
     keyOf: (name) => `register.${name}`,
-    async load(ctx) {
-      const row = await registerOf(ctx, deps)
-      if (!mayEdit(ctx.state.caller.ability, row.unitId)) throw forbidden()
-      return {...row, title: registerTitle(row, ctx.state.lang)}
-    },
+    load,
     above: ({id, title}, t) => [listCrumb(t), {label: title, href: registerPath(id)}],
   })
   const lead = ({lastNumber}: RegisterRow) => ({next: lastNumber + 1})
@@ -118,6 +123,25 @@ function numberRoutes(router: Routes, deps: Deps): void {
     lead,
     run: (tx, {id}, input, {version}) => settleStanding(tx, id, {...input, version}),
     flash: 'register.said.settled',
+  })
+  form('correct', {
+    path: `${one}/entries/:number`,
+    async load(ctx: Ctx) {
+      const register = await load(ctx)
+      return {...register, typed: await typedEntry(deps.db, register.id, Number(ctx.params.number))}
+    },
+    fields: {...entry, withdraw: field.checkbox({label: 'register.correct.withdraw'}), reason: slipReason},
+    lead: ({typed, year}) => ({number: `${typed.number}/${year}`}),
+    values: ({typed: {label, takenOn}}) => ({label, takenOn}),
+    version: ({typed}) => typed.version,
+    run: (tx, {id, typed}, input, {version}) => correctNumber(tx, id, typed.number, {...input, version}),
+  })
+  form('rename', {
+    path: `${one}/name`,
+    fields: kindFields,
+    values: (register) => register,
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => renameKind(tx, id, {...input, version}),
   })
   form('release', {
     postTo: `${one}/reservations/:number/removal`,

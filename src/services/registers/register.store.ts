@@ -81,6 +81,13 @@ export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | 
     .executeTakeFirst()
     .then((row) => row && withOutsideDocuments(db, row))
 
+export const updateKind = (db: Writer, {id, version}: RegisterKindTable, changes: Partial<RegisterKindTable>) =>
+  db
+    .updateTable('registerKind')
+    .set({...changes, version: version + 1})
+    .where('id', '=', id)
+    .execute()
+
 export const updateRegister = (db: Writer, {id, version, begunAfter}: RegisterTable, changes: Partial<RegisterTable>) =>
   db
     .updateTable('register')

@@ -35,7 +35,7 @@ export type RegisterTable = {
   version: number
 }
 
-/** `released`: it was reserved and is free again; it may be given later, with a reason. */
+/** `released`: it was reserved, or entered by mistake, and is free again; it may be given later, with a reason. */
 export type NumberState = 'taken' | 'reserved' | 'released'
 
 /** How a number was given: as the next one, from a reservation, or afterwards because it had been skipped. */
