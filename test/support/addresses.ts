@@ -73,7 +73,7 @@ const bringsTables: May = [
   'centre-head',
   'centre-officer',
 ]
-const seesAuditors: May = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
+const seesAuditors = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies May
 const audits: May = ['chief-auditor', 'auditor', 'auditor-2']
 const headsAudit: May = ['chief-auditor']
 const confirms: May = [
@@ -691,8 +691,8 @@ export const addresses: Record<string, May> = {
   'GET /role-orders/export.xlsx': ['governor', 'head-of-office', 'front-office', 'hr-head', 'hr-officer'],
   'GET /role-orders/new': ['hr-head', 'hr-officer'],
   'POST /role-orders/new': ['hr-head', 'hr-officer'],
-  'GET /recorded-later': seesAuditors,
-  'GET /recorded-later/export.xlsx': seesAuditors,
+  'GET /recorded-later': [...seesAuditors, 'head-of-office'],
+  'GET /recorded-later/export.xlsx': [...seesAuditors, 'head-of-office'],
   'GET /recorded-later/:id/correction': 'everybody',
   'POST /recorded-later/:id/correction': 'everybody',
   'GET /recorded-later/:id/withdrawal': 'everybody',
@@ -714,6 +714,10 @@ export const addresses: Record<string, May> = {
   'POST /registers/:id/reservations': keepsRegisters,
   'GET /registers/:id/late-entries/new': keepsRegisters,
   'POST /registers/:id/late-entries': keepsRegisters,
+  'GET /registers/:id/entries/:number': keepsRegisters,
+  'POST /registers/:id/entries/:number': keepsRegisters,
+  'GET /registers/:id/name': keepsRegisters,
+  'POST /registers/:id/name': keepsRegisters,
   'GET /registers/:id/standing': keepsRegisters,
   'POST /registers/:id/standing': keepsRegisters,
   'POST /registers/:id/reservations/:number/removal': keepsRegisters,

@@ -2,7 +2,7 @@
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, notFound, type Problem} from '#lib'
 import {storeFile} from '#services/files'
-import {noteLateEntry, scanKinds} from '#services/from-paper'
+import {noteLateEntry, removeScans, scanKinds} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {openRequest} from './decision.actions.ts'
@@ -112,11 +112,16 @@ function typed({signerName, signerCapacity, signerPost}: Pen): Signing {
 export const mayAddScan = (ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]): boolean =>
   steps.some((step) => step.state === 'done' && mayRecord(ability, decision, step))
 
-/** @throws Refusal not-found, forbidden; invalid for other kinds of file */
-export async function addScan(tx: Tx, deps: Deps, id: string, scan: Upload): Promise<void> {
-  const decision = (await knownDecision(tx.db, tx.ability, id)) && (await lockedDecision(tx.db, id))
+type NewScan = {scan: Upload; wrongScans: readonly string[]; reason: string | null}
+
+/** Whoever may read the scans can also replace wrong ones. @throws Refusal not-found, forbidden, invalid */
+export async function addScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: NewScan): Promise<void> {
+  const known = await knownDecision(tx.db, tx.ability, id)
+  const decision = known && (await lockedDecision(tx.db, id))
   if (!decision) throw notFound()
   if (!mayAddScan(tx.ability, decision, await stepsOf(tx.db, id))) throw forbidden()
+  if (wrong.wrongScans.length > 0 && !known.readable) throw forbidden()
+  await removeScans(tx, 'Decision', id, wrong)
   await storeScan(tx, deps, decision, scan)
 }
 

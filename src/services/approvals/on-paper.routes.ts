@@ -1,6 +1,8 @@
 // The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
+import {filesFor} from '#services/files'
+import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {type Ctx, field, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {signatureWidgets, usualAnswer} from './decision.page.ts'
@@ -93,8 +95,16 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       if (!mayAddScan(ability, decision, steps)) throw forbidden()
       return {decision}
     },
-    fields: {scan: field.file(scanField)},
-    run: (tx, {decision}, {scan}) => addScan(tx, deps, decision.id, scan),
+    fields: {
+      scan: field.file(scanField),
+      wrongScans,
+      reason: field.textarea(2000, {...slipReason.widget, optional: true}),
+    },
+    async widgets({decision}, t) {
+      const choice = scanChoice(decision.readable ? await filesFor(deps, 'Decision', decision.id, t) : [])
+      return {wrongScans: choice, reason: choice && {}}
+    },
+    run: (tx, {decision}, input) => addScan(tx, deps, decision.id, input),
   })
   form('mistake', {
     ...guarded,

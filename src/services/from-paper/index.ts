@@ -1,19 +1,23 @@
 // Acts that were done on paper before anybody typed them: their true day, number, signer and scans.
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
+import {notePastDays} from './paper-record.actions.ts'
 import {lateEntriesPath} from './paper-record.ts'
 
-export {assertPast, markFromPaper, noteLateEntry, withdrawMarks} from './paper-record.actions.ts'
-export {paperFields, requiredScans, scanKinds, slipReason} from './paper-record.fields.ts'
+export {assertPast, markFromPaper, noteLateEntry, removeScans, withdrawMarks} from './paper-record.actions.ts'
+export {paperFields, requiredScans, scanChoice, scanKinds, slipReason, wrongScans} from './paper-record.fields.ts'
 export {paperEntriesOf} from './paper-record.store.ts'
 export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
 
 export const fromPaper: Module = {
   name: 'from-paper',
   pages: {under: ['recorded-later'], read: async () => (await import('./paper-record.routes.ts')).paperRecordRoutes},
-  abilities({allow, has}) {
-    if (has('chief-auditor', 'auditor', 'governor')) allow('list', 'PaperRecord')
+  abilities({allow, provinces}) {
+    allow('list', 'PaperRecord', {
+      provinceId: {$in: provinces('chief-auditor', 'auditor', 'governor', 'head-of-office')},
+    })
   },
+  onPastDays: notePastDays,
   panels: lazy(async () => (await import('./paper-record.panel.ts')).paperPanels),
   nav: [
     {

@@ -1,10 +1,17 @@
-import {type Ability, assertUnchanged, type Deps, type Reader, recordKinds, type Tx} from '#core'
-import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
-import {storeFile} from '#services/files'
+import {type Ability, assertUnchanged, type Deps, type NewEvent, type Reader, recordKinds, type Tx} from '#core'
+import {conflict, forbidden, idsOf, invalidField, newId, notFound} from '#lib'
+import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {scanKinds} from './paper-record.fields.ts'
-import {insertEntry, lockedEntry, paperEntriesOf, readableEntries, updateEntry} from './paper-record.store.ts'
+import {
+  entriesWithScan,
+  insertEntry,
+  lockedEntry,
+  paperEntriesOf,
+  readableEntries,
+  updateEntry,
+} from './paper-record.store.ts'
 import {type ActedOn, type Paper, type PaperFacts, type PaperRecordTable, paperAct, scansOf} from './paper-record.ts'
 
 const eventOf = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
@@ -22,11 +29,11 @@ export function assertPast(tx: Tx, doneOn: Day): void {
   if (doneOn > tx.today) throw invalidField('doneOn', 'paperRecord.problem.notYet')
 }
 
-async function newEntry(tx: Tx, deps: Deps, act: string, on: ActedOn, facts: PaperFacts): Promise<PaperRecordTable> {
+function newEntry(tx: Tx, act: string, on: ActedOn & {subject: string}, facts: PaperFacts): PaperRecordTable {
   return {
     id: newId(),
     act,
-    subject: (await paperAct(deps.modules, act)).subject,
+    subject: on.subject,
     subjectId: on.subjectId,
     partId: on.partId ?? null,
     unitId: on.unitId,
@@ -43,14 +50,14 @@ async function newEntry(tx: Tx, deps: Deps, act: string, on: ActedOn, facts: Pap
   }
 }
 
-/** @returns the entry's `scans` with these added */
-async function withScans(tx: Tx, deps: Deps, entry: PaperRecordTable, uploads: readonly Upload[]): Promise<string> {
+/** @returns the ids of the new files */
+async function storeScans(tx: Tx, deps: Deps, entry: PaperRecordTable, uploads: readonly Upload[]): Promise<string[]> {
   const {subject, subjectId, unitId} = entry
   const isSecret = await recordKinds(deps).get(subject)?.isSecret?.({db: tx.db, modules: deps.modules}, subjectId)
   const owner = {subject, subjectId, unitId, kinds: scanKinds, ...(isSecret && {sealWith: deps.keys})}
-  const ids = scansOf(entry)
+  const ids: string[] = []
   for (const {name, bytes, field} of uploads) ids.push(await storeFile(tx, {...owner, name, bytes, field}))
-  return JSON.stringify(ids)
+  return ids
 }
 
 /**
@@ -60,24 +67,41 @@ async function withScans(tx: Tx, deps: Deps, entry: PaperRecordTable, uploads: r
  */
 export async function markFromPaper(tx: Tx, deps: Deps, act: string, on: ActedOn | ActedOn[], paper: Paper) {
   assertPast(tx, paper.doneOn)
+  const {subject} = await paperAct(deps.modules, act)
   let scans: string | undefined
   for (const record of [on].flat()) {
-    const entry = await newEntry(tx, deps, act, record, paper)
-    scans ??= await withScans(tx, deps, entry, paper.scans)
+    const entry = newEntry(tx, act, {...record, subject}, paper)
+    scans ??= JSON.stringify(await storeScans(tx, deps, entry, paper.scans))
     await insertEntry(tx.db, {...entry, scans})
     tx.record({...eventOf('made', entry), after: logged(entry)})
   }
 }
 
 /**
- * For a form that asks only for the day of an act. If that day has passed, the act gets into the auditors' list; the
- * record's page is not marked.
+ * For the day of an act that is no `field.actDay`, as in an import. If that day has passed, the act gets into the
+ * auditors' list; the record's page is not marked.
  */
 export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: ActedOn, doneOn: Day): Promise<void> {
   if (doneOn >= tx.today) return
-  const entry = await newEntry(tx, deps, act, on, {doneOn, paperNumber: null, signer: null})
+  const {subject} = await paperAct(deps.modules, act)
+  const entry = newEntry(tx, act, {...on, subject}, {doneOn, paperNumber: null, signer: null})
   await insertEntry(tx.db, {...entry, fromPaper: 0})
   tx.record({...eventOf('late', entry), after: {paperDay: doneOn}})
+}
+
+/** Lists the past days of a form, each for the records whose events name it, or else for those of its first event. */
+export async function notePastDays(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void> {
+  const acts = events.filter(({type}) => !/^(files|paper|trail)\./.test(type))
+  for (const doneOn of days) {
+    // the action has listed it itself
+    if (events.some(({after}) => after?.paperDay === doneOn)) continue
+    const first = acts.find(({after = {}}) => Object.values(after).includes(doneOn)) ?? acts[0]
+    const byRecord = new Map(acts.filter(({type}) => type === first?.type).map((event) => [event.subjectId, event]))
+    for (const {type, subject, subjectId, unitId = null} of byRecord.values()) {
+      const entry = newEntry(tx, type, {subject, subjectId, unitId}, {doneOn, paperNumber: null, signer: null})
+      await insertEntry(tx.db, {...entry, fromPaper: 0})
+    }
+  }
 }
 
 /** The entry's act, for somebody who keeps its record. @throws Refusal not-found; forbidden */
@@ -97,15 +121,40 @@ async function lockKept(tx: Tx, deps: Deps, id: string, version: number) {
   return {entry, act}
 }
 
-type Correction = Paper & {reason: string | null; version: number}
+type WrongScans = {wrongScans: readonly string[]; reason: string | null}
 
-/** Corrects day, number or signer, or adds scans, which needs no reason. @throws Refusal invalid; conflict */
+/** Deletes files of a record that were attached by mistake. The caller checks the permission. @throws Refusal invalid */
+export async function removeScans(tx: Tx, subject: string, subjectId: string, {wrongScans, reason}: WrongScans) {
+  if (wrongScans.length === 0) return
+  if (reason === null) throw invalidField('reason', 'paperRecord.problem.reason')
+  const own = idsOf(await filesOfRecord(tx.db, subject, subjectId))
+  if (!wrongScans.every((id) => own.includes(id))) throw invalidField('wrongScans', 'form.choiceUnknown')
+  for (const id of new Set(wrongScans)) await removeFile(tx, id, reason)
+}
+
+/** @returns the entry's `scans` after the correction. Entries that shared a wrong scan get the right one too. */
+async function correctedScans(tx: Tx, deps: Deps, entry: PaperRecordTable, input: Correction): Promise<string> {
+  const {wrongScans} = input
+  if (!wrongScans.every((id) => scansOf(entry).includes(id))) throw invalidField('wrongScans', 'form.choiceUnknown')
+  await removeScans(tx, entry.subject, entry.subjectId, input)
+  const added = await storeScans(tx, deps, entry, input.scans)
+  const replaced = (row: PaperRecordTable) =>
+    JSON.stringify([...scansOf(row).filter((id) => !wrongScans.includes(id)), ...added])
+  for (const fileId of wrongScans)
+    for (const other of await entriesWithScan(tx.db, entry, fileId))
+      if (other.id !== entry.id) await updateEntry(tx.db, other, {scans: replaced(other)})
+  return replaced(entry)
+}
+
+type Correction = Paper & WrongScans & {version: number}
+
+/** Corrects day, number, signer or scans. Only adding a scan needs no reason. @throws Refusal invalid; conflict */
 export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
   const {entry, act} = await lockKept(tx, deps, id, input.version)
   const {doneOn, paperNumber, signer, reason, scans} = input
   const facts = {doneOn, paperNumber, signer}
   const isChanged = doneOn !== entry.doneOn || paperNumber !== entry.paperNumber || signer !== entry.signer
-  if (!isChanged && scans.length === 0) throw conflict('paperRecord.problem.unchanged')
+  if (!isChanged && scans.length + input.wrongScans.length === 0) throw conflict('paperRecord.problem.unchanged')
   if (isChanged) {
     if (reason === null) throw invalidField('reason', 'paperRecord.problem.reason')
     assertPast(tx, doneOn)
@@ -114,7 +163,7 @@ export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correc
   }
   // Otherwise an act could be entered on time and moved back later without getting into the auditors' list.
   const typed = doneOn < entry.doneOn && {recordedOn: tx.today, recordedAt: tx.now, recordedByName: tx.actor.name}
-  await updateEntry(tx.db, entry, {...facts, ...typed, scans: await withScans(tx, deps, entry, scans)})
+  await updateEntry(tx.db, entry, {...facts, ...typed, scans: await correctedScans(tx, deps, entry, input)})
 }
 
 /** Withdraws an act that was entered by mistake. @throws Refusal not-found: it has no such way back; conflict */

@@ -1,6 +1,7 @@
 import {z} from 'zod'
 import {acceptedFiles} from '#lib/file-kinds'
 import {field, type Upload} from '#web'
+import {anyTicked} from '#web/fields'
 
 /** The kinds of file accepted for a scanned or photographed paper. */
 export const scanKinds = ['pdf', 'png', 'jpg'] as const
@@ -20,6 +21,15 @@ export const requiredScans = field.custom(
   {...scans.widget, optional: false},
   z.custom<Upload[]>((uploads) => (uploads as Upload[]).length > 0, 'paperRecord.problem.scan'),
 )
+
+/** The ids of scans that were attached by mistake. `scanChoice` gives its widget. */
+export const wrongScans = field.custom(
+  {kind: 'checkboxes', label: 'paperRecord.field.wrongScans', help: 'paperRecord.help.wrongScans', optional: true},
+  anyTicked(),
+)
+
+export const scanChoice = (files: readonly {id: string; name: string}[]) =>
+  files.length === 0 ? null : {options: files.map(({id, name}) => ({value: id, label: name}))}
 
 /** Why an entry is corrected or withdrawn. It goes into the event, as its `reason`. */
 export const slipReason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})

@@ -1,70 +1,14 @@
-// The auditors' list of all that was recorded after its day, and the forms that put an entry from paper right.
-import {canSome, type Deps, recordKinds, type Translate} from '#core'
+// The forms that put an entry from paper right.
+import {type Deps, recordKinds, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
-import {listRoutes, plainList} from '#services/lists'
-import {daysBetween} from '#thai'
-import {type Ctx, type DefinePages, field, formGroup, type PageReader} from '#web'
+import {filesFor} from '#services/files'
+import {listRoutes} from '#services/lists'
+import {type Ctx, type DefinePages, field, formGroup} from '#web'
+import {lateList} from './late-entries.routes.ts'
 import {correctEntry, keptAct, withdrawEntry} from './paper-record.actions.ts'
-import {paperFields, slipReason} from './paper-record.fields.ts'
-import {entryById, lateEntries, readableEntries} from './paper-record.store.ts'
-import {entryPath, lateEntriesPath, type PaperRecordTable, paperAct} from './paper-record.ts'
-
-async function recordNames(deps: Deps, entries: readonly PaperRecordTable[], lang: PageReader['lang']) {
-  const names = new Map<string, string>()
-  for (const [subject, some] of Map.groupBy(entries, (entry) => entry.subject)) {
-    const kind = recordKinds(deps).get(subject)
-    const ids = [...new Set(some.map(({subjectId}) => subjectId))]
-    for (const [id, name] of (await kind?.names?.(deps.db, ids, lang)) ?? []) names.set(id, name)
-  }
-  return names
-}
-
-/** Of a record that the auditor may not read he learns the kind, the gap and who typed it, but not which it is. */
-async function listed(deps: Deps, {ability, lang, t}: PageReader, range: {offset: number; limit: number}) {
-  const entries = await lateEntries(deps.db, ability, range)
-  const readable = await readableEntries(deps, deps.db, ability, entries)
-  const isOpen = ({id}: PaperRecordTable) => readable.has(id)
-  const names = await recordNames(deps, entries.filter(isOpen), lang)
-  const items = entries.map(async (entry) => {
-    const kind = recordKinds(deps).get(entry.subject)
-    const label = kind ? t(kind.label) : entry.subject
-    const act = isOpen(entry) ? t((await paperAct(deps.modules, entry.act)).label) : t('paperRecord.closed')
-    return {
-      href: (isOpen(entry) && kind?.href?.(entry.subjectId)) || '',
-      name: (isOpen(entry) && names.get(entry.subjectId)) || label,
-      under: entry.withdrawnOn ? t('paperRecord.withdrawnOn', {act, day: entry.withdrawnOn}) : act,
-      doneOn: isOpen(entry) ? entry.doneOn : null,
-      recordedOn: isOpen(entry) ? entry.recordedOn : null,
-      days: daysBetween(entry.doneOn, entry.recordedOn),
-      recordedBy: entry.recordedByName,
-      // the scan of any other late entry is with its record
-      hasScan: entry.fromPaper ? entry.scans !== '[]' : null,
-    }
-  })
-  return Promise.all(items)
-}
-
-const lateList = (deps: Deps) =>
-  plainList(deps, {
-    path: lateEntriesPath,
-    messages: 'paperRecord',
-    lead: 'paperRecord.lead',
-    allows: (ability) => canSome(ability, 'list', 'PaperRecord'),
-    items: (reader, range) => listed(deps, reader, range),
-    columns: [
-      {label: 'paperRecord.column.doneOn', of: (it) => it.doneOn, isDay: true, as: 'nowrap'},
-      {label: 'paperRecord.column.recordedOn', of: (it) => it.recordedOn, isDay: true, as: 'nowrap'},
-      {label: 'paperRecord.column.days', of: (it) => String(it.days), as: 'number'},
-      {label: 'paperRecord.column.recordedBy', of: (it) => it.recordedBy},
-      {
-        label: 'paperRecord.column.scan',
-        of: (it, {t}) =>
-          it.hasScan === null ? t('paperRecord.seeRecord') : t(it.hasScan ? 'layout.yes' : 'layout.no'),
-      },
-    ],
-    perPage: 50,
-    exportEvent: {type: 'paper.record.exported', subject: 'PaperRecord'},
-  })
+import {paperFields, scanChoice, slipReason, wrongScans} from './paper-record.fields.ts'
+import {entryById, recordNames} from './paper-record.store.ts'
+import {entryPath, scansOf} from './paper-record.ts'
 
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
   const entry = await entryById(deps.db, String(params.id))
@@ -98,9 +42,14 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
     fields: {
       ...paperFields,
       signer: field.text(200, {optional: true}),
+      wrongScans,
       reason: field.textarea(2000, {optional: true, help: true, rows: 2}),
     },
     adapt: ({entry}) => (entry.signer === null ? {} : {signer: paperFields.signer}),
+    async widgets({entry}, t) {
+      const files = await filesFor(deps, entry.subject, entry.subjectId, t)
+      return {wrongScans: scanChoice(files.filter(({id}) => scansOf(entry).includes(id)))}
+    },
     values: ({entry: {doneOn, paperNumber, signer}}) => ({doneOn, paperNumber, signer}),
     run: (tx, {entry}, input, {version}) => correctEntry(tx, deps, entry.id, {...input, version}),
   })

@@ -10,6 +10,7 @@ import {
   type Writer,
 } from '#core'
 import {readableOf} from '#services/history'
+import type {Lang} from '#thai'
 import type {PaperRecordTable} from './paper-record.ts'
 
 export const insertEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
@@ -40,17 +41,32 @@ export const paperEntriesOf = cachedQuery((db, {subject, id}: {subject: string; 
     .orderBy('id'),
 )
 
-/** Withdrawn entries too, so that withdrawing one does not hide that it was made. */
-export const lateEntries = (db: Reader, ability: Ability, {offset, limit}: {offset: number; limit: number}) =>
-  db
+/** The entries that show this scan: one paper can be about several records. */
+export const entriesWithScan = (db: Reader, {act}: PaperRecordTable, fileId: string) =>
+  db.selectFrom('paperRecord').selectAll().where('act', '=', act).where('scans', 'like', `%"${fileId}"%`).execute()
+
+const batchSize = 500
+
+/** In batches, the last typed first. Withdrawn entries too, so that withdrawing one does not hide that it was made. */
+export async function* lateEntries(db: Reader, ability: Ability): AsyncGenerator<PaperRecordTable[]> {
+  const units = db
+    .selectFrom('unit')
+    .select('unit.id')
+    .where(visible(ability, 'list', 'PaperRecord', 'unit'))
+  const query = db
     .selectFrom('paperRecord')
     .selectAll()
-    .where(visible(ability, 'list', 'PaperRecord', 'paperRecord'))
+    .where((where) => where('unitId', 'is', null).or('unitId', 'in', units))
     .whereRef('doneOn', '<', 'recordedOn')
+    .orderBy('recordedAt', 'desc')
     .orderBy('id', 'desc')
-    .limit(limit)
-    .offset(offset)
-    .execute()
+    .limit(batchSize)
+  for (let offset = 0; ; offset += batchSize) {
+    const batch = await query.offset(offset).execute()
+    yield batch
+    if (batch.length < batchSize) return
+  }
+}
 
 /** The ids of those of these entries whose record the reader may read. */
 export async function readableEntries(
@@ -70,4 +86,14 @@ export async function readableEntries(
     })
   }
   return found
+}
+
+export async function recordNames(deps: Deps, entries: readonly PaperRecordTable[], lang: Lang) {
+  const names = new Map<string, string>()
+  for (const [subject, some] of Map.groupBy(entries, (entry) => entry.subject)) {
+    const kind = recordKinds(deps).get(subject)
+    const ids = [...new Set(some.map(({subjectId}) => subjectId))]
+    for (const [id, name] of (await kind?.names?.(deps.db, ids, lang)) ?? []) names.set(id, name)
+  }
+  return names
 }

@@ -3,7 +3,10 @@ import type {Ability, Deps, Module, Reader, Translate, Tx} from '#core'
 import type {Day} from '#thai'
 import type {Consequence, Upload} from '#web'
 
-/** `scans`: the ids of its files, as JSON. `fromPaper` is 0 where only the day lay before the day of typing. */
+/**
+ * `act`: a name in `paperActs`, or the type of the event of an ordinary form. `scans`: the ids of its files, as JSON.
+ * `fromPaper` is 0 where only the day lay before the day of typing.
+ */
 export type PaperRecordTable = {
   id: string
   act: string

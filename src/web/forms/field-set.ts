@@ -47,6 +47,7 @@ export function widgetsOf(fields: Present, messages: string, t: Translate, chang
       options,
       kind,
       usualWithin: _,
+      isActDay: __,
       ...rest
     } = {...widget, ...changes[name]}
     const list = kind === 'hidden' ? hidden : visible

@@ -5,6 +5,7 @@ import {invalid, newId} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {done, show, translatorFor} from '../rendering/page.ts'
+import {pastActDays, withPastDays} from './act-days.ts'
 import {canBeAsked, confirmation, differences, farDays, hasUsualDays, requireConfirmed} from './ask-back.ts'
 import {
   type Fields,
@@ -106,8 +107,11 @@ export const formGroup =
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
       const t = translatorFor(ctx)
       const isAsked = canBeAsked(ctx) && problems.length === 0
-      const stored = isAsked ? await form.values?.(record, ctx) : null
-      const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today: deps.clock.today()}, t) : []
+      const today = deps.clock.today()
+      const past = pastActDays(fields, read.partial, today)
+      const stored = isAsked || past.length > 0 ? await form.values?.(record, ctx) : null
+      const newlyPast = past.flatMap(([name, day]) => (stored && Reflect.get(stored, name) === day ? [] : day))
+      const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today}, t) : []
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
       let result!: Result
       const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, t)
@@ -121,7 +125,7 @@ export const formGroup =
           ? locate()
           : await transact(deps, callerOf(ctx), async (tx) => {
               const before = await follows(tx.db)
-              result = await form.run(tx, record, input(), submission)
+              result = await withPastDays(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
               // The change is tried out to see what follows from it; a question rolls it back.
               requireConfirmed(ctx, [...far, ...differences(before, await follows(tx.db), t)])
               return locate()

@@ -21,7 +21,7 @@ test('a plan approved in September counts from September, and its risks from Aug
   t.like(await planRow(office), {approvedOn: '2026-09-25', approvedBy: 'governor', publishedOn: '2026-09-28'})
   t.like(await risks(office), {completedOn: '2026-08-20'})
   t.is((await marksOf(chief.client, plan)).length, 2)
-  t.is((await read(chief, '/recorded-later')).items.length, 2)
+  t.is((await read(chief, '/recorded-later')).items.length, 3, 'assessment, approval and publication')
   await refused(`${plan}/from-paper`, paper)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })

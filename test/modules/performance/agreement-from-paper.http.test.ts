@@ -97,3 +97,15 @@ test('its request leads back to the mark, so that no mark is left on an unsigned
   const fields = {stepId: step.id, reason: 'บันทึกผิด', version: String(version)}
   t.regex((await hr.client.post(`/decisions/${id}/mistake`, fields)).text, /โปรดแก้ไขหรือถอนที่กล่อง/)
 })
+
+test('a wrong scan is replaced, with a reason', async (t) => {
+  const {hr, record, mark} = await drafted(t)
+  await record()
+  const {correct, scans} = await mark()
+  const fields = {...paper, wrongScans: scans[0].id, version: '1', reason: 'แนบผิดฉบับ'}
+  t.regex((await hr.client.post(correct, {...fields, reason: ''})).text, /โปรดระบุเหตุผล/)
+  t.is((await hr.client.post(correct, {...fields, wrongScans: '%'})).status, 422)
+  t.is((await hr.client.upload(correct, fields, {...scan, name: 'ฉบับที่ถูก.pdf'})).status, 303)
+  t.like((await mark()).scans, {length: 1, 0: {name: 'ฉบับที่ถูก.pdf'}})
+  t.is((await hr.client.get(`/files/${scans[0].id}`)).status, 404)
+})

@@ -92,6 +92,12 @@ test('the front office records without a scan, which it or the proposer adds lat
   t.is((await office.auditor.client.upload(`${paper}/scans`, {}, scan)).status, 404)
   for (const {client} of [front, office.clerk]) t.is((await client.upload(`${paper}/scans`, {}, scan)).status, 303)
   t.like(await read(office.clerk, paper), {lacksScan: false, files: {length: 2}})
+
+  const wrong = {wrongScans: (await read(office.clerk, paper)).files[0].id, reason: 'แนบผิดฉบับ'}
+  t.is((await front.client.upload(`${paper}/scans`, wrong, scan)).status, 403, 'it may not read them')
+  t.is((await office.clerk.client.upload(`${paper}/scans`, {...wrong, wrongScans: 'x'}, scan)).status, 422)
+  t.is((await office.clerk.client.upload(`${paper}/scans`, wrong, scan)).status, 303)
+  t.is((await office.clerk.client.get(`/files/${wrong.wrongScans}`)).status, 404)
 })
 
 test('a signature recorded wrongly is taken back with a reason, but never one behind a signature on screen', async (t) => {

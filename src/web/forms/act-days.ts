@@ -1,0 +1,29 @@
+// Finds the days in a form that say that something was done before today, and hands them on with the form's events.
+import type {Deps, NewEvent, Tx} from '#core'
+import {type Day, isDay} from '#thai'
+import type {Present} from './field-set.ts'
+
+declare module '#core' {
+  interface Module {
+    /** Runs in the transaction of a form in which these past days were typed, with the events that it recorded. */
+    onPastDays?(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void>
+  }
+}
+
+/** The values of the form's `actDay` fields that lie before today, with the names of their fields. */
+export const pastActDays = (fields: Present, input: object, today: Day): [name: string, day: Day][] =>
+  Object.entries(input).filter(([name, day]) => fields[name]?.widget.isActDay && isDay(String(day)) && day < today)
+
+export async function withPastDays<T>(tx: Tx, {modules}: Deps, days: Day[], run: (tx: Tx) => Promise<T>): Promise<T> {
+  if (days.length === 0) return run(tx)
+  const events: NewEvent[] = []
+  const result = await run({
+    ...tx,
+    record(...more) {
+      events.push(...more)
+      tx.record(...more)
+    },
+  })
+  for (const module of modules) await module.onPastDays?.(tx, [...new Set(days)], events)
+  return result
+}

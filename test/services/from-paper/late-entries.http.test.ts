@@ -1,0 +1,56 @@
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import type {Client} from '../../support/app.ts'
+import {newOffice} from '../../support/new-office.ts'
+
+type Item = {href: string; under: string; cells: {text: string}[]}
+
+const listOf = async (reader: Client, query = ''): Promise<Item[]> =>
+  (await reader.getJson(`/recorded-later${query}`)).json().items
+const gapsFor = async (reader: Client, query = '') => (await listOf(reader, query)).map(({cells}) => cells[2]?.text)
+
+/** On 15 January, HR enters papers of the 4th, the 13th and the 15th in a register: an ordinary form with a day. */
+async function backDated(t: ExecutionContext) {
+  const office = await newOffice(t)
+  const {id} = (await office.addUnits()).named('จังหวัดยโสธร')
+  const hr = await office.as('hr-head', id)
+  const register = (await hr.post('/registers/kinds', {nameTh: 'สัญญา', nameEn: 'Contracts'})).location ?? ''
+  for (const day of [4, 13, 15]) await hr.post(`${register}/entries`, {label: 'เช่ารถ', takenOn: `${day}/1/2570`})
+  return {...office, id, hr, register, auditor: await office.as('auditor', id)}
+}
+
+test('a past day in an ordinary form is listed with its gap, and named for those who may read its record', async (t) => {
+  const {as, id, auditor, register} = await backDated(t)
+  t.deepEqual(await gapsFor(auditor), ['2', '11'])
+  t.deepEqual(await gapsFor(auditor, '?over=7'), ['11'])
+  t.like((await listOf(auditor))[0], {href: ''})
+  t.like((await listOf(await as('head-of-office', id)))[0], {href: register, under: 'ออกเลข'})
+})
+
+test('a day that is moved back is listed, and one that a correction leaves alone is not listed again', async (t) => {
+  const {hr, auditor, register} = await backDated(t)
+  const fields = {label: 'เช่าเรือ', reason: 'พิมพ์ผิด', version: '1'}
+  t.is((await hr.post(`${register}/entries/1`, {...fields, takenOn: '4/1/2570'})).status, 303)
+  t.is((await hr.post(`${register}/entries/3`, {...fields, takenOn: '10/1/2570'})).status, 303)
+  t.deepEqual(await gapsFor(auditor), ['5', '2', '11'])
+})
+
+test('the auditor of another province sees none of it', async (t) => {
+  const {deps, as, id} = await backDated(t)
+  const own = await deps.db.selectFrom('unit').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const other = newId()
+  await deps.db
+    .insertInto('unit')
+    .values({...own, id: other, provinceId: other, name: 'จังหวัดเลย'})
+    .execute()
+  t.deepEqual(await listOf(await as('auditor', other)), [])
+})
+
+test('secret records leave no row and no short page for somebody who may not read them', async (t) => {
+  const {deps, auditor} = await backDated(t)
+  const entry = await deps.db.selectFrom('paperRecord').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
+  const secret = Array.from({length: 600}, () => ({...entry, id: newId(), subject: 'Docket'}))
+  await deps.db.insertInto('paperRecord').values(secret).execute()
+  t.deepEqual(await gapsFor(auditor), ['2', '11'])
+  t.deepEqual(await gapsFor(auditor, '?from=1'), ['11'])
+})
