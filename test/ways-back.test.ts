@@ -1,23 +1,21 @@
-import {readFileSync} from 'node:fs'
+import {readdirSync, readFileSync} from 'node:fs'
 import test from 'ava'
+import {housekeeping} from '#core/transaction.ts'
 import {addresses} from './support/addresses.ts'
-import {auditWaysBack} from './support/ways-back/audit.ts'
-import {committeeWaysBack} from './support/ways-back/committee.ts'
-import {controlWaysBack} from './support/ways-back/control.ts'
-import {performanceWaysBack} from './support/ways-back/performance.ts'
-import {qualityWaysBack} from './support/ways-back/quality.ts'
+import type {WayBack} from './support/ways-back/way-back.ts'
 
-const ways = Object.entries({
-  ...auditWaysBack,
-  ...committeeWaysBack,
-  ...controlWaysBack,
-  ...performanceWaysBack,
-  ...qualityWaysBack,
+const lists = await Promise.all(
+  readdirSync('test/support/ways-back').map((file) => import(`./support/ways-back/${file}`)),
+)
+const ways: Record<string, WayBack> = Object.assign({}, ...lists.flatMap((list) => Object.values(list)))
+const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
+
+test('every table of the office’s records has a way back from a slip, or a reason why it has none', (t) => {
+  t.deepEqual(tables.filter((table) => !(table in ways || housekeeping.has(table))), [])
 })
 
 test('each listed way back names a table, and forms that exist', (t) => {
-  const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
-  const unknown = ways.flatMap(([table, way]) => [
+  const unknown = Object.entries(ways).flatMap(([table, way]) => [
     ...(tables.includes(table) ? [] : [table]),
     ...(Array.isArray(way) ? way.filter((path) => !(`POST ${path}` in addresses)) : []),
   ])

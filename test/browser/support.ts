@@ -16,6 +16,7 @@ export type HouseOptions = {
   seed?: Seed
   /** False: as in an office, where nobody signs in with a click. */
   demo?: boolean
+  today?: string
 }
 
 /** `scripts: 'aborted'`: the page asks for scripts and gets none, so that a test can still look into it. */
@@ -57,9 +58,9 @@ export function houseFor(options: HouseOptions = {}): () => House {
 const stateOf = async (page: Page) =>
   `${page.url()}\n${await page.evaluate('document.querySelector("main")?.innerText.slice(0, 600) ?? ""').catch(String)}`
 
-async function open({seed = exampleProvince, demo = true}: HouseOptions): Promise<Opened> {
+async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions): Promise<Opened> {
   const closing: (() => Promise<void>)[] = []
-  const deps = await seeded({teardown: (close) => closing.push(close)}, seed, {demo})
+  const deps = await seeded({teardown: (close) => closing.push(close)}, seed, {demo, ...more})
   const server = createServer(createApp(deps).callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`

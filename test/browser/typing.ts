@@ -27,10 +27,15 @@ export async function fillIn(page: Page, typed: Record<string, string>, file?: s
   await page.waitForURL((url) => url.href !== from)
 }
 
-async function put(page: Page, fields: Locator, value: string): Promise<void> {
+async function byValueOrLabel(page: Page, choices: Locator, text: string): Promise<Locator> {
+  const byValue = choices.and(page.locator(`[value="${text}"]`))
+  return (await byValue.count()) > 0 ? byValue : choices.and(page.getByLabel(text))
+}
+
+export async function put(page: Page, fields: Locator, value: string): Promise<void> {
   const field = fields.first()
   const kind = await field.evaluate((input) => `${input.tagName} ${input.getAttribute('type') ?? ''}`.trim())
-  if (/radio|checkbox/.test(kind)) await fields.and(page.locator(`[value="${value}"]`)).check()
+  if (/radio|checkbox/.test(kind)) await (await byValueOrLabel(page, fields, value)).check()
   else if (!kind.startsWith('SELECT')) await field.fill(value)
   else if (await field.isVisible()) {
     const option = field.locator('option', {hasText: value})

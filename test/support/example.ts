@@ -25,7 +25,7 @@ export const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), fil
 export async function seeded(
   t: {teardown(close: () => Promise<void>): unknown},
   seed: Seed,
-  options: {demo?: boolean} = {},
+  options: {demo?: boolean; today?: string} = {},
 ): Promise<Deps> {
   const url = await freshDatabaseUrl()
   const isKept = seed === exampleProvince || seed === seedProvince

@@ -6,6 +6,29 @@ export const tableOf = (lines: string[]) => [{field: 'file', name: 'ตารา
 export const findingHeadings =
   'หน่วยรับตรวจ,ข้อตรวจพบ,เลขที่หนังสือ,วันที่แจ้ง,สภาพที่พบ,ข้อเสนอแนะ,ระดับความสำคัญ,กำหนดแล้วเสร็จ,วันที่ชี้แจง,วันที่ติดตามล่าสุด,ผลการติดตาม'
 
+export const planItems = (agency: string) => [
+  'หน่วยรับตรวจ,เรื่องที่ตรวจสอบ,ประเภท,เดือน,คนวัน,วัตถุประสงค์',
+  `${agency},การเบิกจ่ายเงิน,ตรวจสอบทางการเงิน,พ.ย. 69 - ม.ค. 70,30,เบิกจ่ายถูกต้อง`,
+  `${agency},การใช้รถราชการ,ตรวจสอบการปฏิบัติตามกฎระเบียบ,มีนาคม,10,ใช้รถตามระเบียบ`,
+]
+
+export const oldFindings = (agency: string) =>
+  Array.from(
+    {length: 20},
+    (_, at) =>
+      `${agency},ใบสำคัญไม่ครบ เรื่องที่ ${at + 1},ยส 0017.5/20,15/6/2569,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,30/6/2569,15/12/2569,กำลังแก้ไข`,
+  )
+
+export const fieldwork = {
+  scope: 'การเบิกจ่ายปีงบประมาณ 2569',
+  notifiedOn: '26/10/2569',
+  noticeLetter: 'ยส 0017.5/50',
+  programmeApprovedOn: '2/11/2569',
+  signer: 'นางสมศรี ตรวจดี',
+  procedures: 'สอบทานทะเบียนคุม\nสุ่มตรวจใบสำคัญ',
+  startedOn: '9/11/2569',
+}
+
 /** Six forms of the chief auditor: an approved plan, an audit under way and 20 earlier findings. `agency` is a name. */
 export async function auditMovesIn(chief: Client, agency: string) {
   async function accepted(sending: ReturnType<Client['post']>) {
@@ -14,31 +37,16 @@ export async function auditMovesIn(chief: Client, agency: string) {
     return location ?? ''
   }
   const plan = await accepted(chief.post('/audit/plans', {year: '2570'}))
-  const items = tableOf([
-    'หน่วยรับตรวจ,เรื่องที่ตรวจสอบ,ประเภท,เดือน,คนวัน,วัตถุประสงค์',
-    `${agency},การเบิกจ่ายเงิน,ตรวจสอบทางการเงิน,พ.ย. 69 - ม.ค. 70,30,เบิกจ่ายถูกต้อง`,
-    `${agency},การใช้รถราชการ,ตรวจสอบการปฏิบัติตามกฎระเบียบ,มีนาคม,10,ใช้รถตามระเบียบ`,
-  ])
+  const items = tableOf(planItems(agency))
   await accepted(fill(chief, `${plan}/import`, {}, items))
   await accepted(fill(chief, `${plan}/from-paper`, {...approvedOnPaper, riskAssessedOn: '20/8/2569'}))
   const opening = /action="(\/audit\/engagements\/planned\/\w+)"/.exec((await chief.get('/audit/engagements')).text)
   const engagement = await accepted(chief.post(opening?.[1] ?? '', {}))
   const underWay = {
     leadId: (await chief.getJson('/audit/auditors')).json().items[0].id,
-    scope: 'การเบิกจ่ายปีงบประมาณ 2569',
-    notifiedOn: '26/10/2569',
-    noticeLetter: 'ยส 0017.5/50',
-    programmeApprovedOn: '2/11/2569',
-    signer: 'นางสมศรี ตรวจดี',
-    procedures: 'สอบทานทะเบียนคุม\nสุ่มตรวจใบสำคัญ',
-    startedOn: '9/11/2569',
+    ...fieldwork,
   }
   await accepted(fill(chief, `${engagement}/from-paper`, underWay, [scan]))
-  const findings = Array.from(
-    {length: 20},
-    (_, at) =>
-      `${agency},ใบสำคัญไม่ครบ เรื่องที่ ${at + 1},ยส 0017.5/20,15/6/2569,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,30/6/2569,15/12/2569,กำลังแก้ไข`,
-  )
-  await accepted(fill(chief, '/audit/findings/import', {}, tableOf([findingHeadings, ...findings])))
+  await accepted(fill(chief, '/audit/findings/import', {}, tableOf([findingHeadings, ...oldFindings(agency)])))
   return {plan, engagement, underWay, items}
 }

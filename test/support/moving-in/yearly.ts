@@ -2,7 +2,7 @@ import type {Client} from '../app.ts'
 import {samples} from '../files.ts'
 import {markOf, sendWithScan} from '../paper-rounds.ts'
 
-const indicators = [
+export const indicators = [
   'ตัวชี้วัด,น้ำหนัก,หน่วยวัด,เป้าหมาย 1,เป้าหมาย 2,เป้าหมาย 3,เป้าหมาย 4,เป้าหมาย 5',
   'ร้อยละของการเบิกจ่ายงบลงทุน,60,ร้อยละ,70,75,80,85,90',
   'วันเฉลี่ยที่ใช้จ่ายเงิน,40,วัน,5,4,3,2,1',
