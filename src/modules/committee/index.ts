@@ -63,6 +63,7 @@ export const committee: Module = {
   },
   paperActs: {
     'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingHeld,
+    'resolution-taken': async () => ({label: 'event.committee.resolution.taken', subject: resolutionSubject}),
     'resolution-answered': async () => (await import('./register/register.actions.ts')).resolutionAnswered,
   },
   imports: {

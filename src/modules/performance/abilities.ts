@@ -17,7 +17,7 @@ declare module '#core' {
       | 'grieve'
       | 'follow'
       | 'calibrate'
-    AppraisalGrievance: 'read' | 'edit'
+    AppraisalGrievance: 'read' | 'edit' | 'withdraw'
     UnitAssessor: 'read' | 'edit'
     AppraisalResult: 'read'
     AppraisalShare: 'read' | 'transcribe' | 'assess' | 'self-assess'

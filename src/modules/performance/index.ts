@@ -28,7 +28,7 @@ export const performance: Module = {
   name: 'performance',
   api: {
     area: 'performance',
-    closed: /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores)|^\/appraisals\/.*\/withdrawal/,
+    closed: /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores)|^\/appraisals\/.*\/(withdrawal|correction)/,
   },
   abilities(define) {
     abilities(define)

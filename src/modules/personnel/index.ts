@@ -96,6 +96,9 @@ export const importOfficials = lazy(async () => (await import('./import/import-o
 export const recordAppraisalResults = lazy(
   async () => (await import('./entry/appraisal-result.actions.ts')).recordAppraisalResults,
 )
+export const removeAppraisalResult = lazy(
+  async () => (await import('./entry/appraisal-result.actions.ts')).removeAppraisalResult,
+)
 export const recordTraining = lazy(async () => (await import('./entry/training-result.actions.ts')).recordTraining)
 export const readUnits = async (bytes: Uint8Array) => (await import('./unit/unit-table.ts')).readUnits(bytes)
 export const importUnits = lazy(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)

@@ -92,6 +92,7 @@ test('a wrong score, day or person is put right', async (t) => {
   t.is((await official.client.post(`${address}/withdrawal`, {reason: 'ไม่ชอบ'})).status, 403)
   await send(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
   t.like(await row(), {state: 'announced', toldOn: null})
+  t.is(await filed(), '[]', 'it has left the personnel file')
 })
 
 test('a result replaces a form that was not begun, and stays once a grievance rests on it', async (t) => {

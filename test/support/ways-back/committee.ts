@@ -4,10 +4,19 @@ const item = '/meetings/:id/items/:item'
 
 export const committeeWaysBack: Record<string, WayBack> = {
   agenda_change: {derived: 'It tells the members of a change of an item; a further change adds a row.'},
-  agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/wording`],
+  agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/correction`, `${item}/wording`],
   agenda_offer: ['/meetings/offers/:offer/withdrawal'],
-  committee: ['/committees/:id/change'],
-  committee_member: ['/committees/:id/members/:member/change', '/committees/:id/members/:member/end'],
+  attendance: ['/meetings/:id/record'],
+  ballot: [`${item}/vote`, `${item}/dissents/:ballot/removal`],
+  committee: ['/committees/:id/change', '/committees/:id/reopening'],
+  committee_member: [
+    '/committees/:id/members/:member/change',
+    '/committees/:id/members/:member/withdrawal',
+    '/committees/:id/members/:member/resumption',
+  ],
+  item_copy: [`${item}/copies/:copy/correction`],
+  item_note: [`${item}/note`],
+  item_party: [`${item}/edit`, `${item}/correction`],
   keeper_recusal: {derived: 'It is found from the people whom the item concerns.'},
   meeting: [
     '/meetings/:id/edit',
@@ -18,11 +27,17 @@ export const committeeWaysBack: Record<string, WayBack> = {
   ],
   meeting_reply: ['/meetings/:id/members/:member/reply'],
   minutes: ['/meetings/:id/minutes/edit'],
-  oversight_letter: ['/oversight/:id/letters/:letter', '/oversight/:id/letters/:letter/answer'],
+  minutes_comment: ['/meetings/:id/minutes/remarks/:remark/withdrawal', '/meetings/:id/minutes/remarks/:remark/answer'],
+  oversight_letter: [
+    '/oversight/:id/letters/:letter',
+    '/oversight/:id/letters/:letter/answer',
+    '/oversight/:id/letters/:letter/removal',
+  ],
   oversight_project: ['/oversight/:id/edit', '/oversight/:id/removal'],
-  oversight_visit: ['/oversight/:id/visits/:visit'],
-  recusal: [`${item}/recusals/:recusal/lifting`],
+  oversight_visit: ['/oversight/:id/visits/:visit', '/oversight/:id/visits/:visit/removal'],
+  recusal: [`${item}/recusals/:recusal/lifting`, `${item}/correction`],
   resolution: [`${item}/vote`, `${item}/wording`],
   resolution_letter: ['/resolutions/:id/letters/:letter'],
   resolution_task: ['/resolutions/tasks/:id/correction'],
+  resolution_trigram: {derived: 'It is the search index of the resolutions.'},
 }

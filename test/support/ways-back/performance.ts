@@ -27,10 +27,30 @@ export const performanceWaysBack: Record<string, WayBack> = {
     '/appraisals/:id/shares/:share/reopening',
     '/appraisal/rounds/:id/paper-scores/:table',
     '/appraisals/:id/withdrawal',
+    '/appraisals/:id/correction',
   ],
-  appraisal_review: ['/appraisals/:id/shares/:share/reopening'],
-  appraisal_development: ['/appraisals/:id/development/:entry/removal'],
-  unit_assessor: ['/appraisal/assessors/:id/end'],
+  appraisal_share: [
+    '/appraisals/:id/shares/:share/assessor',
+    '/appraisals/:id/shares/:share/reopening',
+    '/appraisals/:id/correction',
+  ],
+  appraisal_item: [
+    '/appraisals/:id/shares/:share/indicators',
+    '/appraisals/:id/shares/:share/scores',
+    '/appraisals/:id/shares/:share/reopening',
+    '/appraisals/:id/correction',
+  ],
+  appraisal_review: ['/appraisals/:id/correction'],
+  appraisal_grievance: [
+    '/appraisals/:id/grievances/:grievance/withdrawal',
+    '/appraisals/:id/grievances/:grievance/reopening',
+  ],
+  appraisal_opinion: [
+    '/appraisal/rounds/:id/opinions/:opinion/withdrawal',
+    '/appraisal/rounds/:id/opinions/:opinion/answer',
+  ],
+  appraisal_development: ['/appraisals/:id/development/:entry/removal', '/appraisals/:id/correction'],
+  unit_assessor: ['/appraisal/assessors/:id/withdrawal'],
   appraisal_screening: ['/appraisal/rounds/:id/screening'],
   appraisal_honours: ['/appraisal/rounds/:id/honours'],
   appraisal_reminder: {

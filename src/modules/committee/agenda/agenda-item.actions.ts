@@ -49,7 +49,7 @@ export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, cha
   })
 
 /** @throws Refusal invalid at `parties`: several officials have this name */
-async function readParties(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
+export async function readParties(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
   const typed = namesTyped(text)
   if (typed.length === 0) return []
   const names = typed.map(({name}) => name)
@@ -128,7 +128,7 @@ export async function insertItem(
   return item
 }
 
-const namesOf = (people: readonly Concerned[]): string => people.map(({name}) => name).join(', ')
+export const namesOf = (people: readonly Concerned[]): string => people.map(({name}) => name).join(', ')
 
 const lastPlace = async (tx: Tx, {id}: MeetingTable, part: number): Promise<number> =>
   Math.max(0, ...(await allItems(tx.db, id)).filter((item) => item.part === part).map(({place}) => place)) + 1

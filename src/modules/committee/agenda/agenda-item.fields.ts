@@ -1,4 +1,6 @@
 // The fields of an agenda item's forms.
+
+import {slipReason} from '#services/from-paper'
 import {field, type Input, type Versioned} from '#web'
 import {choice, optionalText, ticked} from '#web/fields'
 import {itemKinds, parts, secrecies} from './agenda-item.ts'
@@ -40,3 +42,11 @@ export const returnFields = {
   returnedOn: field.actDay({label: 'agenda.copy.returnedOn'}),
 }
 export type ReturnInput = Input<typeof returnFields>
+
+export const copyCorrectionFields = {
+  givenOn: givingFields.givenOn,
+  returnedOn: field.actDay({label: 'agenda.copy.returnedOn', optional: true}),
+  remove: field.checkbox({label: 'agenda.copy.remove'}),
+  reason: slipReason,
+}
+export type CopyCorrection = Input<typeof copyCorrectionFields>

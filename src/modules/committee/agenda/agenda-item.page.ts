@@ -1,6 +1,7 @@
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {confirmButton, type Panel, type PersonalReader} from '#web'
+import {wasDealtWith} from '../correction/correction.ts'
 import {isOver, meetingPath} from '../meeting/meeting.ts'
 import {mayEdit, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
@@ -33,6 +34,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
   const {row} = sitting
   const canEdit = mayEdit(row, reader)
   const prepares = canEdit && !isOver(row) && item.state === 'waiting'
+  const corrects = canEdit && wasDealtWith(item) && !read.confirmed
   const path = itemPath(item)
   return {
     title: item.title,
@@ -45,7 +47,10 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     }),
     from: from ? {href: from.href, label: t('agenda.from', {number: from.number, year: from.year})} : null,
     edit: prepares ? `${path}/edit` : null,
-    menu: prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : [],
+    menu: [
+      ...(prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []),
+      ...(corrects ? [{label: t('correction.item.title'), href: `${path}/correction`, icon: 'pencil'}] : []),
+    ],
     room: canEdit && (row.state === 'open' || row.state === 'called') ? `${meetingPath(row.id)}/room` : null,
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,
     background: item.background,

@@ -1,13 +1,15 @@
 import type {Tx} from '#core'
 import {conflict, invalid, newId, type Problem} from '#lib'
+import {problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {agendaOf, editableItem} from './agenda-item.actions.ts'
-import type {GivingInput, ReturnInput} from './agenda-item.fields.ts'
+import type {CopyCorrection, GivingInput, ReturnInput} from './agenda-item.fields.ts'
 import {items} from './agenda-item.store.ts'
-import {copiesOf, insertCopies, returnCopies} from './item-copy.store.ts'
+import {copiesOf, insertCopies, itemCopies, returnCopies} from './item-copy.store.ts'
 import {withoutCopy} from './item-copy.ts'
 import {recusalsOf} from './recusal.store.ts'
+import type {ItemCopyTable} from './tables.ts'
 
 /**
  * Gives each of these members a copy with the next number. The meeting is locked so that no number is given twice.
@@ -68,4 +70,19 @@ export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, 
   items.tell(tx, item, 'copies-returned', {
     after: {day: input.returnedOn, copies: back.map(({number, memberName}) => `${number} ${memberName}`)},
   })
+}
+
+/** Corrects the days of a copy, or removes one that was never handed over. @throws Refusal invalid at its days */
+export async function correctItemCopy(tx: Tx, {id, itemId, meetingId}: ItemCopyTable, input: CopyCorrection) {
+  const {givenOn, returnedOn, reason} = input
+  await meetings.lockForUpdate(tx, meetingId, 'edit', null)
+  const {unitId} = await editableItem(tx, meetingId, itemId, null)
+  const copy = await itemCopies.locked(tx, id, null, {itemId})
+  const named = {copies: [`${copy.number} ${copy.memberName}`]}
+  if (input.remove) return itemCopies.remove(tx, copy, 'copy-removed', {unitId, reason, before: named})
+  const problems = givenOn > tx.today ? [problemAt('givenOn', 'agenda.copy.ahead')] : []
+  if (returnedOn && returnedOn > tx.today) problems.push(problemAt('returnedOn', 'agenda.copy.ahead'))
+  else if (returnedOn && returnedOn < givenOn) problems.push(problemAt('returnedOn', 'agenda.copy.beforeGiven'))
+  if (problems.length > 0) throw invalid(problems)
+  await itemCopies.change(tx, copy, {givenOn, returnedOn}, 'copy-corrected', {unitId, reason, after: named})
 }

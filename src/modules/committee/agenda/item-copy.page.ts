@@ -17,7 +17,13 @@ export function copiesCard({row, item}: Of, copies: readonly ItemCopyTable[]) {
     give: item.secrecy !== 'open' && !isOver(row) ? path : null,
     takeBack: copies.some(({returnedOn}) => returnedOn === null) ? `${path}/returns` : null,
     print: copies.some(({returnedOn}) => returnedOn === null) ? `${path}/print` : null,
-    rows: copies.map(({number, memberName, givenOn, returnedOn}) => ({number, name: memberName, givenOn, returnedOn})),
+    rows: copies.map(({id, number, memberName, givenOn, returnedOn}) => ({
+      number,
+      name: memberName,
+      givenOn,
+      returnedOn,
+      correct: `${path}/${id}/correction`,
+    })),
   }
 }
 

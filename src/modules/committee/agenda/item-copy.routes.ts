@@ -1,15 +1,15 @@
 import type {Deps} from '#core'
-import {conflict} from '#lib'
+import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import type {Ctx, Routes} from '#web'
 import {enclosureSheet} from '../meeting/agenda.paper.ts'
 import {isOver} from '../meeting/meeting.ts'
 import {seatOptions} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
-import {givingFields, returnFields} from './agenda-item.fields.ts'
+import {copyCorrectionFields, givingFields, returnFields} from './agenda-item.fields.ts'
 import {itemPlaces} from './agenda-item.store.ts'
 import {itemNumbers} from './agenda-item.ts'
-import {giveCopies, takeBackCopies} from './item-copy.actions.ts'
+import {correctItemCopy, giveCopies, takeBackCopies} from './item-copy.actions.ts'
 import {copiesOf} from './item-copy.store.ts'
 import {copiesPath, withoutCopy} from './item-copy.ts'
 import {editableItemOf, itemForms} from './item-reading.ts'
@@ -59,6 +59,19 @@ export function copyRoutes(router: Routes, deps: Deps): void {
     values: () => ({returnedOn: deps.clock.today()}),
     run: (tx, {row, item}, input) => takeBackCopies(tx, row.id, item.id, input),
     flash: 'agenda.copy.saidReturned',
+  })
+  form('correction', {
+    path: `${path}/:copy/correction`,
+    async load(ctx: Ctx) {
+      const {row, item} = await editableItemOf(ctx, deps)
+      const copy = (await copiesOf(deps.db, item.id)).find(({id}) => id === ctx.params.copy)
+      if (!copy) throw notFound()
+      return {row, item, copy}
+    },
+    fields: copyCorrectionFields,
+    values: ({copy}) => copy,
+    lead: ({copy}) => ({number: copy.number, name: copy.memberName}),
+    run: (tx, {copy}, input) => correctItemCopy(tx, copy, input),
   })
 }
 

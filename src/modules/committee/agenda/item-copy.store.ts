@@ -1,5 +1,15 @@
-import {type Ability, type Reader, visible, type Writer} from '#core'
+import {type Ability, type Reader, visible, type Writer, withEvents} from '#core'
+import {itemSubject} from './agenda-item.ts'
 import type {ItemCopyTable} from './tables.ts'
+
+/** Events name a copy under `copies`, which only those who keep the item read. */
+export const itemCopies = withEvents('itemCopy', {
+  subject: itemSubject,
+  of: 'itemId',
+  event: 'committee.agenda-item',
+  own: ['recordedAt', 'recordedByName'],
+  unlogged: ['meetingId', 'number', 'memberId', 'memberName'],
+})
 
 export const copiesOf = (db: Reader, itemId: string): Promise<ItemCopyTable[]> =>
   db.selectFrom('itemCopy').selectAll().where('itemId', '=', itemId).orderBy('number').execute()

@@ -38,3 +38,11 @@ export async function closeCommittee(tx: Tx, id: string, {closedOn, reason, vers
   await committees.change(tx, row, {closedOn, closedReason: reason}, 'closed', {reason})
   await settleAccess(tx, {...row, closedOn})
 }
+
+/** Takes back a closure that was entered by mistake. @throws Refusal conflict */
+export async function reopenCommittee(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const row = await committees.lockForUpdate(tx, id, 'edit', version)
+  if (row.closedOn === null) throw conflict('committee.problem.notClosed')
+  await committees.change(tx, row, {closedOn: null, closedReason: null}, 'reopened', {reason})
+  await settleAccess(tx, {...row, closedOn: null})
+}

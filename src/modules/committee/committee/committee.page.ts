@@ -53,7 +53,9 @@ export function committeePage(
           {label: t('committee.form.import.title'), href: `${path}/members/import`, icon: 'people'},
           {label: t('committee.form.closure.title'), href: `${path}/closure`, icon: 'circle-minus'},
         ]
-      : [],
+      : row.closedOn !== null && can(ability, 'edit', 'Committee', row)
+        ? [{label: t('committee.form.reopening.title'), href: `${path}/reopening`, icon: 'history'}]
+        : [],
     past: isNow ? null : {day: params.day, back: path},
     warnings:
       isNow && row.closedOn === null ? warnings.map((warning) => warningOf(warning, keeps ? path : null, reader)) : [],
@@ -64,10 +66,10 @@ export function committeePage(
       certainty: kind.citation.certainty === 'office' ? null : t(`rules.certainty.${kind.citation.certainty}`),
       said: lawOf(read, params.day, reader),
     },
-    coming: coming.map((seat) => stayOf(seat, null, reader)),
+    coming: coming.map((seat) => stayOf(seat, keeps ? path : null, false, reader)),
     former: past
       .sort((a, b) => (b.endedOn ?? '').localeCompare(a.endedOn ?? ''))
-      .map((seat) => stayOf(seat, keeps && !followed.has(seat.id) ? path : null, reader)),
+      .map((seat) => stayOf(seat, keeps ? path : null, !followed.has(seat.id), reader)),
     facts: [
       {label: t('committee.kind'), value: kindName(row.kind, lang), href: null, note: null},
       {label: t('committee.unitId'), value: office, href: null, note: null},
@@ -168,19 +170,25 @@ function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, 
           ? []
           : [{label: t('committee.form.renewal.title'), href: `${own}/renewal`, icon: 'history'}]),
         {label: t('committee.form.end.title'), href: `${own}/end`, icon: 'circle-minus'},
+        ...(seat.endedReason === null
+          ? []
+          : [{label: t('committee.form.resumption.title'), href: `${own}/resumption`, icon: 'history'}]),
+        {label: t('committee.form.withdrawal.title'), href: `${own}/withdrawal`, icon: 'close'},
       ],
     },
   }
 }
 
-/** A former member. `keeps`: the committee's address for readers who may still correct his last day. */
-const stayOf = (seat: CommitteeMemberTable, keeps: string | null, {t}: PageReader) => ({
+/** A former or future member. `keeps`: the committee's address, for its secretary. `isVacant`: he has left, and has no successor. */
+const stayOf = (seat: CommitteeMemberTable, keeps: string | null, isVacant: boolean, {t}: PageReader) => ({
   name: seat.name,
   capacity: t(`committee.capacity.${seat.capacity}`),
   fromDay: seat.fromDay,
   lastDay: seat.endedOn === null ? null : addDays(seat.endedOn, -1),
   reason: seat.endedReason,
-  end: keeps ? `${keeps}/members/${seat.id}/end` : null,
+  end: keeps && isVacant ? `${keeps}/members/${seat.id}/end` : null,
+  resume: keeps && isVacant ? `${keeps}/members/${seat.id}/resumption` : null,
+  withdraw: keeps && `${keeps}/members/${seat.id}/withdrawal`,
 })
 
 /** What has to be done, by which day, and where to do it. */

@@ -1,12 +1,13 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {type Ctx, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
-import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
+import {changeCommittee, closeCommittee, establishCommittee, reopenCommittee} from './committee.actions.ts'
 import {closureFields, headFields, newCommitteeFields} from './committee.fields.ts'
 import {committeePage, type DayParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
@@ -62,6 +63,12 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
     page: () => ({grave: true}),
     run: (tx, {id}, input, {version}) => closeCommittee(tx, id, {...input, version}),
     flash: 'committee.said.closed',
+  })
+  form('reopening', {
+    path: `${one}/reopening`,
+    fields: {reason: slipReason},
+    version: (row) => row.version,
+    run: (tx, {id}, {reason}, {version}) => reopenCommittee(tx, id, reason, version),
   })
 }
 

@@ -114,3 +114,16 @@ export async function headOfAgency(db: Reader, agency: string): Promise<string |
     .executeTakeFirst()
   return row?.id ?? null
 }
+
+/** The first meeting at which the holder of a seat is recorded as present. */
+export const firstAttended = (db: Reader, memberId: string) =>
+  db
+    .selectFrom('attendance')
+    .innerJoin('meeting', 'meeting.id', 'attendance.meetingId')
+    .select(['meeting.number', 'meeting.year'])
+    .where('attendance.memberId', '=', memberId)
+    .orderBy('meeting.heldOn')
+    .executeTakeFirst()
+
+export const dropRepliesOf = (db: Writer, memberId: string) =>
+  db.deleteFrom('meetingReply').where('memberId', '=', memberId).execute()

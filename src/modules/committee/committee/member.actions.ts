@@ -59,7 +59,7 @@ const detailsOf = ({fields, otherCommittees, localExecutive}: Partial<NewMember>
   localExecutive: localExecutive ? Number(localExecutive === 'yes') : null,
 })
 
-const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
+export const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
   seat.officialId === who.officialId &&
   seat.positionId === who.positionId &&
   (seat.officialId !== null || seat.positionId !== null || seat.name === who.name)
@@ -117,9 +117,14 @@ async function followed(tx: Tx, seat: CommitteeMemberTable, on: Day): Promise<vo
 }
 
 /** @throws Refusal not-found; conflict when somebody else has changed it */
-async function seatSeen(tx: Tx, committeeId: string, id: string, version: number): Promise<CommitteeMemberTable> {
+export async function seatSeen(
+  tx: Tx,
+  committeeId: string,
+  id: string,
+  version: number,
+): Promise<CommitteeMemberTable> {
   const seat = await members.locked(tx, id, null)
-  if (seat.committeeId !== committeeId) throw notFound()
+  if (seat.committeeId !== committeeId || seat.endedOn === seat.fromDay) throw notFound()
   assertUnchanged(seat, version)
   return seat
 }

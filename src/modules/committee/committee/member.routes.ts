@@ -1,5 +1,6 @@
 import type {Deps, Translate} from '#core'
 import {invalidField, notFound, once} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {receiving, tableUpload} from '#services/imports'
 import {type Ctx, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
@@ -14,6 +15,7 @@ import {namingHead, seatingPage} from './member.page.ts'
 import {seatsOf} from './member.store.ts'
 import {type Seating, seatingIn, seatingOf} from './member.ts'
 import {accountNameOf} from './member-record.store.ts'
+import {predecessorsLastDay, resumeMember, withdrawMember} from './member-slip.actions.ts'
 
 const members = `${committeesPath}/:id/members`
 
@@ -104,6 +106,17 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     fields: endFields,
     run: (tx, {committee, seat}, input, {version}) => endMember(tx, committee.id, seat.id, {...input, version}),
     flash: 'committee.said.ended',
+  })
+  form('withdrawal', {
+    ...ofSeat('withdrawal', 'withdrawal', true),
+    fields: {reason: slipReason},
+    follows: (db, {seat}, t) => predecessorsLastDay(db, seat, t),
+    run: (tx, {committee, seat}, input, {version}) => withdrawMember(tx, committee.id, seat.id, {...input, version}),
+  })
+  form('resumption', {
+    ...ofSeat('resumption'),
+    fields: {reason: slipReason},
+    run: (tx, {committee, seat}, input, {version}) => resumeMember(tx, committee.id, seat.id, {...input, version}),
   })
 }
 

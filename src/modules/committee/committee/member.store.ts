@@ -40,11 +40,14 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
     .where('committeeMember.committeeId', 'in', ids),
 )
 
+/** A seat that was entered by mistake ends on its first day. It is listed only until its access has been ended. */
+const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
+
 /** All seats of these committees, past ones included. */
 export async function seatsOf(db: Reader, committeeIds: readonly string[]): Promise<SeatRow[]> {
   const found: SeatRow[] = []
   await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
-  return found.sort(bySeat)
+  return found.filter((seat) => !isWithdrawn(seat)).sort(bySeat)
 }
 
 /**

@@ -92,7 +92,8 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
   const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
   if (!resolution) throw notFound()
   tx.require('edit', resolutionSubject, resolution)
-  const present = tookPart(room, item, await recusalsOf(tx.db, [itemId])).map((seat) => seat.id)
+  const recusals = await recusalsOf(tx.db, [itemId])
+  const present = tookPart(room, item, recusals).map((seat) => seat.id)
   if (present.length === 0) throw refused('room.problem.noQuorum', {present: 0, needed: 1})
   const counted = tallyOf({...input, choices: choicesIn(input)}, present)
   if ('problems' in counted)
@@ -100,6 +101,9 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
   const {tally} = counted
   const vote = {
     way: input.way,
+    // attendance or recusals may have been corrected since
+    present: present.length,
+    entitled: quorumIn(room, recusals).entitled,
     votesFor: tally.for,
     votesAgainst: tally.against,
     abstained: tally.abstained,

@@ -1,6 +1,7 @@
 // The fields by which the record of a meeting and a vote are corrected.
 import {field, type Versioned} from '#web'
-import {ticked} from '#web/fields'
+import {choices, ticked} from '#web/fields'
+import {itemFields} from '../agenda/agenda-item.fields.ts'
 import {hour} from '../meeting/meeting.ts'
 import {countFields, textField} from '../resolution/resolution.fields.ts'
 
@@ -17,3 +18,19 @@ export type RecordInput = Versioned<typeof recordFields>
 
 export const voteCorrectionFields = {...countFields, text: textField, reason}
 export type VoteCorrection = Versioned<typeof voteCorrectionFields>
+
+/** Any of the recusals with these ids. */
+export const wrongRecusals = (ids: readonly string[]) =>
+  field.custom({kind: 'checkboxes', label: 'correction.item.recusals', optional: true}, choices(ids))
+
+const {title, background, proposal, parties} = itemFields
+
+export const itemCorrectionFields = {
+  title,
+  background,
+  proposal,
+  parties: field.custom({...parties.widget, help: 'correction.item.partiesHelp'}, parties.schema),
+  recusalIds: wrongRecusals([]),
+  reason,
+}
+export type ItemCorrection = Versioned<typeof itemCorrectionFields>

@@ -1,7 +1,9 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
-import {itemForms} from '../agenda/item-reading.ts'
+import {partiesOf} from '../agenda/agenda-item.store.ts'
+import {itemForms, itemInRoom, itemRoute} from '../agenda/item-reading.ts'
+import {isOut} from '../agenda/recusal.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {isFromPaper} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
@@ -13,8 +15,9 @@ import {ballotsOf} from '../resolution/resolution.store.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
 import {correctRecord, correctVote} from './correction.actions.ts'
-import {recordFields, voteCorrectionFields} from './correction.fields.ts'
-import {recordPath, votePath} from './correction.ts'
+import {itemCorrectionFields, recordFields, voteCorrectionFields, wrongRecusals} from './correction.fields.ts'
+import {recordPath, votePath, wasDealtWith} from './correction.ts'
+import {correctItem} from './item-correction.actions.ts'
 
 const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
 const hourOf = (instant: string | null) => instant && hours.format(new Date(instant))
@@ -47,6 +50,30 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     flash: 'meeting.said.corrected',
   })
   const itemForm = itemForms(router, deps, 'correction')
+  itemForm('item', {
+    path: `${itemRoute}/correction`,
+    async load(ctx: Ctx) {
+      const {row, item, sitting} = await itemInRoom(ctx, deps)
+      const recusals = sitting.recusals.filter((each) => each.itemId === item.id && isOut(each))
+      const recused = recusals.flatMap(({id, memberId}) =>
+        sitting.seats.filter((seat) => seat.id === memberId).map(({name}) => ({id, name})),
+      )
+      return {row, item, recused}
+    },
+    requireOpen({item}) {
+      if (!wasDealtWith(item)) throw conflict('correction.problem.notDealtWith')
+    },
+    fields: itemCorrectionFields,
+    messages: 'agenda',
+    adapt: ({recused}) => ({recusalIds: wrongRecusals(recused.map(({id}) => id))}),
+    widgets: ({recused}) => ({recusalIds: recused.length > 0 ? {options: seatOptions(recused)} : null}),
+    values: async ({item}) => ({
+      ...item,
+      parties: (await partiesOf(deps.db, [item.id])).map(({name}) => name).join('\n'),
+    }),
+    version: ({item}) => item.version,
+    run: (tx, {row, item}, input, {version}) => correctItem(tx, row.id, item.id, {...input, version}),
+  })
   // a vote is corrected in the way in which it was taken
   itemForm('vote', {
     path: votePath({meetingId: ':id', id: ':item'}),

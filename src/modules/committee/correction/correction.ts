@@ -6,6 +6,9 @@ import type {AgendaItemTable} from '../tables.ts'
 export const recordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
 export const votePath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/vote`
 
+/** It was opened and closed in the room. */
+export const wasDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean => openedAt !== null && closedAt !== null
+
 /** The instant of an hour on the day of a meeting. */
 export const instantOn = (day: string, time: string): string => new Date(`${day}T${time}:00+07:00`).toISOString()
 

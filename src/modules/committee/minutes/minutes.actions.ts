@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemSubject} from '../agenda/agenda-item.ts'
@@ -13,6 +13,7 @@ import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {AnswerInput, CommentInput, ConfirmationInput, DiscussionInput, MinutesInput} from './minutes.fields.ts'
 import {
   allMinutes,
+  type Comment,
   dissentsOf,
   laterMeetings,
   minutesToConfirm,
@@ -101,6 +102,21 @@ export async function commentOnMinutes(tx: Tx, meetingId: string, {itemId, text}
   await remarks.add(tx, {minutesId: row.id, memberId: member.id, itemId, text}, 'remarked', {unitId: row.unitId})
 }
 
+/** A member takes back his own remark, with its answer. @throws Refusal forbidden; conflict: they are confirmed */
+export async function withdrawRemark(tx: Tx, {id, minutesId, accountId}: Comment, reason: string): Promise<void> {
+  if (accountId !== tx.actor.accountId) throw forbidden()
+  const row = await allMinutes.locked(tx, minutesId, null)
+  if (row.state !== 'sent') throw conflict('minutes.problem.notOpenForRemarks')
+  tx.require('comment', minutesSubject, row)
+  const remark = await remarks.locked(tx, id, null)
+  const before = {remark: remark.text, ...(remark.answer && {remarkAnswer: remark.answer})}
+  await remarks.remove(tx, remark, 'remark-withdrawn', {...historyOf(remark), unitId: row.unitId, before, reason})
+}
+
+/** The words of a remark on an item go into the item's history, which a recused member does not read. */
+const historyOf = ({itemId}: Pick<Comment, 'itemId'>) =>
+  itemId === null ? {} : {subject: itemSubject, subjectId: itemId}
+
 export async function answerRemark(
   tx: Tx,
   meetingId: string,
@@ -112,7 +128,12 @@ export async function answerRemark(
   if (remark.minutesId !== row.id) throw notFound()
   if (remark.itemId && !(await visibleItem(tx.db, tx.ability, meetingId, remark.itemId))) throw notFound()
   assertUnchanged(remark, version)
-  await remarks.change(tx, remark, {answer}, 'answered', {unitId: row.unitId})
+  const correction = remark.answer && {
+    ...historyOf(remark),
+    before: {remarkAnswer: remark.answer},
+    after: {remarkAnswer: answer},
+  }
+  await remarks.change(tx, remark, {answer}, 'answered', {unitId: row.unitId, ...correction})
 }
 
 /**

@@ -54,6 +54,9 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
       text: comment.text,
       at: comment.recordedAt,
       answer: comment.answer,
+      correct: canEdit && comment.answer !== null ? `${path}/remarks/${comment.id}/answer` : null,
+      withdraw:
+        remarks && comment.accountId === reader.actor.accountId ? `${path}/remarks/${comment.id}/withdrawal` : null,
       reply:
         canEdit && comment.answer === null && comment.text !== nothingToCorrect
           ? `${path}/remarks/${comment.id}/answer`

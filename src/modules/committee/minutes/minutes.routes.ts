@@ -1,6 +1,7 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound, once} from '#lib'
 import {showDocument} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {visibleItem} from '../agenda/agenda-item.store.ts'
@@ -18,6 +19,7 @@ import {
   editDiscussion,
   editMinutes,
   sendMinutes,
+  withdrawRemark,
 } from './minutes.actions.ts'
 import {answerFields, commentFields, confirmationFields, discussionFields, minutesFields} from './minutes.fields.ts'
 import {itemsOf, minutesPage} from './minutes.page.ts'
@@ -90,11 +92,23 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {meeting}, input) => commentOnMinutes(tx, meeting.id, input),
     flash: 'minutes.said.remarked',
   })
+  form('remarkWithdrawal', {
+    path: `${base}/remarks/:remark/withdrawal`,
+    async load(ctx: Ctx) {
+      const remark = await remarkOf(ctx, deps)
+      if (remark.accountId !== ctx.state.caller.actor.accountId) throw forbidden()
+      return {meeting: await meetingOf(ctx, deps), remark}
+    },
+    fields: {reason: slipReason},
+    lead: ({remark}) => ({text: remark.text}),
+    run: (tx, {remark}, {reason}) => withdrawRemark(tx, remark, reason),
+  })
   form('answer', {
     path: `${base}/remarks/:remark/answer`,
     load: async (ctx: Ctx) => ({...(await editable(ctx)), remark: once(() => remarkOf(ctx, deps))}),
     requireOpen: requireUnconfirmed,
     fields: answerFields,
+    values: ({remark}) => remark(),
     version: async ({remark}) => (await remark()).version,
     page: async ({remark}) => ({lead: (await remark()).text}),
     run: (tx, {meeting}, input, {param, version}) => answerRemark(tx, meeting.id, param('remark'), {...input, version}),

@@ -1,9 +1,9 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
-import {lettersOf} from './letter.store.ts'
+import {letters, lettersOf} from './letter.store.ts'
 import {editableProject} from './oversight.actions.ts'
-import {projects, visitsOf} from './oversight.store.ts'
+import {projects, visits, visitsOf} from './oversight.store.ts'
 import {visitSubject} from './oversight.ts'
 
 /**
@@ -29,9 +29,25 @@ export async function removeProject(
 /** Removes a picture or paper of a visit. The trail keeps its name. @throws Refusal not-found */
 export async function removePicture(tx: Tx, projectId: string, visitId: string, fileId: string): Promise<void> {
   await editableProject(tx, projectId)
-  const visits = await visitsOf(tx.db, tx.ability, [projectId])
-  if (!visits.some(({id}) => id === visitId)) throw notFound()
+  const all = await visitsOf(tx.db, tx.ability, [projectId])
+  if (!all.some(({id}) => id === visitId)) throw notFound()
   const files = await filesOfRecord(tx.db, visitSubject, visitId)
   if (!files.some(({id}) => id === fileId)) throw notFound()
   await removeFile(tx, fileId)
+}
+
+/** Removes a visit with its pictures. @throws Refusal not-found; conflict: a letter reports it */
+export async function removeVisit(tx: Tx, projectId: string, id: string, reason: string): Promise<void> {
+  await editableProject(tx, projectId)
+  const visit = await visits.locked(tx, id, null, {projectId})
+  if ((await lettersOf(tx.db, [projectId])).some(({visitId}) => visitId === id))
+    throw conflict('oversight.problem.reported')
+  for (const file of await filesOfRecord(tx.db, visitSubject, id)) await removeFile(tx, file.id, reason)
+  await visits.remove(tx, visit, 'visit-removed', {reason})
+}
+
+/** Removes the record of a letter with its answer. @throws Refusal not-found */
+export async function removeLetter(tx: Tx, projectId: string, id: string, reason: string): Promise<void> {
+  const {unitId} = await editableProject(tx, projectId)
+  await letters.remove(tx, await letters.locked(tx, id, null, {projectId}), 'letter-removed', {unitId, reason})
 }

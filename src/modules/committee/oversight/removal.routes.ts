@@ -1,12 +1,13 @@
 import type {Deps} from '#core'
+import {slipReason} from '#services/from-paper'
 import {field, type Routes} from '#web'
 import {projectForms} from './oversight.routes.ts'
 import {planPath, projectPath} from './oversight.ts'
-import {removePicture, removeProject} from './removal.actions.ts'
+import {removeLetter, removePicture, removeProject, removeVisit} from './removal.actions.ts'
 
 const one = projectPath(':id')
 
-/** Removes projects, pictures and papers that were added by mistake. */
+/** Removes projects, visits, letters, pictures and papers that were added by mistake. */
 export function removalRoutes(router: Routes, deps: Deps): void {
   const form = projectForms(router, deps)
   form('removal', {
@@ -17,6 +18,16 @@ export function removalRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {committee}) => planPath(committee.id),
     flash: 'oversight.said.removed',
   })
+  for (const [name, remove] of [
+    ['visit', removeVisit],
+    ['letter', removeLetter],
+  ] as const)
+    form(`${name}Removal`, {
+      path: `${one}/${name}s/:${name}/removal`,
+      fields: {reason: slipReason},
+      page: () => ({grave: true}),
+      run: (tx, {project}, {reason}, {param}) => remove(tx, project.id, param(name), reason),
+    })
   form('pictureRemoval', {
     postTo: `${one}/visits/:visit/pictures/:file/removal`,
     run: (tx, {project}, _, {param}) => removePicture(tx, project.id, param('visit'), param('file')),

@@ -53,10 +53,10 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
     carried: tally.carried ? 1 : 0,
     conflicted: conflicts.filter(({memberId}) => !recusals.some((each) => each.memberId === memberId)).length,
     ...letStay(recusals, present),
-    resolvedOn: tx.today,
+    resolvedOn: row.heldOn,
   }
   const id = await resolutions.add(tx, 'edit', resolution, 'taken')
-  await shelveResolution(tx.db, tx.today, [text, item.title, ...parties.map(({name}) => name)])
+  await shelveResolution(tx.db, row.heldOn, [text, item.title, ...parties.map(({name}) => name)])
   if (input.way === 'by-name')
     await insertBallots(
       tx.db,

@@ -1,5 +1,6 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
+import {noteLateEntry} from '#services/from-paper'
 import {type Ctx, done, field, type Routes, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {itemForms, itemInRoom, itemRoute, titleAsLead} from '../agenda/item-reading.ts'
@@ -43,7 +44,8 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     view: 'committee/resolution/vote',
     model: async (record, {page}, ctx) => ({...(await page()), ...voteHead(record, translatorFor(ctx))}),
     async run(tx, {row, item}, {answers: rows, corrected, ...vote}) {
-      await resolve(tx, row.id, item.id, vote)
+      const subjectId = await resolve(tx, row.id, item.id, vote)
+      await noteLateEntry(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
       const answers = new Map(rows.flatMap(({key, answer}) => (answer ? [[key, answer]] : [])))
       return confirmAsResolved(tx, deps, {meetingId: row.id, itemId: item.id, corrected, answers})
     },

@@ -12,7 +12,7 @@ export const resolutions = entity('resolution', {
   own: ['recordedAt', 'recordedByName'],
   as: {text: 'what'},
   unlogged: [
-    // it stays with its item, and is taken on the day of the event
+    // it stays with its item, and is taken on the day of its meeting
     'itemId',
     'meetingId',
     'committeeId',

@@ -1,9 +1,10 @@
 // The forms with which an appraisal is reviewed, acknowledged or complained about.
 
 import {type Action, can, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, optionsOf, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {
   acknowledge,
@@ -26,8 +27,10 @@ import {
 } from './appraisal.fields.ts'
 import {crumbsOf} from './appraisal.page.ts'
 import {type AppraisalRow, grievancesOf, visibleAppraisal} from './appraisal.store.ts'
-import {appraisalSubject, formPath, grievanceSubject} from './appraisal.ts'
+import {appraisalSubject, formPath, grievanceSubject, reversibleSteps, stepsToTakeBack} from './appraisal.ts'
+import {forms} from './records.store.ts'
 import {formatScore} from './share-card.page.ts'
+import {reopenGrievance, takeBackStep, withdrawGrievance} from './slip.actions.ts'
 
 const one = formPath(':id')
 
@@ -105,14 +108,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
   })
   form('outcome', {
     path: `${one}/grievances/:grievance`,
-    async load(ctx: Ctx) {
-      const row = await formOf(ctx, deps)
-      const {ability} = ctx.state.caller
-      const grievance = (await grievancesOf(deps.db, ability, row.id)).find(({id}) => id === ctx.params.grievance)
-      if (!grievance) throw notFound()
-      if (!can(ability, 'edit', grievanceSubject, grievance)) throw forbidden()
-      return {...row, grievance}
-    },
+    load: (ctx: Ctx) => grievanceOf(ctx, deps, 'edit'),
     fields: outcomeFields,
     values: () => ({decidedOn: deps.clock.today()}),
     version: ({grievance}) => grievance.version,
@@ -120,6 +116,51 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, grievance}, input, {version}) => recordOutcome(tx, id, grievance.id, {...input, version}),
     flash: 'appraisal.said.decided',
   })
+  for (const [name, action, change] of [
+    ['withdrawal', 'withdraw', withdrawGrievance],
+    ['reopening', 'edit', reopenGrievance],
+  ] as const)
+    form(`grievance.${name}`, {
+      path: `${one}/grievances/:grievance/${name}`,
+      load: (ctx: Ctx) => grievanceOf(ctx, deps, action),
+      fields: {reason: slipReason},
+      version: ({grievance}) => grievance.version,
+      run: (tx, {grievance}, input, {version}) => change(tx, grievance.id, {...input, version}),
+    })
+  form('correction', {
+    path: `${one}/correction`,
+    async load(ctx: Ctx) {
+      const row = await formOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'edit', appraisalSubject, row)) throw forbidden()
+      return {...row, ability: ctx.state.caller.ability}
+    },
+    requireOpen(row) {
+      if (stepsToTakeBack(row).length === 0) throw conflict('appraisal.problem.nothingToTakeBack')
+    },
+    fields: {
+      step: field.radios(reversibleSteps, 'appraisal.correction.step', {label: 'appraisal.correction.which'}),
+      reason: slipReason,
+    },
+    widgets: (row, t) => ({step: {options: optionsOf(stepsToTakeBack(row), 'appraisal.correction.step', t)}}),
+    version: (row) => row.version,
+    async follows(db, {id, ability}, t) {
+      const {state, score, toldOn} = await forms.require(db, ability, id, 'edit')
+      return [
+        {label: t('appraisal.one'), value: t(`appraisal.state.${state}`)},
+        {label: t('appraisal.correction.inFile'), value: toldOn && formatScore(score)},
+      ]
+    },
+    run: (tx, row, input, {version}) => takeBackStep(tx, row, {...input, version}),
+  })
+}
+
+async function grievanceOf(ctx: Ctx, deps: Deps, action: Action<'AppraisalGrievance'>) {
+  const row = await formOf(ctx, deps)
+  const {ability} = ctx.state.caller
+  const grievance = (await grievancesOf(deps.db, ability, row.id)).find(({id}) => id === ctx.params.grievance)
+  if (!grievance) throw notFound()
+  if (!can(ability, action, grievanceSubject, grievance)) throw forbidden()
+  return {...row, grievance}
 }
 
 /** The form in the address. @throws Refusal not-found, also where the reader may not see it */

@@ -73,5 +73,5 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   allow('develop', 'Appraisal', {...own, state: {$in: untold}})
   allow('acknowledge', 'Appraisal', {...own, state: 'told'})
   allow('grieve', 'Appraisal', {...own, state: {$in: toldStates}})
-  allow('read', 'AppraisalGrievance', own)
+  allow(['read', 'withdraw'], 'AppraisalGrievance', own)
 }

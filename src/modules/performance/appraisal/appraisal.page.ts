@@ -6,7 +6,15 @@ import {confirmButton} from '#web'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalSubject, formPath, grievanceSubject, isFromPaper, resultSubject, stateTones} from './appraisal.ts'
+import {
+  appraisalSubject,
+  formPath,
+  grievanceSubject,
+  isFromPaper,
+  resultSubject,
+  stateTones,
+  stepsToTakeBack,
+} from './appraisal.ts'
 import {formatScore, type Names, shareShown, superiorName} from './share-card.page.ts'
 import {stagesOf} from './stages.page.ts'
 import type {
@@ -58,6 +66,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
     way: isFromPaper(form) ? [] : stagesOf(form, shares, reader),
     fromPaper: isFromPaper(form) ? t('paperScores.notice', {day: bangkokDay(form.scoredAt ?? form.recordedAt)}) : null,
     withdraw: isFromPaper(form) && may('edit') ? `${path}/withdrawal` : null,
+    correct: may('edit') && stepsToTakeBack(form).length > 0 ? `${path}/correction` : null,
     print: `${path}/print`,
     review: may('review') ? `${path}/review` : null,
     reviewOnPaper: may('transcribe') && !may('review') ? `${path}/review/paper` : null,
@@ -102,6 +111,14 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
       said: t('appraisal.grievance.filed', {on: each.filedOn, with: each.filedWith}),
       outcome: each.outcome,
       decidedOn: each.decidedOn && day(each.decidedOn),
+      withdraw:
+        each.decidedOn === null && can(ability, 'withdraw', grievanceSubject, each)
+          ? `${path}/grievances/${each.id}/withdrawal`
+          : null,
+      reopen:
+        each.decidedOn !== null && can(ability, 'edit', grievanceSubject, each)
+          ? `${path}/grievances/${each.id}/reopening`
+          : null,
       decide:
         each.decidedOn === null && can(ability, 'edit', grievanceSubject, each)
           ? `${path}/grievances/${each.id}`

@@ -46,3 +46,20 @@ export const seenForms = (text: string): {id: string; version: number}[] =>
       const [id = '', version] = each.split('.')
       return idPattern.test(id) ? [{id, version: Number(version)}] : []
     })
+
+export const reversibleSteps = ['acknowledgement', 'reviews', 'scores'] as const
+export type ReversibleStep = (typeof reversibleSteps)[number]
+
+/** What HR can take back once the assessor no longer can. An imported result has its own way back. */
+export function stepsToTakeBack(
+  form: Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'reviewerId' | 'reviewerOffice'>,
+): ReversibleStep[] {
+  const {state} = form
+  if (state === 'under-way' || state === 'scored' || isFromPaper(form)) return []
+  const applies = {
+    acknowledgement: state === 'acknowledged',
+    reviews: form.reviewerId !== null || form.reviewerOffice !== null,
+    scores: true,
+  }
+  return reversibleSteps.filter((step) => applies[step])
+}

@@ -1,11 +1,11 @@
 // Adds the results of a round to the personnel files of officials who have been told.
 
 import {type Tx, translator} from '#core'
-import {recordAppraisalResults} from '#modules/personnel'
+import {recordAppraisalResults, removeAppraisalResult} from '#modules/personnel'
 import {formatDecimal} from '../decimal.ts'
 import {roundName} from '../round/round.ts'
 import {toldForms} from './appraisal.store.ts'
-import type {AppraisalRoundTable} from './tables.ts'
+import type {AppraisalRoundTable, AppraisalTable} from './tables.ts'
 
 const thai = translator('th')
 
@@ -26,3 +26,10 @@ export async function fileResults(tx: Tx, round: AppraisalRoundTable): Promise<v
     thai('calibration.filed', {round: name}),
   )
 }
+
+export const unfileResult = (
+  tx: Tx,
+  round: AppraisalRoundTable,
+  {officialId, unitId}: AppraisalTable,
+  reason: string,
+) => removeAppraisalResult(tx, {officialId, unitId, endedOn: round.endsOn, round: roundName(round, {t: thai})}, reason)

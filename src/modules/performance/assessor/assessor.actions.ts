@@ -123,3 +123,13 @@ export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorE
   await unitAssessors.change(tx, row, {toDay}, 'ended', {reason})
   await planJob(tx.db, {kind: followJob, slot: followJob})
 }
+
+/** Withdraws an assignment that was entered by mistake. The one that ended the day before takes over its time. */
+export async function withdrawAssessor(tx: Tx, id: string, reason: string): Promise<void> {
+  const row = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
+  const earlier = (await assessorsOfUnit(tx.db, row.unitId)).find(({toDay}) => toDay === addDays(row.fromDay, -1))
+  const assessor = (await namesOf(tx.db, [row.officialId], [])).get(row.officialId) ?? ''
+  await unitAssessors.remove(tx, row, 'withdrawn', {before: {assessor}, reason})
+  if (earlier) await unitAssessors.change(tx, earlier, {toDay: row.toDay}, 'resumed', {reason})
+  await planJob(tx.db, {kind: followJob, slot: followJob})
+}

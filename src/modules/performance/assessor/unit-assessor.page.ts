@@ -23,6 +23,7 @@ export function assessorsPage(rows: readonly Named[], reader: PageReader) {
       fromDay: row.fromDay,
       toDay: row.toDay,
       reason: row.reason,
+      withdraw: `${assessorsPath}/${row.id}/withdrawal`,
       end: row.toDay === null || row.toDay >= today ? `${assessorsPath}/${row.id}/end` : null,
     })),
     next: null,

@@ -1,5 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, type Routes, readerOf} from '#web'
@@ -10,7 +11,7 @@ import {formOf} from '../appraisal/appraisal-form.routes.ts'
 import {optionsByName, textsOf} from '../forms.ts'
 import {unitsToAppraise} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
-import {assignAssessor, endAssessor, nameUnitAssessor} from './assessor.actions.ts'
+import {assignAssessor, endAssessor, nameUnitAssessor, withdrawAssessor} from './assessor.actions.ts'
 import {assignmentFields, endFields, unitAssessorFields} from './unit-assessor.fields.ts'
 import {assessorsPage} from './unit-assessor.page.ts'
 import {assessorsNamed} from './unit-assessor.store.ts'
@@ -41,13 +42,21 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     run: (tx, _, input) => nameUnitAssessor(tx, input),
     flash: 'unitAssessor.said.named',
   })
+  async function assignmentOf(ctx: Ctx) {
+    const row = (await assessorsNamed(deps.db, editorAbility(ctx))).find(({id}) => id === ctx.params.id)
+    if (!row) throw notFound()
+    return row
+  }
+  form('withdrawal', {
+    path: `${assessorsPath}/:id/withdrawal`,
+    load: assignmentOf,
+    fields: {reason: slipReason},
+    lead: (row) => ({name: fullName(row), unit: row.unitName}),
+    run: (tx, {id}, {reason}) => withdrawAssessor(tx, id, reason),
+  })
   form('end', {
     path: `${assessorsPath}/:id/end`,
-    async load(ctx: Ctx) {
-      const row = (await assessorsNamed(deps.db, editorAbility(ctx))).find(({id}) => id === ctx.params.id)
-      if (!row) throw notFound()
-      return row
-    },
+    load: assignmentOf,
     fields: endFields,
     values: () => ({toDay: deps.clock.today()}),
     lead: (row) => ({name: fullName(row), unit: row.unitName}),

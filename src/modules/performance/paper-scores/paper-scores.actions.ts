@@ -6,7 +6,7 @@ import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
 import type {About, Intake} from '#services/imports'
 import type {Day} from '#thai'
 import {isFromPaper} from '../appraisal/appraisal.ts'
-import {fileResults} from '../appraisal/file-results.actions.ts'
+import {fileResults, unfileResult} from '../appraisal/file-results.actions.ts'
 import {dropShares, formsOfRound} from '../appraisal/forms.store.ts'
 import {termsOf} from '../appraisal/new-form.ts'
 import {forms, results} from '../appraisal/records.store.ts'
@@ -97,6 +97,7 @@ export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId:
   if (await isReferredTo(tx.db, id)) throw conflict('paperScores.problem.inUse')
   await results.remove(tx, form, 'withdrawn', {reason})
   forms.tell(tx, form, 'withdrawn', {reason})
+  await unfileResult(tx, round, form, reason)
   await followForms(tx, round, 'scores-corrected')
 }
 

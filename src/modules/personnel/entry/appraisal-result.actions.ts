@@ -3,7 +3,7 @@
 import {inBatches, insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {entriesOfDay, supersedeEntries} from './entry.store.ts'
+import {entriesOfDay, supersedeEntries, supersedeEntry} from './entry.store.ts'
 import type {Entry} from './entry.ts'
 import {addedRow} from './entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from './entry-event.ts'
@@ -55,6 +55,15 @@ export async function recordAppraisalResults(
       after: fieldsOfEntry({kind, validFrom: result.endedOn, validTo: null, details}),
     })
   return changed.length
+}
+
+/** Removes a result from the file, where it stays as superseded. The caller must check that the actor may. */
+export async function removeAppraisalResult(tx: Tx, result: Omit<AppraisalResult, 'grade' | 'score'>, reason: string) {
+  for (const entry of await entriesOfDay(tx.db, [result.officialId], kind, result.endedOn)) {
+    if (entry.details.appraisalRound !== result.round) continue
+    await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
+    tx.record({...entryEvent('removed', entry, result.unitId), before: fieldsOfEntry(entry), reason})
+  }
 }
 
 const keyOf = ({officialId, validFrom, details}: Pick<Entry, 'officialId' | 'validFrom' | 'details'>): string =>

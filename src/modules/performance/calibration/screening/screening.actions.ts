@@ -88,20 +88,38 @@ export async function recordOpinion(tx: Tx, roundId: string, input: OpinionInput
 /** An opinion on a form stands in the history of its result, any other in that of the round. */
 const opinionsAbout = (form: AppraisalTable | null) => (form ? opinionsOnForms : opinionsOnLists)
 
-/** Records what was decided on an objection. A form that is to be reconsidered goes back to its assessor. */
+/** Records or corrects what was decided on an objection. A form that is to be reconsidered goes back to its assessor. */
 export async function answerOpinion(tx: Tx, roundId: string, id: string, input: AnswerInput): Promise<void> {
   const round = await editableRound(tx, roundId, 'open', 'told')
   const row = await lockOpinion(tx.db, roundId, id)
   if (!row || row.agrees === 1) throw notFound()
-  const {version, ...answer} = input
-  if (row.version !== version || row.answer !== null) throw conflict('refusal.changed')
+  const {version, reason, ...answer} = input
+  if (row.version !== version || (row.answer !== null && !reason)) throw conflict('refusal.changed')
   if (answer.answeredOn > tx.today) throw invalidField('answeredOn', 'appraisal.problem.notYet')
   if (answer.answeredOn < row.heldOn)
     throw invalidField('answeredOn', 'calibration.problem.beforeMeeting', {day: row.heldOn})
   const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)
   if (form) tx.require('edit', 'Appraisal', form)
-  const payload = form && answer.answer === 'reconsidered' ? await sendBack(tx, form) : {}
-  await opinionsAbout(form).change(tx, row, answer, 'opinion-answered', {...payload, unitId: (form ?? round).unitId})
+  const goesBack = answer.answer === 'reconsidered' && row.answer !== 'reconsidered'
+  const payload = form && goesBack ? await sendBack(tx, form) : {}
+  await opinionsAbout(form).change(tx, row, answer, 'opinion-answered', {
+    ...payload,
+    ...(reason && {reason}),
+    unitId: (form ?? round).unitId,
+  })
+}
+
+/** Withdraws an opinion that was entered by mistake. A form that went back to its assessor stays with him. */
+export async function withdrawOpinion(tx: Tx, roundId: string, id: string, reason: string): Promise<void> {
+  await screeningFor(tx, roundId)
+  const round = await rounds.locked(tx, roundId, null)
+  const row = await lockOpinion(tx.db, roundId, id)
+  if (!row) throw notFound()
+  // the decision on it goes too, and that is HR's
+  if (row.answer !== null) tx.require('edit', 'AppraisalRound', round)
+  const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)
+  if (form && form.officialId === tx.actor.officialId) throw forbidden()
+  await opinionsAbout(form).remove(tx, row, 'opinion-withdrawn', {unitId: (form ?? round).unitId, reason})
 }
 
 /** Reopens a form. @throws Refusal conflict: the result has been told */

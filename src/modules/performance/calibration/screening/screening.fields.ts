@@ -1,3 +1,4 @@
+import {slipReason} from '#services/from-paper'
 import {field, type Input, type Versioned} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {yesOrNo} from '../../forms.ts'
@@ -20,5 +21,6 @@ export const answerFields = {
   answer: field.custom({kind: 'radios'}, choice(answers)),
   answeredOn: field.actDay(),
   answerReason: field.textarea(8000),
+  reason: field.omissible(slipReason),
 }
 export type AnswerInput = Versioned<typeof answerFields>

@@ -30,13 +30,11 @@ export function screeningShown(
 ) {
   const {ability, t} = reader
   const canEdit = can(ability, 'edit', roundSubject, round)
+  const opines = screening !== null && can(ability, 'opine', screeningSubject, screening)
   return {
     committee,
     name: canEdit && round.state === 'open' && opinions.length === 0 ? screeningPath(round.id) : null,
-    opine:
-      round.state === 'open' && screening && can(ability, 'opine', screeningSubject, screening)
-        ? opinionsPath(round.id)
-        : null,
+    opine: round.state === 'open' && opines ? opinionsPath(round.id) : null,
     opinions: opinions.map((row) => ({
       id: row.id,
       about: subjectOf(row, directory, reader),
@@ -53,6 +51,8 @@ export function screeningShown(
               day: row.answeredOn ?? '',
               reason: row.answerReason ?? '',
             }),
+      correct: canEdit && row.answer !== null ? answerPath(round.id, row.id) : null,
+      withdraw: opines && (canEdit || row.answer === null) ? `${opinionsPath(round.id)}/${row.id}/withdrawal` : null,
       answer: canEdit && row.agrees === 0 && row.answer === null ? answerPath(round.id, row.id) : null,
     })),
   }

@@ -2,6 +2,7 @@ import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
+import {slipReason} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {type Ctx, formGroup, optionsOf, queryOf, type Routes, withQuery} from '#web'
 import {problemAt} from '#web/fields'
@@ -9,7 +10,7 @@ import {optionsByName} from '../../forms.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
 import {officeNamed, screeningSubject, spreadPath} from '../calibration.ts'
 import {editableFollowedRound, followedRound} from '../round-read.ts'
-import {answerOpinion, nameCommittee, recordOpinion} from './screening.actions.ts'
+import {answerOpinion, nameCommittee, recordOpinion, withdrawOpinion} from './screening.actions.ts'
 import {answerFields, opinionFields, screeningFields} from './screening.fields.ts'
 import {nameOnForm, opinionsOf, visibleScreening} from './screening.store.ts'
 import {answerPath, answers, opinionsPath, screeningKind, screeningPath} from './screening.ts'
@@ -43,11 +44,7 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
   form('opine', {
     path: opinionsPath(':id'),
     async load(ctx: Ctx) {
-      const {id} = await followedRound(ctx, deps)
-      const {ability} = ctx.state.caller
-      const screening = await visibleScreening(db, ability, id)
-      if (!screening) throw notFound()
-      if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
+      const {id, screening} = await roundToOpineOn(ctx, deps)
       return {id, meetings: await meetingsHeld(db, screening.committeeId)}
     },
     fields: opinionFields,
@@ -73,6 +70,19 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => recordOpinion(tx, id, input),
     flash: 'calibration.said.opinion',
   })
+  form('withdrawal', {
+    path: `${opinionsPath(':id')}/:opinion/withdrawal`,
+    async load(ctx: Ctx) {
+      const {id} = await roundToOpineOn(ctx, deps)
+      const row = (await opinionsOf(db, id)).find((each) => each.id === ctx.params.opinion)
+      if (!row) throw notFound()
+      return {id, row}
+    },
+    fields: {reason: slipReason},
+    lead: ({row}) => ({number: row.meetingNumber}),
+    run: (tx, {id, row}, {reason}) => withdrawOpinion(tx, id, row.id, reason),
+    flash: 'calibration.withdrawal.said',
+  })
   form('answer', {
     path: answerPath(':id', ':opinion'),
     async load(ctx: Ctx) {
@@ -82,6 +92,8 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
       return {id, row}
     },
     fields: answerFields,
+    adapt: ({row}) => (row.answer === null ? {reason: null} : {}),
+    values: ({row}) => row,
     widgets: ({row}, t) => ({
       answer: {options: optionsOf(answers, `calibration.answer.${row.appraisalId === null ? 'list' : 'person'}`, t)},
     }),
@@ -89,6 +101,15 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     page: ({row}) => ({lead: row.opinion ?? ''}),
     run: (tx, {id, row}, input, {version}) => answerOpinion(tx, id, row.id, {...input, version}),
   })
+}
+
+async function roundToOpineOn(ctx: Ctx, deps: Deps) {
+  const {id} = await followedRound(ctx, deps)
+  const {ability} = ctx.state.caller
+  const screening = await visibleScreening(deps.db, ability, id)
+  if (!screening) throw notFound()
+  if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
+  return {id, screening}
 }
 
 /** The official or office that an opinion is to be about; `name` is null for the whole list. */

@@ -1,0 +1,113 @@
+import test, {type ExecutionContext} from 'ava'
+import {
+  appraisalOffice,
+  doJobs,
+  formOf,
+  levels,
+  openRound,
+  provinceName,
+  sendNow,
+  treasury,
+} from '../../support/appraisals.ts'
+import {send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+import {scored, screeningCommittee} from '../../support/screening.ts'
+
+const reason = 'บันทึกผิด'
+const day = '5/4/2570'
+
+async function reviewedForm(t: ExecutionContext) {
+  const office = await appraisalOffice(t)
+  const round = await openRound(t, office)
+  const path = await scored(t, office, office.official.id, '4')
+  return {...office, round, path, form: async () => (await formOf(office.deps, office.official.id)).form}
+}
+
+test('HR takes back an acknowledgement, the reviews or the scores, and the personnel file follows', async (t) => {
+  const {deps, hr, head, governor, official, round, path, form} = await reviewedForm(t)
+  const file = async () => (await hr.getJson(`/personnel/officials/${official.id}/entries/appraisal`)).json().items
+  const {correct} = (await hr.getJson(path)).json()
+  const post = async (fields: object, by = hr) =>
+    by.post(correct, {reason, version: String((await form()).version), ...fields})
+  t.is((await post({step: 'acknowledgement'})).status, 422, 'it would count as told')
+  await send(t, hr, `${round}/results`)
+  await sendNow(t, hr, `${path}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น'})
+  for (const {client} of [official, head]) t.is((await post({step: 'scores'}, client)).status, 403)
+  await post({step: 'acknowledgement'})
+  t.like(await form(), {state: 'told', acknowledgedOn: null, refusalWitness: null})
+  t.regex((await post({step: 'reviews', confirmed: 'none'})).text, /คะแนนในแฟ้มประวัติ.*80\.00/)
+  await deps.db.updateTable('appraisalRound').set({state: 'told'}).where('state', '=', 'open').execute()
+  await post({step: 'reviews', reason: 'ให้ความเห็นผิดแบบ'})
+  t.like(await form(), {state: 'scored', score: 8000, toldOn: null})
+  t.truthy(await deps.db.selectFrom('appraisalRound').select('id').where('state', '=', 'open').executeTakeFirst())
+  t.deepEqual(await file(), [])
+  t.regex((await official.client.get(path)).text, /ให้ความเห็นผิดแบบ/)
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+  await post({step: 'scores'})
+  t.is((await hr.get(correct)).status, 409)
+  await sendNow(t, head.client, `${(await formOf(deps, official.id)).share()}/scores`, levels('5'))
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+  await send(t, hr, `${round}/results`)
+  t.regex((await file())[0].beside, /100\.00/)
+})
+
+test('only the official withdraws his grievance, and only HR takes back its outcome', async (t) => {
+  const {hr, official, round, path} = await reviewedForm(t)
+  const grievance = async (by = hr) => (await by.getJson(path)).json().grievances[0]
+  await send(t, hr, `${round}/results`)
+  await send(t, official.client, `${path}/grievances`, {reason: 'ต่ำไป', filedOn: day, filedWith: 'ผู้ว่าฯ'})
+  const {withdraw} = await grievance(official.client)
+  t.is((await hr.post(withdraw, {reason, version: '1'})).status, 403)
+  await sendNow(t, hr, (await grievance()).decide, {outcome: 'ยกคำร้อง', decidedOn: day})
+  t.is((await official.client.post(withdraw, {reason, version: '2'})).status, 409)
+  const {reopen} = await grievance()
+  t.is((await official.client.post(reopen, {reason, version: '2'})).status, 403)
+  await sendNow(t, hr, reopen, {reason})
+  t.is((await hr.post(reopen, {reason, version: '3'})).status, 409)
+  await sendNow(t, official.client, withdraw, {reason})
+  t.is(await grievance(), undefined)
+})
+
+test('an opinion is withdrawn, and the decision on it is corrected', async (t) => {
+  const office = await reviewedForm(t)
+  const {deps, nobody, hr, official, round, form} = office
+  const {committeeId, meetingId, secretary, member} = await screeningCommittee(t, office)
+  await sendNow(t, hr, `${round}/screening`, {committeeId})
+  const {id, roundId} = await form()
+  const opinion = async () => (await hr.getJson(`/appraisal/calibration?round=${roundId}`)).json().screening.opinions[0]
+  const object = () => send(t, secretary, `${round}/opinions`, {meetingId, form: id, agrees: 'no', opinion: 'สูงไป'})
+  await object()
+  t.is((await member.post((await opinion()).withdraw, {reason})).status, 403)
+  await send(t, secretary, (await opinion()).withdraw, {reason})
+  await object()
+  const decision = {answer: 'reconsidered', answeredOn: day, answerReason: 'ให้ทบทวน'}
+  await sendNow(t, hr, (await opinion()).answer, decision)
+  const {correct, withdraw} = await opinion()
+  t.is((await hr.post(correct, {...decision, version: '2'})).status, 422)
+  await sendNow(t, hr, correct, {...decision, answerReason: 'ให้ตรวจหลักฐาน', reason})
+  t.regex((await opinion()).answered, /ให้ตรวจหลักฐาน/)
+  t.is((await secretary.post(withdraw, {reason})).status, 403)
+  await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
+  const himself = await person(deps, {roles: ['hr-officer'], unitId: office.id(provinceName), officialId: official.id})
+  t.is((await nobody.as(himself.cookie).post(withdraw, {reason})).status, 403)
+  await send(t, hr, withdraw, {reason})
+  t.is(await opinion(), undefined)
+})
+
+test('when the wrong assessor of a unit is withdrawn, the one before goes on', async (t) => {
+  const office = await appraisalOffice(t)
+  const {deps, hr, clerk, id, official, colleague} = office
+  await openRound(t, office)
+  const path = '/appraisal/assessors'
+  await send(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/10/2569', assessor: 'มานะ อดทน'})
+  await send(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/12/2569', assessor: 'ชูใจ รักวัฒนธรรม'})
+  await doJobs(t, deps)
+  const [{withdraw}] = (await hr.getJson(path)).json().items
+  t.is((await clerk.post(withdraw, {reason})).status, 403)
+  await send(t, hr, withdraw, {reason})
+  await doJobs(t, deps)
+  t.deepEqual(
+    (await formOf(deps, official.id)).shares.map(({assessorId}) => assessorId),
+    [colleague.id],
+  )
+})
