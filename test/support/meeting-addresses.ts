@@ -69,6 +69,8 @@ export const meetingAddresses: Record<string, May> = {
   'POST /meetings/:id/resolutions/new': keeps,
   'GET /meetings/:id/withdrawal': keeps,
   'POST /meetings/:id/withdrawal': keeps,
+  'GET /meetings/:id/secrecy': keeps,
+  'POST /meetings/:id/secrecy': keeps,
   'GET /meetings/:id/items/:item/wording': keeps,
   'POST /meetings/:id/items/:item/wording': keeps,
   'GET /committees/:id/members/import': keeps,

@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {barredItems, entrustedItems, entrustedMeetings} from './ties.ts'
+import {barredItems, entrustedItems, entrustedMeetings, secretCopies} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -45,8 +45,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     const own = {committeeId: {$in: committees}}
     allow('read', 'Committee', {id: {$in: committees}})
     allow(['read', 'answer'], 'Meeting', {...own, state: {$ne: 'draft'}})
-    allow('read', 'AgendaItem', {...own, toldOn: {$ne: null}})
-    allow('read', 'Resolution', own)
+    // who was recused at a meeting from paper is not recorded, so no member reads its secret matters
+    const notSecret = {$nin: tied(secretCopies)}
+    allow('read', 'AgendaItem', {...own, id: notSecret, toldOn: {$ne: null}})
+    allow('read', 'Resolution', {...own, itemId: notSecret})
     allow('read', 'Minutes', {...own, state: {$ne: 'draft'}})
     allow('comment', 'Minutes', {...own, state: 'sent'})
     for (const subject of oversight) allow('read', subject, own)

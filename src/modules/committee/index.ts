@@ -42,7 +42,7 @@ export const committee: Module = {
   name: 'committee',
   api: {
     area: 'committee',
-    closed: /^\/meetings\/.*\/(note|vote)\b/,
+    closed: /^\/meetings\/.*\/(note|vote|secrecy)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities,

@@ -95,6 +95,8 @@ export type MeetingTable = Recorded & {
   /** The number of members when the meeting began, and how many of them were present. */
   members: number | null
   present: number | null
+  /** 1 if its minutes on paper hold secret matters, else null. */
+  secret: 1 | null
   endedAt: string | null
   endedReason: string | null
   version: number

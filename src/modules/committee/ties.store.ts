@@ -93,3 +93,14 @@ export async function itemsEntrusted(
   const chaired = seats.filter(({capacity}) => capacity === 'chair').map(({committeeId}) => committeeId)
   return chaired.length === 0 ? [] : itemsAboutSecretary(db, {chaired})
 }
+
+/** The secret items that were copied from these committees' minutes on paper. */
+export const secretCopiesOf = cachedQuery((db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
+    .select('agendaItem.id')
+    .where('meeting.committeeId', 'in', committeeIds)
+    .where('meeting.secret', '=', 1)
+    .where('agendaItem.secrecy', '<>', 'open'),
+)

@@ -2,30 +2,37 @@
 // secretary.
 
 import {hasRole, type Ties, type TiesOf} from '#core'
-import {itemsBarred, itemsEntrusted, seatsOfActor} from './ties.store.ts'
+import {itemsBarred, itemsEntrusted, seatsOfActor, secretCopiesOf} from './ties.store.ts'
 
 declare module '#core' {
   interface TieLists {
     'committee.barred-items': string[]
     'committee.entrusted-items': string[]
     'committee.entrusted-meetings': string[]
+    'committee.secret-copies': string[]
   }
 }
 
 export const barredItems = 'committee.barred-items'
 export const entrustedItems = 'committee.entrusted-items'
 export const entrustedMeetings = 'committee.entrusted-meetings'
+export const secretCopies = 'committee.secret-copies'
 
 /** Barred items stay hidden whatever other roles the person has. */
 export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const seats = await seatsOfActor(db, actor)
-  const [barred, entrusted] = await Promise.all([
+  const committeeIds = actor.grants.flatMap(({role, scopeId}) =>
+    role === 'committee-member' && scopeId ? [scopeId] : [],
+  )
+  const [barred, entrusted, secret] = await Promise.all([
     itemsBarred(db, actor, seats),
     hasRole(actor, 'committee-member') ? itemsEntrusted(db, seats) : [],
+    committeeIds.length > 0 ? secretCopiesOf(db, {committeeIds}) : [],
   ])
   return {
     [barredItems]: barred,
+    [secretCopies]: secret.map(({id}) => id),
     [entrustedItems]: entrusted.map(({id}) => id),
     [entrustedMeetings]: [...new Set(entrusted.map(({meetingId}) => meetingId))],
   }

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {verifyTrail} from '#services/history'
+import {sendNow} from '../../support/appraisals.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {committeeOf, problemsIn, send} from '../../support/meetings.ts'
@@ -152,3 +153,45 @@ test('an answer is recorded from its letter, taken back, and its task removed', 
   await send(t, secretary, path, {...task, remove: 'on', version: '3'})
   t.deepEqual((await page('/resolutions/tasks')).items, [])
 })
+
+for (const when of ['at once', 'afterwards'])
+  test(`minutes marked ${when} as secret are kept from the members, but for the resolutions opened to them`, async (t) => {
+    const {deps, secretary, members, recorded, page, plan, outcomes} = await office(t)
+    const member = members[0]!.client
+    await member.get('/')
+    const past = await recorded(when === 'at once' ? {secret: 'on'} : {})
+    await member.get('/')
+    const secrecy = `${past}/secrecy`
+    if (when === 'afterwards') await sendNow(t, secretary, secrecy, {secret: 'on', reason})
+    await outcomes()
+    const [secret, open] = (await page(past)).agenda[3].items
+    const scan = await deps.db.selectFrom('file').selectAll().executeTakeFirstOrThrow()
+    t.is(scan.sealed, 1)
+    const paths = [`/files/${scan.id}`, secret.href, open.href]
+    const statuses = async (client = member) => {
+      const found = []
+      for (const path of paths) found.push((await client.get(path)).status)
+      return found
+    }
+    t.deepEqual(await statuses(secretary), [200, 200, 200])
+    t.deepEqual(await statuses(), [404, 404, 404])
+    t.is((await member.get(past)).status, 200)
+    for (const path of [
+      '/',
+      past,
+      `${past}/print`,
+      `${past}/now`,
+      '/resolutions',
+      '/resolutions/tasks',
+      '/search?q=สำรวจ',
+      '/calendar?month=2027-02',
+    ])
+      t.notRegex((await member.get(path)).text, /แผนอัตรากำลัง|ตำแหน่งว่าง|รายงาน\.pdf/, path)
+    t.is((await member.post(secrecy, {reason})).status, 403)
+    t.is((await secretary.post(secrecy, {openIds: open.id, reason})).status, 422)
+    t.is((await secretary.post(`${await plan()}/secrecy`, {secret: 'on', reason, version: '1'})).status, 409)
+    await sendNow(t, secretary, secrecy, {secret: 'on', openIds: open.id, reason})
+    t.deepEqual(await statuses(), [404, 404, 200])
+    await sendNow(t, secretary, secrecy, {reason})
+    t.deepEqual(await statuses(), [200, 200, 200])
+  })

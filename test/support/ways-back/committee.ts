@@ -22,6 +22,7 @@ export const committeeWaysBack: Record<string, WayBack> = {
     '/meetings/:id/edit',
     '/meetings/:id/correction',
     '/meetings/:id/record',
+    '/meetings/:id/secrecy',
     '/meetings/:id/withdrawal',
     '/recorded-later/:id/correction',
   ],

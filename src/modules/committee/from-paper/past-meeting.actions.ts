@@ -25,10 +25,10 @@ function dayProblems({establishedOn, closedOn}: CommitteeTable, day: Day, today:
     : []
 }
 
-type PastMeeting = Omit<Paper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'>
+type PastMeeting = Omit<Paper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'> & {secret: boolean}
 
 /** The caller has locked the committee and may edit it. @throws Refusal invalid at `doneOn` and `number` */
-async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, input: PastMeeting) {
+export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, input: PastMeeting) {
   const {id: committeeId, unitId} = committee
   const {number, doneOn: heldOn, startsAt, place} = input
   const year = meetingYearOf(heldOn)
@@ -36,8 +36,13 @@ async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, inp
   if (await meetingNumbered(tx.db, committeeId, year, number))
     problems.push(problemAt('number', 'meeting.problem.numberTaken', {number, year}))
   if (problems.length > 0) throw invalid(problems)
-  const held = {committeeId, unitId, number, year, heldOn, startsAt, place, state: 'ended'} as const
-  const id = await meetings.add(tx, null, {...held, electronic: 0, announcedBefore: 0, recallStated: 0}, 'copied')
+  const ended = {committeeId, unitId, number, year, heldOn, startsAt, place, state: 'ended'} as const
+  const id = await meetings.add(
+    tx,
+    null,
+    {...ended, secret: input.secret ? 1 : null, electronic: 0, announcedBefore: 0, recallStated: 0},
+    'copied',
+  )
   await markFromPaper(tx, deps, 'meeting-held', {subjectId: id, unitId}, {...input, paperNumber: `${number}/${year}`})
   const row = await meetings.locked(tx, id, null)
   await confirmInstead(tx, row)

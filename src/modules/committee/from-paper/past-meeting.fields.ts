@@ -44,6 +44,7 @@ export const pastMeetingFields = {
     {...paperFields.scans.widget, label: 'pastMeeting.field.scans', help: true},
     paperFields.scans.schema,
   ),
+  secret: field.checkbox({help: true}),
   resolutions: field.rows({
     keys: resolutionKeys,
     nameOf: (name, key) => `${name}-${key}`,

@@ -2,6 +2,8 @@
 import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {type Ctx, type FormModel, field, formGroup, type Routes} from '#web'
+import {choices, problemAt} from '#web/fields'
+import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemRoute} from '../agenda/item-reading.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
@@ -17,9 +19,11 @@ import {
   wordingFields,
 } from './past-meeting.fields.ts'
 import {copyResolution, correctCopy} from './past-resolution.actions.ts'
+import {setSecrecy} from './secrecy.actions.ts'
 
 const one = meetingPath(':id')
 const reason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})
+const openItems = (ids: readonly string[]) => field.custom({kind: 'checkboxes', optional: true}, choices(ids))
 
 /** Register before the routes of a single meeting, whose `:id` would match the first address too. */
 export function pastMeetingRoutes(router: Routes, deps: Deps): void {
@@ -56,6 +60,27 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     fields: pastResolutionFields,
     check: (input, {heldOn}) => followUpProblems(input, heldOn),
     run: async (tx, {id}, input) => copyResolution(tx, await lockedPastMeeting(tx, id, null), input),
+  })
+  form('secrecy', {
+    path: `${one}/secrecy`,
+    async load(ctx: Ctx) {
+      const row = await editableMeetingOf(ctx, deps)
+      return {...row, items: await visibleItems(deps.db, ctx.state.caller.ability, row.id)}
+    },
+    requireOpen: requireFromPaper,
+    fields: {secret: field.checkbox(), openIds: openItems([]), reason},
+    adapt: ({items}) => ({openIds: openItems(items.map(({id}) => id))}),
+    widgets: ({items}) => ({
+      openIds: items.length > 0 ? {options: items.map(({id, title}) => ({value: id, label: title}))} : null,
+    }),
+    values: ({secret, items}) => ({
+      secret: secret === 1,
+      openIds: items.filter(({secrecy}) => secret && secrecy === 'open').map(({id}) => id),
+    }),
+    version: (row) => row.version,
+    check: ({secret, openIds = []}) =>
+      secret === false && openIds.length > 0 ? [problemAt('secret', 'pastMeeting.problem.unmarked')] : [],
+    run: (tx, {id}, input, {version}) => setSecrecy(tx, deps, id, {...input, version}),
   })
   form('withdrawal', {
     path: `${one}/withdrawal`,

@@ -1,6 +1,7 @@
 // Resolutions that are copied from minutes on paper. How the members voted is not recorded.
 import type {Tx} from '#core'
 import {conflict, notFound} from '#lib'
+import {renewAbilities} from '#services/accounts'
 import {filesOfRecord, removeFile} from '#services/files'
 import {withdrawMarks} from '#services/from-paper'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
@@ -33,13 +34,16 @@ const uncounted = {
 export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text, who, dueOn}: PastResolution) {
   const {id: meetingId, committeeId, unitId, heldOn} = meeting
   const place = Math.max(0, ...(await allItems(tx.db, meetingId)).map((item) => item.place)) + 1
-  const item = {meetingId, committeeId, unitId, part, place, title, secrecy: 'open', toldOn: tx.today}
+  const secrecy = meeting.secret ? 'secret' : 'open'
+  const item = {meetingId, committeeId, unitId, part, place, title, secrecy, toldOn: tx.today}
   const itemId = await items.add(tx, null, {...item, state: 'decided', resolution: text})
   const taken = {...uncounted, itemId, meetingId, committeeId, unitId, text, resolvedOn: heldOn}
   const resolutionId = await resolutions.add(tx, 'edit', taken, 'copied')
   await shelveResolution(tx.db, heldOn, [text, title])
   if (who !== null)
     await tasks.add(tx, {resolutionId, committeeId, unitId, itemId, what: text, who, dueOn}, 'task-given')
+  if (meeting.secret) await renewAbilities(tx)
+  return {id: resolutionId, itemId}
 }
 
 /** @throws Refusal conflict: a letter has told of it */

@@ -110,6 +110,7 @@ function factsOf({row}: MeetingFile, {t}: PersonalReader) {
 function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalReader) {
   const law = kindOn(row.committeeKind, row.heldOn)
   const notice = (tone: string, title: string, text: string | null) => ({tone, title, text, items: []})
+  if (row.secret) return [notice('info', t('pastMeeting.field.secret'), t('pastMeeting.form.secrecy.lead'))]
   if (row.state === 'draft' && canEdit) {
     const last = lastNoticeDay(row.heldOn, law)
     const late = today > last
@@ -148,7 +149,12 @@ function mainAction(row: MeetingFile['row'], path: string, t: PersonalReader['t'
 }
 
 const pastMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
-  canEdit ? [{label: t('pastMeeting.form.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []
+  canEdit
+    ? [
+        {label: t('pastMeeting.form.secrecy.title'), href: `${path}/secrecy`, icon: 'lock'},
+        {label: t('pastMeeting.form.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'},
+      ]
+    : []
 
 function menuOf(
   {state, heldOn}: MeetingFile['row'],

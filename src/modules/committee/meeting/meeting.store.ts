@@ -2,6 +2,7 @@ import {sql} from 'kysely'
 import {
   type Ability,
   cachedQuery,
+  canSome,
   entity,
   lockRow,
   type Reader,
@@ -15,7 +16,7 @@ import {meetingPath, meetingSubject} from './meeting.ts'
 
 export type MeetingRow = MeetingTable & {committeeName: string; committeeKind: string; failedOn: string | null}
 
-/** Whoever may read a meeting may also read its history and its papers. */
+/** Whoever may read a meeting may also read its history and its papers, unless these hold secret matters. */
 export const meetings = entity('meeting', {
   subject: meetingSubject,
   event: 'committee.meeting',
@@ -26,6 +27,17 @@ export const meetings = entity('meeting', {
     table: 'meeting',
     href: meetingPath,
     routine: ['committee.meeting.arrived', 'committee.meeting.left'],
+    isSecret: async ({db}, id): Promise<boolean> => (await meetingById(db, id))?.secret === 1,
+    readable: (db, ability) =>
+      canSome(ability, 'read', meetingSubject)
+        ? db
+            .selectFrom('meeting')
+            .select('id')
+            .where(visible(ability, 'read', meetingSubject, 'meeting'))
+            .where((where) =>
+              where.or([where('secret', 'is', null), visible(ability, 'edit', meetingSubject, 'meeting')]),
+            )
+        : null,
   },
   as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},
   lists: ['electronicControls'],

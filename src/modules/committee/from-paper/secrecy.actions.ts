@@ -1,0 +1,23 @@
+// Marks a meeting from paper as holding secret matters, or takes the mark off.
+import type {Deps, Tx} from '#core'
+import {renewAbilities} from '#services/accounts'
+import {sealFiles} from '#services/files'
+import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {meetings} from '../meeting/meeting.store.ts'
+import {meetingSubject} from '../meeting/meeting.ts'
+import {lockedPastMeeting} from './past-meeting.actions.ts'
+
+/** `openIds`: the items that members may read all the same. */
+type Secrecy = {secret: boolean; openIds: readonly string[]; reason: string; version: number}
+
+export async function setSecrecy(tx: Tx, {keys}: Deps, id: string, {secret, openIds, reason, version}: Secrecy) {
+  const row = await lockedPastMeeting(tx, id, version)
+  await meetings.change(tx, row, {secret: secret ? 1 : null}, 'changed', {reason})
+  for (const item of await allItems(tx.db, id)) {
+    const secrecy = secret && !openIds.includes(item.id) ? 'secret' : 'open'
+    // without the reason, which may speak of another item
+    if (secrecy !== item.secrecy) await items.change(tx, item, {secrecy})
+  }
+  if (secret) await sealFiles(tx, keys, {subject: meetingSubject, subjectId: id, unitId: row.unitId})
+  await renewAbilities(tx)
+}
