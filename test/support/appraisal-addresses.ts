@@ -22,6 +22,7 @@ export function appraisalAddresses(officials: readonly Who[]): Record<string, Ma
     'POST /appraisal/rounds/:id/from-paper': keeps,
     'GET /appraisal/rounds/:id/paper-scores': keeps,
     'POST /appraisal/rounds/:id/paper-scores': keeps,
+    'GET /appraisal/rounds/:id/paper-scores/example.xlsx': keeps,
     'GET /appraisal/rounds/:id/paper-scores/:table': keeps,
     'POST /appraisal/rounds/:id/paper-scores/:table': keeps,
     'GET /appraisals/:id/withdrawal': keeps,

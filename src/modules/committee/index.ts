@@ -68,6 +68,9 @@ export const committee: Module = {
   },
   imports: {
     'committee-members': lazy(async () => (await import('./from-paper/member-import.actions.ts')).membersIntake),
+    'committee-resolutions': lazy(
+      async () => (await import('./from-paper/resolution-import.actions.ts')).resolutionsIntake,
+    ),
   },
   search: {
     hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],

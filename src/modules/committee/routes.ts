@@ -6,6 +6,7 @@ import {committeeRoutes} from './committee/committee.routes.ts'
 import {memberRoutes} from './committee/member.routes.ts'
 import {correctionRoutes} from './correction/correction.routes.ts'
 import {pastMeetingRoutes} from './from-paper/past-meeting.routes.ts'
+import {resolutionImportRoutes} from './from-paper/resolution-import.routes.ts'
 import {meetingRoutes} from './meeting/meeting.routes.ts'
 import {minutesRoutes} from './minutes/minutes.routes.ts'
 import {offerRoutes} from './offer/offer.routes.ts'
@@ -26,6 +27,7 @@ export const routes: DefinePages = (router, deps) => {
   statisticsRoutes(router, deps)
   offerRoutes(router, deps)
   pastMeetingRoutes(router, deps)
+  resolutionImportRoutes(router, deps)
   meetingRoutes(router, deps)
   agendaRoutes(router, deps)
   noteRoutes(router, deps)

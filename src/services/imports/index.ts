@@ -45,4 +45,6 @@ export const imports: Module = {
   records: {...sentTables.record, ...tableAnswers.record},
 }
 
+export {sendExample} from './example-workbook.ts'
 export {receiving} from './receiving.ts'
+export {wholeTable} from './whole-table.ts'

@@ -77,7 +77,7 @@ test('the entry of a secret copy is corrected or removed, also after the meeting
   const [{correct}] = await copies()
   const fields = {givenOn: '12/1/2570', reason}
   t.is((await members[0]!.client.post(correct, fields)).status, 403)
-  for (const wrong of [{givenOn: '16/1/2570'}, {returnedOn: '16/1/2570'}, {returnedOn: '11/1/2570'}])
+  for (const wrong of [{givenOn: '16/1/2570', returnedOn: ''}, {returnedOn: '16/1/2570'}, {returnedOn: '11/1/2570'}])
     t.is((await secretary.post(correct, {...fields, ...wrong})).status, 422)
   await send(t, secretary, correct, fields)
   t.like(await copies(), [{givenOn: '2027-01-12', returnedOn: null}])

@@ -38,6 +38,8 @@ test('scores from a workbook count as told on their day, and nobody waits for a 
   const nationalId = file.map((each) => readableNationalId(deps.keys, each))
   const {at, apply} = await preview(['วีระ ขยันยิ่ง,91.5,ดีเด่น,', `,๗๕,,${nationalId}`])
   t.deepEqual(await htmlProblems((await hr.get(at)).text), [])
+  t.is((await hr.get(`${path}/paper-scores/example.xlsx`)).status, 200)
+  t.is((await official.client.get(`${path}/paper-scores/example.xlsx`)).status, 403)
   t.is((await apply({doneOn: '20/3/2570'})).status, 422, 'the round was not over')
   t.is((await apply()).status, 303)
   t.is((await apply()).status, 409)

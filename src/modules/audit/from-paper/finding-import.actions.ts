@@ -2,7 +2,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import {type Column, type Table, vocabularyOf} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
-import type {Intake} from '#services/imports'
+import {type Intake, wholeTable} from '#services/imports'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
 import type {AuditUnit} from '../auditor/auditor.store.ts'
@@ -14,7 +14,7 @@ import {checkDays, otherFindingFields} from '../finding/others/others.fields.ts'
 import {earlierFindings} from '../finding/others/others.store.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {ownAuditUnit} from '../own-unit.ts'
-import {agencyColumn, mostOpeningRows, wholeTable} from './opening-table.ts'
+import {agencyColumn, mostOpeningRows} from './opening-table.ts'
 
 const ownColumns: Column[] = [
   {field: 'title', heading: 'ข้อตรวจพบ', also: ['เรื่อง', 'ประเด็น'], kind: 'text', needed: true, key: true},
@@ -59,7 +59,7 @@ const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: strin
   `${row.agencyId} ${row.sourceLetter} ${row.title}`
 
 async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: Table, columns: Column[]) {
-  const rows = wholeTable(table, columns, (values) => {
+  const rows = await wholeTable(table, columns, (values) => {
     const {data, error} = findingRow.safeParse(values)
     if (!data) return {data, problems: zodProblems(error)}
     const problems = (['issuedOn', 'respondedOn', 'followedOn'] as const).flatMap((name) => {

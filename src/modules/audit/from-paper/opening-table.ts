@@ -1,9 +1,7 @@
 // What the tables of opening balances share. Like the table of units, each is taken whole or not at all.
-import {type Ability, type Reader, translator} from '#core'
-import {invalid, type Problem} from '#lib'
-import {type Column, rowAt, type Table, type TableRow} from '#lib/tables'
+import type {Ability, Reader} from '#core'
+import type {Column} from '#lib/tables'
 import {directoryFor, unitsFor, unitVocabularies} from '#modules/personnel'
-import {atColumns} from '#services/imports'
 import {universeForm} from '../universe/universe-reading.ts'
 
 export const mostOpeningRows = 500
@@ -12,22 +10,4 @@ export const mostOpeningRows = 500
 export async function agencyColumn(db: Reader, ability: Ability): Promise<Column[]> {
   const units = unitsFor((await directoryFor(db, ability)).values(), () => true)
   return universeForm(unitVocabularies(units).unit).columns.filter(({field}) => field === 'agencyId')
-}
-
-/** The rows as `read` gives them. @throws Refusal invalid at `file`, with every wrong cell */
-export function wholeTable<T>(
-  {rows, reading}: Table,
-  columns: readonly Column[],
-  read: (values: TableRow['values']) => {data: T | undefined; problems: Problem[]},
-): T[] {
-  const t = translator('th')
-  const all = rows.map((row) => ({row, ...read(row.values)}))
-  const problems = all.flatMap(({row, problems: found}) =>
-    atColumns(row, columns, found).map(({column, message}) => {
-      const values = {row: rowAt(row.place, reading.sheets).row, column, problem: t(message.key, message.values)}
-      return {field: 'file', message: {key: 'auditPaper.problem.cell', values}}
-    }),
-  )
-  if (problems.length > 0) throw invalid(problems)
-  return all.flatMap(({data}) => data ?? [])
 }

@@ -2,7 +2,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import {newId} from '#lib'
 import type {Column, Table} from '#lib/tables'
-import type {About, Intake} from '#services/imports'
+import {type About, type Intake, wholeTable} from '#services/imports'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
@@ -18,7 +18,7 @@ import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {unspaced} from '../universe/auditable.ts'
 import {translatedVocabulary} from '../universe/universe-reading.ts'
 import {monthsIn} from './months.ts'
-import {agencyColumn, mostOpeningRows, wholeTable} from './opening-table.ts'
+import {agencyColumn, mostOpeningRows} from './opening-table.ts'
 
 const ownColumns: Column[] = [
   {field: 'what', heading: 'เรื่องที่ตรวจสอบ', also: ['เรื่อง', 'กิจกรรม'], kind: 'text', needed: true, key: true},
@@ -56,7 +56,7 @@ async function addItems(tx: Tx, planId: string, table: Table, columns: Column[])
   const {plan, edition} = await draftOf(tx, planId)
   const {unitId, fiscalYear: year} = plan
   const agencies = await agenciesById(tx.db, tx.ability)
-  const rows = wholeTable(table, columns, (values) => {
+  const rows = await wholeTable(table, columns, (values) => {
     const {data, error} = itemRow.safeParse(values)
     const months = monthsIn(values.months ?? '')
     const problems = error ? zodProblems(error) : []

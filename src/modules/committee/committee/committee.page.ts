@@ -51,6 +51,7 @@ export function committeePage(
       ? [
           {label: t('committee.form.change.title'), href: `${path}/change`, icon: 'pencil'},
           {label: t('committee.form.import.title'), href: `${path}/members/import`, icon: 'people'},
+          {label: t('pastMeeting.form.import.title'), href: `${path}/resolutions/import`, icon: 'file'},
           {label: t('committee.form.closure.title'), href: `${path}/closure`, icon: 'circle-minus'},
         ]
       : row.closedOn !== null && can(ability, 'edit', 'Committee', row)

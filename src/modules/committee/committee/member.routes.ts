@@ -1,7 +1,7 @@
 import type {Deps, Translate} from '#core'
 import {invalidField, notFound, once} from '#lib'
 import {slipReason} from '#services/from-paper'
-import {receiving, tableUpload} from '#services/imports'
+import {receiving, sendExample, tableUpload} from '#services/imports'
 import {type Ctx, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
@@ -61,11 +61,16 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     path: `${members}/import`,
     load: async (ctx: Ctx) => ({committee: await loadEditableCommittee(ctx, deps)}),
     fields: {file: tableUpload('committee.import.file', mostMembers)},
+    view: 'table-upload',
     lead({committee}) {
       const {columns} = membersForm(kindOn(committee.kind, deps.clock.today()))
       return {columns: columns.map(({heading}) => heading).join(', ')}
     },
     ...receiving(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({committee: committee.id})),
+  })
+  router.get(`${members}/import/example.xlsx`, async (ctx) => {
+    const {kind} = await loadEditableCommittee(ctx, deps)
+    await sendExample(ctx, 'committee.import.file', membersForm(kindOn(kind, deps.clock.today())).columns)
   })
 
   const ofSeat = (name: string, path = name, grave = false) => ({

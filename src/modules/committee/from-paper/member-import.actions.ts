@@ -1,9 +1,9 @@
 // The members of a committee from a table, all or none.
 import {type Caller, type Deps, type Tx, translator} from '#core'
-import {invalid, invalidField, type Problem, Refusal} from '#lib'
-import {rowsNamed, type TableForm, type TableRow, vocabularyOf} from '#lib/tables'
+import {invalid, invalidField, type Problem} from '#lib'
+import {type TableForm, type TableRow, vocabularyOf} from '#lib/tables'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {type About, atColumns, type Intake, problemText} from '#services/imports'
+import {type About, type Intake, wholeTable} from '#services/imports'
 import {namesTyped} from '../agenda/agenda-item.ts'
 import {editableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
@@ -56,7 +56,7 @@ async function whoIn(tx: Tx, {unitId}: CommitteeTable, written: string): Promise
 }
 
 /** @returns how he was found @throws Refusal invalid at a field of the table */
-async function seatRow(tx: Tx, committee: CommitteeTable, {values}: TableRow): Promise<MemberSource> {
+async function seatRow(tx: Tx, committee: CommitteeTable, values: TableRow['values']): Promise<MemberSource> {
   const {name = '', capacity = '', fields: expertise = '', post, ministry} = values
   const fromDay = values.fromDay || committee.establishedOn || ''
   const toDay = values.toDay || null
@@ -89,25 +89,9 @@ export async function membersIntake({db, clock}: Deps, {ability}: Caller, about:
     from: {label: 'committee.form.import.title', href: `${committeePath(id)}/members/import`},
     form,
     atOnce: true,
-    async take(tx, _, {rows, reading}) {
+    async take(tx, _, table) {
       const committee = await editableCommittee(tx, id)
-      const ways: MemberSource[] = []
-      const problems: Problem[] = []
-      for (const row of rows) {
-        let found: readonly Problem[] = []
-        try {
-          if (row.problems.length === 0) ways.push(await seatRow(tx, committee, row))
-        } catch (error) {
-          if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
-          found = error.problems
-        }
-        const place = rowsNamed([row.place], reading.sheets)
-        for (const each of atColumns(row, form.columns, found)) {
-          const what = problemText({...each, column: each.column || 'ชื่อ-สกุล'}, thai)
-          problems.push({field: 'file', message: {key: 'committee.import.row', values: {place, what}}})
-        }
-      }
-      if (problems.length > 0) throw invalid(problems)
+      const ways = await wholeTable(table, form.columns, async (row) => ({data: await seatRow(tx, committee, row)}))
       const values = {all: ways.length, outside: ways.filter((way) => way === 'person').length}
       return {location: committeePath(id), flash: {key: 'committee.form.import.said', values}}
     },

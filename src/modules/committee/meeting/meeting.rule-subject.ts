@@ -53,8 +53,9 @@ export const meetingRuleSubject: RuleSubject = {
         nextMeetingPlannedOn: later[0]?.heldOn ?? null,
       }
       const confirmedOn = row.confirmedOn ?? confirmed.get(row.id) ?? null
-      // whether a meeting from paper confirmed the minutes before it is not recorded
-      const confirmation = confirmedOn === null && next && isFromPaper(next) ? {} : {minutesConfirmedOn: confirmedOn}
+      // whether the next meeting confirmed them is not recorded if it is from paper, or was held before they were typed
+      const isUnrecorded = next && (isFromPaper(next) || (isFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
+      const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}
       if (isFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}
       return {
         ...record,

@@ -2,7 +2,6 @@ import {sql} from 'kysely'
 import {
   type Ability,
   cachedQuery,
-  canSome,
   entity,
   lockRow,
   type Reader,
@@ -13,6 +12,7 @@ import {
 } from '#core'
 import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
 import {meetingPath, meetingSubject} from './meeting.ts'
+import {meetingSecrecy} from './meeting-secrecy.store.ts'
 
 export type MeetingRow = MeetingTable & {committeeName: string; committeeKind: string; failedOn: string | null}
 
@@ -27,17 +27,7 @@ export const meetings = entity('meeting', {
     table: 'meeting',
     href: meetingPath,
     routine: ['committee.meeting.arrived', 'committee.meeting.left'],
-    isSecret: async ({db}, id): Promise<boolean> => (await meetingById(db, id))?.secret === 1,
-    readable: (db, ability) =>
-      canSome(ability, 'read', meetingSubject)
-        ? db
-            .selectFrom('meeting')
-            .select('id')
-            .where(visible(ability, 'read', meetingSubject, 'meeting'))
-            .where((where) =>
-              where.or([where('secret', 'is', null), visible(ability, 'edit', meetingSubject, 'meeting')]),
-            )
-        : null,
+    ...meetingSecrecy,
   },
   as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},
   lists: ['electronicControls'],

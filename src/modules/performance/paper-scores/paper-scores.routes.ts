@@ -3,7 +3,16 @@ import {assertUnchanged, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rowAt, type Table} from '#lib/tables'
 import {paperFields} from '#services/from-paper'
-import {problemText, readingPanel, receiving, sentOf, storedTable, tableIn, tableUpload} from '#services/imports'
+import {
+  problemText,
+  readingPanel,
+  receiving,
+  sendExample,
+  sentOf,
+  storedTable,
+  tableIn,
+  tableUpload,
+} from '#services/imports'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, loadById, type Routes, translatorFor} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
@@ -48,7 +57,14 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
     path: paperScoresPath(':id'),
     requireOpen: (round) => assertScorable(round, deps.clock.today()),
     fields: {file: tableUpload('agreementImport.file', mostRows)},
+    view: 'table-upload',
     ...receiving(deps, 'appraisal-scores', ({id}: AppraisalRoundTable) => ({id})),
+  })
+  router.get(`${paperScoresPath(':id')}/example.xlsx`, async (ctx) => {
+    await editable(ctx)
+    // the whole name stands in one column
+    const columns = scoresForm.columns.filter((column) => column.field !== 'surname')
+    await sendExample(ctx, 'paperScores.form.upload.title', columns)
   })
   form('apply', {
     path: `${paperScoresPath(':id')}/:table`,

@@ -1,0 +1,74 @@
+// Open resolutions from a table, all or none. Their meetings are recorded from paper, unless they are already.
+import type {Caller, Deps, Tx} from '#core'
+import {invalidField} from '#lib'
+import {type About, type Intake, wholeTable} from '#services/imports'
+import {rowSchema} from '#web'
+import {zodProblems} from '#web/fields'
+import {allItems} from '../agenda/agenda-item.store.ts'
+import {editableCommittee} from '../committee/committee.actions.ts'
+import {committees} from '../committee/committee.store.ts'
+import {meetingNumbered, meetings} from '../meeting/meeting.store.ts'
+import {isFromPaper, meetingYearOf} from '../meeting/meeting.ts'
+import {tasksPath} from '../register/register.ts'
+import {resolutionOfItem, tasks, tasksOf} from '../resolution/resolution.store.ts'
+import type {CommitteeTable, MeetingTable} from '../tables.ts'
+import {addPastMeeting} from './past-meeting.actions.ts'
+import {copyResolution} from './past-resolution.actions.ts'
+import {
+  checkResolutionRow,
+  type ResolutionRow,
+  resolutionImportPath,
+  resolutionRowFields,
+  resolutionsForm,
+} from './resolution-import.ts'
+
+const resolutionRow = rowSchema(resolutionRowFields, checkResolutionRow)
+
+const unrecorded = {startsAt: '', place: null, signer: null, scans: [], secret: false}
+
+/** @throws Refusal invalid at `number` or `doneOn` */
+async function meetingOfRow(tx: Tx, deps: Deps, committee: CommitteeTable, row: ResolutionRow): Promise<MeetingTable> {
+  const {doneOn} = row
+  const number = Number.parseInt(row.number, 10)
+  const known = await meetingNumbered(tx.db, committee.id, meetingYearOf(doneOn), number)
+  if (!known) return addPastMeeting(tx, deps, committee, {...unrecorded, number, doneOn})
+  const meeting = await meetings.lockForUpdate(tx, known.id, 'edit', null)
+  if (!isFromPaper(meeting)) throw invalidField('number', 'pastMeeting.problem.notFromPaper')
+  if (meeting.heldOn !== doneOn) throw invalidField('doneOn', 'pastMeeting.problem.otherDay', {day: meeting.heldOn})
+  return meeting
+}
+
+/** Rows with the same matter and wording are tasks of one resolution. @returns its id @throws Refusal invalid */
+async function addRow(tx: Tx, meeting: MeetingTable, row: ResolutionRow): Promise<string> {
+  const {title, text, who, dueOn} = row
+  const what = row.what ?? text
+  const item = (await allItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
+  const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
+  const {id, itemId} = known ?? (await copyResolution(tx, meeting, {title, text, who: null, dueOn: null}))
+  if ((await tasksOf(tx.db, id)).some((task) => task.who === who && task.what === what))
+    throw invalidField('who', 'pastMeeting.problem.taskThere')
+  const {committeeId, unitId} = meeting
+  await tasks.add(tx, {resolutionId: id, committeeId, unitId, itemId, what, who, dueOn}, 'task-given')
+  return id
+}
+
+/** @throws Refusal not-found, forbidden */
+export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
+  const {id, unitId} = await committees.require(deps.db, ability, String(about.committee), 'edit')
+  return {
+    office: {area: 'committee', unitId},
+    from: {label: 'pastMeeting.form.import.title', href: resolutionImportPath(id)},
+    form: resolutionsForm,
+    atOnce: true,
+    async take(tx, _, table) {
+      const committee = await editableCommittee(tx, id)
+      const ids = await wholeTable(table, resolutionsForm.columns, async (values) => {
+        const {data: row, error} = resolutionRow.safeParse(values)
+        if (!row) return {problems: zodProblems(error)}
+        return {data: await addRow(tx, await meetingOfRow(tx, deps, committee, row), row)}
+      })
+      const values = {resolutions: new Set(ids).size, tasks: ids.length}
+      return {location: tasksPath, flash: {key: 'pastMeeting.form.import.said', values}}
+    },
+  }
+}

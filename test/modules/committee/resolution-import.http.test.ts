@@ -1,0 +1,70 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {committeeOf, heldMeeting, problemsIn, send} from '../../support/meetings.ts'
+
+const tableOf = (...rows: string[]) => ({
+  field: 'file',
+  name: 'มติ.csv',
+  bytes: Buffer.from(['ครั้งที่,วันที่ประชุม,เรื่อง,มติ,ผู้รับผิดชอบ,งานที่ต้องทำ,กำหนดแล้วเสร็จ', ...rows].join('\n')),
+})
+const survey = '4/2569,18/11/2569,แผนอัตรากำลัง,ให้สำรวจตำแหน่งว่าง,สำนักงานจังหวัด,,28/2/2570'
+
+test('open resolutions come in with their meetings and tasks, once, and breach nothing', async (t) => {
+  const {deps, secretary, members, committeeId, meeting} = await heldMeeting(t, {items: []})
+  await deps.db.updateTable('meeting').set({heldOn: '2027-01-12'}).execute()
+  for (const step of ['opening', 'ending']) await send(t, secretary, `${meeting}/${step}`)
+  const path = `/committees/${committeeId}/resolutions/import`
+  const table = tableOf(
+    survey,
+    '4,18/11/2569,แผนอัตรากำลัง,ให้สำรวจตำแหน่งว่าง,คลังจังหวัด,ประมาณการงบ,31/3/2570',
+    'ครั้งที่ ๒/๖๙,20 พ.ค. 2569,การฝึกอบรม,ให้จัดหลักสูตร,กลุ่มงานบุคคล,,30/4/2570',
+  )
+  t.is((await members[0]!.client.upload(path, {}, table)).status, 403)
+  const answer = await secretary.upload(path, {}, table)
+  t.regex(answer.location ?? '', /^\/resolutions\/tasks/, problemsIn(answer.text))
+  const items = async (list: string) => (await secretary.getJson(list)).json().items
+  t.like(await items('/resolutions'), [{meeting: '4/2569', resolvedOn: '2026-11-18'}, {meeting: '2/2569'}])
+  t.like(await items('/resolutions/tasks'), [
+    {what: 'ให้สำรวจตำแหน่งว่าง', dueOn: '2027-02-28'},
+    {what: 'ประมาณการงบ'},
+    {who: 'กลุ่มงานบุคคล'},
+  ])
+  t.regex((await secretary.upload(path, {}, table)).text, /มีงานนี้อยู่แล้ว/)
+  await checkAll(deps)
+  const breached = deps.db.selectFrom('ruleResult').select('ruleId').where('outcome', '=', 'breached')
+  t.deepEqual(
+    await breached
+      .where('subject', 'in', ['meeting', 'resolution'])
+      .where('subjectId', '<>', meeting.slice(-26))
+      .execute(),
+    [],
+  )
+})
+
+test('a table with wrong rows records nothing, and names each of them', async (t) => {
+  const {secretary, committeeId} = await heldMeeting(t)
+  const wrong = [
+    ['4,19/11/2569,ก,ข,ค,,', 'วันที่ประชุม: ในระบบ'],
+    ['5/2568,19/12/2569,ก,ข,ค,,', 'ครั้งที่ประชุม: โปรดกรอกครั้งที่และปี'],
+    ['พิเศษ,19/12/2569,ก,ข,ค,,', 'ครั้งที่ประชุม: โปรดเขียนเป็นตัวเลข'],
+    ['1,15/1/2570,ก,ข,ค,,', 'ครั้งที่ประชุม: การประชุมนี้ไม่ได้'],
+    ['2,16/1/2570,ก,ข,ค,,', 'วันที่ประชุม: ยังไม่ถึง'],
+    ['6,19/12/2569,ก,ข,,,', 'ผู้รับผิดชอบ'],
+    ['6,19/12/2569,ก,ข,ค,,18/12/2569', 'กำหนดแล้วเสร็จ'],
+    ['6,31/11/2569,ก,ข,ค,,', 'วันที่ประชุม'],
+  ] as const
+  const table = tableOf(survey, ...wrong.map(([row]) => row))
+  const {text} = await secretary.upload(`/committees/${committeeId}/resolutions/import`, {}, table)
+  for (const [at, [, why]] of wrong.entries()) t.true(text.includes(`แถว ${at + 3} ${why}`), why)
+  t.is((await secretary.getJson('/meetings')).json().items.length, 1)
+})
+
+test('the forms for members and resolutions offer their tables to the secretary', async (t) => {
+  const {secretary, members, committeeId} = await committeeOf(t, {members: 1})
+  for (const what of ['members', 'resolutions']) {
+    const path = `/committees/${committeeId}/${what}/import`
+    t.true((await secretary.get(path)).text.includes(`${path}/example.xlsx`))
+    t.is((await secretary.get(`${path}/example.xlsx`)).status, 200)
+    t.is((await members[0]!.client.get(`${path}/example.xlsx`)).status, 403)
+  }
+})
