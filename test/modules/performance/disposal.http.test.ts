@@ -87,6 +87,9 @@ test('a round goes with its forms and papers; files, plans and the next round st
   const office = await toldRound(t)
   const {deps, hr, official, clerk, admin, round, address, on} = office
   await office.grieve()
+  const [mistake] = (await official.client.getJson(address)).json().grievances
+  await sendNow(t, official.client, mistake.withdraw, {reason: word})
+  await office.grieve()
   await office.decide(day)
   const plan = await send(t, official.client, `/duties/development/plans?appraisal=${idOf(address)}`)
   const forms = (await deps.db.selectFrom('appraisal').select('id').execute()).map(({id}) => id)

@@ -42,7 +42,8 @@ export async function takeBackStep(
 export async function withdrawGrievance(tx: Tx, id: string, {reason, version}: Slip): Promise<void> {
   const row = await grievances.lockForUpdate(tx, id, 'withdraw', version)
   if (row.decidedOn !== null) throw conflict('appraisal.problem.grievanceDecided')
-  await grievances.remove(tx, row, 'withdrawn', {reason})
+  const {roundId} = await forms.require(tx.db, tx.ability, row.appraisalId, 'read')
+  await grievances.remove(tx, row, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
 }
 
 /** Takes back its outcome. @throws Refusal conflict: it has none */

@@ -95,7 +95,7 @@ export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId:
   const form = await forms.lockForUpdate(tx, id, 'edit', null)
   if (!isFromPaper(form)) throw conflict('paperScores.problem.notFromPaper')
   if (await isReferredTo(tx.db, id)) throw conflict('paperScores.problem.inUse')
-  await results.remove(tx, form, 'withdrawn', {reason})
+  await results.remove(tx, form, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
   forms.tell(tx, form, 'withdrawn', {reason})
   await unfileResult(tx, round, form, reason)
   await followForms(tx, round, 'scores-corrected')

@@ -74,15 +74,31 @@ async function textsOf(db: Reader, id: string): Promise<string[]> {
   return [...names, ...valuesIn(written)]
 }
 
+/** Forms or grievances that were withdrawn have no row any more, so their last event names the round. */
+const withdrawnFrom = (db: Reader, roundId: string, type: string) =>
+  db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select('event.subjectId as id')
+    .where('event.type', '=', type)
+    .where('eventPayload.body', 'like', `%${roundId}%`)
+    .execute()
+
 async function destroy(tx: Tx, id: string): Promise<void> {
   const {db} = tx
-  const forms = idsOf(await formsOf(db, id).select('id').execute())
+  const forms = idsOf([
+    ...(await formsOf(db, id).select('id').execute()),
+    ...(await withdrawnFrom(db, id, 'performance.appraisal.withdrawn')),
+  ])
   const shares = idsOf(await sharesOf(db, id).select('appraisalShare.id').execute())
   await wipe(tx, {
     [roundSubject]: [id],
     [appraisalSubject]: forms,
     [resultSubject]: forms,
-    [grievanceSubject]: idsOf(await grievancesOf(db, id).select('appraisalGrievance.id').execute()),
+    [grievanceSubject]: idsOf([
+      ...(await grievancesOf(db, id).select('appraisalGrievance.id').execute()),
+      ...(await withdrawnFrom(db, id, 'performance.appraisal-grievance.withdrawn')),
+    ]),
   })
   await forgetResults(db, appraisalRuleSubject.subject.name, forms)
   for (const table of ['appraisalOpinion', 'appraisalScreening', 'appraisalHonours', 'appraisalReminder'] as const)
