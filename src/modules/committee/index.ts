@@ -42,7 +42,7 @@ export const committee: Module = {
   name: 'committee',
   api: {
     area: 'committee',
-    closed: /^\/meetings\/.*\/(note|vote)\b/,
+    closed: /^\/meetings\/.*\/(note|vote|secrecy)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities,
@@ -63,10 +63,14 @@ export const committee: Module = {
   },
   paperActs: {
     'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingHeld,
+    'resolution-taken': async () => ({label: 'event.committee.resolution.taken', subject: resolutionSubject}),
     'resolution-answered': async () => (await import('./register/register.actions.ts')).resolutionAnswered,
   },
   imports: {
     'committee-members': lazy(async () => (await import('./from-paper/member-import.actions.ts')).membersIntake),
+    'committee-resolutions': lazy(
+      async () => (await import('./from-paper/resolution-import.actions.ts')).resolutionsIntake,
+    ),
   },
   search: {
     hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],

@@ -1,6 +1,7 @@
 import type {Deps, Translate} from '#core'
 import {invalidField, notFound, once} from '#lib'
-import {receiving, tableUpload} from '#services/imports'
+import {slipReason} from '#services/from-paper'
+import {receiving, sendExample, tableUpload} from '#services/imports'
 import {type Ctx, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
@@ -14,6 +15,7 @@ import {namingHead, seatingPage} from './member.page.ts'
 import {seatsOf} from './member.store.ts'
 import {type Seating, seatingIn, seatingOf} from './member.ts'
 import {accountNameOf} from './member-record.store.ts'
+import {predecessorsLastDay, resumeMember, withdrawMember} from './member-slip.actions.ts'
 
 const members = `${committeesPath}/:id/members`
 
@@ -59,11 +61,16 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     path: `${members}/import`,
     load: async (ctx: Ctx) => ({committee: await loadEditableCommittee(ctx, deps)}),
     fields: {file: tableUpload('committee.import.file', mostMembers)},
+    view: 'table-upload',
     lead({committee}) {
       const {columns} = membersForm(kindOn(committee.kind, deps.clock.today()))
       return {columns: columns.map(({heading}) => heading).join(', ')}
     },
     ...receiving(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({committee: committee.id})),
+  })
+  router.get(`${members}/import/example.xlsx`, async (ctx) => {
+    const {kind} = await loadEditableCommittee(ctx, deps)
+    await sendExample(ctx, 'committee.import.file', membersForm(kindOn(kind, deps.clock.today())).columns)
   })
 
   const ofSeat = (name: string, path = name, grave = false) => ({
@@ -104,6 +111,17 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     fields: endFields,
     run: (tx, {committee, seat}, input, {version}) => endMember(tx, committee.id, seat.id, {...input, version}),
     flash: 'committee.said.ended',
+  })
+  form('withdrawal', {
+    ...ofSeat('withdrawal', 'withdrawal', true),
+    fields: {reason: slipReason},
+    follows: (db, {seat}, t) => predecessorsLastDay(db, seat, t),
+    run: (tx, {committee, seat}, input, {version}) => withdrawMember(tx, committee.id, seat.id, {...input, version}),
+  })
+  form('resumption', {
+    ...ofSeat('resumption'),
+    fields: {reason: slipReason},
+    run: (tx, {committee, seat}, input, {version}) => resumeMember(tx, committee.id, seat.id, {...input, version}),
   })
 }
 

@@ -12,10 +12,11 @@ import {
 } from '#core'
 import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
 import {meetingPath, meetingSubject} from './meeting.ts'
+import {meetingSecrecy} from './meeting-secrecy.store.ts'
 
 export type MeetingRow = MeetingTable & {committeeName: string; committeeKind: string; failedOn: string | null}
 
-/** Whoever may read a meeting may also read its history and its papers. */
+/** Whoever may read a meeting may also read its history and its papers, unless these hold secret matters. */
 export const meetings = entity('meeting', {
   subject: meetingSubject,
   event: 'committee.meeting',
@@ -26,6 +27,7 @@ export const meetings = entity('meeting', {
     table: 'meeting',
     href: meetingPath,
     routine: ['committee.meeting.arrived', 'committee.meeting.left'],
+    ...meetingSecrecy,
   },
   as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},
   lists: ['electronicControls'],
