@@ -180,6 +180,25 @@ export async function addColumn(db: AnyDatabase, table: string, label: string, i
   await raw(`alter table ${table} add column ${columnLine(onServer(db), label, it)}`).execute(db)
 }
 
+/** The embedded database has to copy the table for this, so no other table may refer to it. */
+export async function allowNull(db: AnyDatabase, table: string, label: string, it: Column): Promise<void> {
+  const line = columnLine(onServer(db), label, {...it, nullable: true})
+  if (onServer(db)) {
+    await raw(`alter table ${table} modify ${line}`).execute(db)
+    return
+  }
+  const schema = db.selectFrom('sqlite_schema').select('sql').where('sql', 'is not', null)
+  const definitions = await schema.where('tbl_name', '=', table).orderBy('rowid').execute()
+  await db.transaction().execute(async (tx) => {
+    const run = (statement: string) => raw(statement).execute(tx)
+    await run(`create table ${table}_copy as select * from ${table}`)
+    await run(`drop table ${table}`)
+    for (const each of definitions) await run(each.sql.replace(columnLine(false, label, it), line))
+    await run(`insert into ${table} select * from ${table}_copy`)
+    await run(`drop table ${table}_copy`)
+  })
+}
+
 export async function renameColumn(db: AnyDatabase, table: string, from: string, to: string) {
   if (await hasColumn(db, table, from)) await db.schema.alterTable(table).renameColumn(from, to).execute()
 }
