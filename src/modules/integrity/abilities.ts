@@ -15,8 +15,8 @@ declare module '#core' {
     DocketBar: 'heed'
     Gift: 'read' | 'report' | 'settle' | 'record' | 'decide'
     GiftPolicy: 'read' | 'inspect' | 'propose'
-    Interest: 'read' | 'declare' | 'list'
-    PostChange: 'read' | 'declare' | 'list' | 'notify' | 'waive'
+    Interest: 'read' | 'declare' | 'list' | 'correct'
+    PostChange: 'read' | 'correct' | 'declare' | 'list' | 'notify' | 'waive'
   }
 }
 

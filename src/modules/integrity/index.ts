@@ -130,6 +130,10 @@ export const integrity: Module = {
       lazy(async () => (await import('./statistics/live.ts')).complaintStatistics),
     ),
   },
+  paperActs: {
+    'gift-reported': async () => (await import('./gift/from-paper.actions.ts')).giftReported,
+    'gift-policy-declared': async () => (await import('./gift/from-paper.actions.ts')).policyDeclared,
+  },
   approvalKinds: {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyApproval,

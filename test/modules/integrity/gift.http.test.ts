@@ -9,6 +9,9 @@ import {livePagesOf} from '#services/live-pages'
 import type {Client} from '../../support/app.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {samples} from '../../support/files.ts'
+import {officialIn} from '../../support/officials.ts'
+import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
+import {retype} from '../../support/retype.ts'
 import {onDay} from '../compliance/support.ts'
 
 const silk = {
@@ -224,4 +227,71 @@ test('the policy of a year is declared by the governor’s signature, and is the
   const {items} = (await officer.getJson(list)).json()
   t.is(items.length, 1)
   t.regex((await official.get(items[0].href)).text, /ประกาศจังหวัดมุกดาหาร.*งดรับ งดให้.*15 มกราคม.*นายเกรียง/s)
+})
+
+test('an official without an account reported his gift on paper, and each step is put right while the others stay', async (t) => {
+  const {deps, officer, official, province} = await giftOffice(t)
+  const form = `/integrity/gifts/officials/${await officialIn(deps, province)}/from-paper`
+  t.is(await retype(official, form), 404)
+  t.is(await retype(officer, `/integrity/gifts/officials/${officer.officialId}/from-paper`), 404)
+  t.is((await officer.post(form, {...silk, doneOn: '31/12/2569'})).status, 422)
+  const path = (await officer.post(form, {...silk, doneOn: '4/1/2570'})).location ?? ''
+  t.is((await official.get(path)).status, 404)
+  t.is(
+    await retype(officer, `${path}/paper-decision`, {
+      ruling: 'returned',
+      decidedByName: 'นายวิชัย ปกครองดี',
+      decidedOn: '6/1/2570',
+    }),
+    303,
+  )
+  t.is(await retype(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '7/1/2570'}), 303)
+  t.is(await retype(officer, `${path}/correction`, {value1: '5,000'}), 303)
+  const mark = await markOf(officer, path)
+  t.is(await retype(officer, mark.correct, {doneOn: '7/1/2570'}), 422)
+  t.is(await retype(officer, mark.correct, {doneOn: '5/1/2570'}), 303)
+  t.is(await retype(officer, `${path}/mistake`, {step: 'ruling'}), 303)
+  t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {
+    accountId: null,
+    reportedOn: '2027-01-05',
+    amount: 500_000,
+    state: 'reported',
+    ruling: null,
+    outcome: 'returned',
+  })
+  t.is(await retype(officer, `${path}/mistake`, {step: 'settlement'}), 303)
+  t.is(await retype(officer, mark.withdraw), 303)
+  t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {state: 'withdrawn', outcome: null})
+})
+
+test('only the governor takes back what he ruled on screen', async (t) => {
+  const {deps, officer, official, governor, report} = await giftOffice(t)
+  const {address: path, send} = await report(official, {value1: '300'})
+  await send(governor, 'decision', {ruling: 'kept'})
+  for (const who of [officer, official])
+    t.deepEqual(refusedAt(await send(who, 'mistake', {step: 'ruling', reason: 'ผิด'})), ['step'])
+  t.is(await retype(official, `${path}/correction`), 403)
+  t.is(await retype(officer, `${path}/correction`, {value1: '30,000'}), 409)
+  t.is(await retype(governor, `${path}/mistake`, {step: 'ruling'}), 303)
+  t.is(await retype(official, `${path}/withdrawal`), 303)
+  t.is(await retype(official, `${path}/mistake`, {step: 'withdrawal'}), 303)
+  t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {state: 'reported', outcome: null})
+})
+
+test('a policy that was signed in October is recorded with its day, corrected and withdrawn', async (t) => {
+  const {deps, officer, official, province} = await giftOffice(t)
+  const form = '/integrity/gift-policies/from-paper'
+  const paper = {fiscalYear: '2570', words: 'งดรับ', doneOn: '25/10/2569', signer: 'นายวิชัย ปกครองดี'}
+  t.is((await sendWithScan(official, form, paper)).status, 403)
+  t.deepEqual(refusedAt(await officer.postJson(form, {...paper, fiscalYear: '2569'})).sort(), ['doneOn', 'scans'])
+  t.is((await sendWithScan(officer, form, paper)).status, 303)
+  const [{href}] = (await officer.getJson('/integrity/gift-policies')).json().items
+  const mark = await markOf(officer, href)
+  t.is(await retype(official, mark.correct), 404)
+  t.is(await retype(officer, mark.correct, {doneOn: '15/10/2569', signer: 'นายวิชิต ปกครองดี'}), 303)
+  t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), '2026-10-15')
+  t.regex((await official.get(`${href}/print`)).text, /15 ตุลาคม.*วิชิต/s)
+  t.is(await retype(officer, mark.withdraw), 303)
+  t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), null)
+  t.notRegex((await officer.get(`${href}/print`)).text, /วิชิต/)
 })

@@ -10,6 +10,7 @@ import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {opened} from '../../support/engagements.ts'
 import {send} from '../../support/meetings.ts'
 import {lineOf, orderHead} from '../../support/orders.ts'
+import {retype} from '../../support/retype.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
 
 const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
@@ -184,4 +185,30 @@ test('an officer of HR does not find his own new post to be one that is not list
   const waive = async (who: Client) =>
     (await who.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})).status
   t.deepEqual([await waive(officer), await waive(head)], [403, 200])
+})
+
+test('HR dates and corrects declarations, but nobody his own', async (t) => {
+  const {deps, colleague, officer, order, listed} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  await order({kind: 'promote'}, lineOf(who.officialId, director))
+  const [{href}] = await listed()
+  await declare(officer, who.officialId, {declaredOn: '11/1/2570'})
+  const {id, declaredOn} = await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow()
+  t.is(declaredOn, '2027-01-11')
+  t.is(await retype(officer, `${href}/declaration`, {affirmed: 'yes', declaredOn: '11/1/2570'}), 303)
+  t.is(await retype(officer, `${href}/notice`, {naccLetter: 'มห 1'}), 303)
+  t.is(await retype(who, `${href}/correction`), 403)
+  t.is(await retype(officer, `${href}/correction`, {naccToldOn: ''}), 303)
+  t.like(await deps.db.selectFrom('postChange').selectAll().executeTakeFirstOrThrow(), {
+    declaredOn,
+    naccToldOn: null,
+    naccLetter: null,
+  })
+  t.is(await retype(officer, `/integrity/interests/${id}/correction`, {party: 'ร้านใหม่'}), 303)
+  t.like(await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow(), {party: 'ร้านใหม่'})
+  t.is(await retype(officer, `/integrity/interests/${id}/correction`, {remove: 'yes'}), 303)
+  await declare(officer, officer.officialId, {declaredOn: '11/1/2570'})
+  const own = await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow()
+  t.is(own.declaredOn, '2027-01-15')
+  t.is(await retype(officer, `/integrity/interests/${own.id}/correction`), 403)
 })

@@ -1,19 +1,22 @@
 // The forms that report a gift, rule on it, and say what became of it.
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, type Problem} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {type Day, isCalled} from '#thai'
 import {type Ctx, formGroup, loadById, optionsOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {dayProblems, requireOpen} from '../record-changes.ts'
+import {recordGiftReport, reporterOn} from './from-paper.actions.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
+import {giftCrumbs} from './gift.page.ts'
 import {gifts} from './gift.store.ts'
-import {giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
+import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
 import {giftLaw} from './law.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
 const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
-const above = (gift: GiftTable, t: Translate) => [topCrumb(t), {label: giftName(gift), href: giftPath(gift.id)}]
+
 const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [problemAt(field, key)] : [])
 
 function reportProblems(input: Partial<fields.ReportInput>, today: Day): Problem[] {
@@ -45,6 +48,16 @@ async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
   }))
   return {...page, first, folded}
 }
+
+const reportValues = (gift: GiftTable) =>
+  Object.assign(
+    {...gift},
+    ...itemsOf(gift).map(({what, kind, value}, at) => ({
+      [`what${at + 1}`]: what,
+      [`kind${at + 1}`]: kind,
+      [`value${at + 1}`]: value,
+    })),
+  )
 
 export function giftReportRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
@@ -78,20 +91,38 @@ export function giftReportRoutes(router: Routes, deps: Deps): void {
     flash: 'gift.said.reported',
     created: true,
   })
-  formGroup<GiftTable>(router, deps, {messages: 'gift', above})('edit', {
+  formGroup(router, deps, {messages: 'gift', above: (_, t) => [topCrumb(t)]})('from-paper', {
+    path: giftFromPaperPath(':id'),
+    load: (ctx: Ctx) => reporterOn(db, ctx.state.caller.ability, String(ctx.params.id), clock.today()),
+    ...shared,
+    fields: fields.paperReportFields,
+    lead: ({reporter}) => ({reporter}),
+    check: ({doneOn, ...input}) => [
+      ...reportProblems(input, clock.today()),
+      ...dayProblems('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
+    ],
+    run: (tx, {officialId}, input) => recordGiftReport(tx, deps, officialId, input),
+    redirect: giftPath,
+    created: true,
+  })
+  const form = formGroup(router, deps, {messages: 'gift', above: giftCrumbs})
+  form('correction', {
+    path: `${giftPath(':id')}/correction`,
+    load: loadById(deps, gifts, 'record'),
+    ...shared,
+    fields: {...fields.reportFields, reason: slipReason},
+    requireOpen: (gift) => requireOpen<GiftTable>(act.giftChanges.all.correction, gift),
+    values: reportValues,
+    version: ({version}) => version,
+    check: (input, {reportedOn}) => reportProblems(input, reportedOn),
+    run: (tx, {id}, input, {version}) => act.correctReport(tx, deps, id, {...input, version}),
+  })
+  form('edit', {
     path: `${giftPath(':id')}/edit`,
     load: loadById(deps, gifts, 'report'),
     ...shared,
     requireOpen: (gift) => requireOpen({isOpen: act.isChangeable}, gift),
-    values: (gift) =>
-      Object.assign(
-        {...gift},
-        ...itemsOf(gift).map(({what, kind, value}, at) => ({
-          [`what${at + 1}`]: what,
-          [`kind${at + 1}`]: kind,
-          [`value${at + 1}`]: value,
-        })),
-      ),
+    values: reportValues,
     version: ({version}) => version,
     page: (_, t) => formLabels('gift.correct', 'gift.save', t),
     check: (input, {reportedOn}) => reportProblems(input, reportedOn),
@@ -106,7 +137,7 @@ const settlementsOf = ({ruling}: GiftTable): GiftOutcome[] =>
 
 export function giftChangeRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
-  const form = formGroup(router, deps, {messages: 'gift', above})
+  const form = formGroup(router, deps, {messages: 'gift', above: giftCrumbs})
   const change = (name: keyof typeof act.giftChanges.all) => ({
     path: `${giftPath(':id')}/${name}`,
     load: loadById(deps, gifts, act.giftChanges.all[name].action),
@@ -142,7 +173,10 @@ export function giftChangeRoutes(router: Routes, deps: Deps): void {
     fields: fields.sendingFields,
     widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
     suggest: () => ({sentUpOn: clock.today()}),
-    check: ({sentUpOn}, {reportedOn}) => dayProblems('sentUpOn', sentUpOn, clock.today(), reportedOn),
+    check: ({sentUpOn}, {reportedOn, decidedOn}) =>
+      sentUpOn && decidedOn && sentUpOn > decidedOn
+        ? [problemAt('sentUpOn', 'gift.problem.tooLate', {day: decidedOn})]
+        : dayProblems('sentUpOn', sentUpOn, clock.today(), reportedOn),
     run: (tx, {id}, input, {version}) => act.sendGiftUp(tx, id, {...input, version}),
   })
   form('paper-decision', {

@@ -1,5 +1,5 @@
 import {type Deps, hasRole, type Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, invalidField, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
@@ -16,13 +16,13 @@ import type {
 } from './gift.fields.ts'
 import {gifts} from './gift.store.ts'
 import {giftPath, giftSubject, outcomes} from './gift.ts'
-import type {GiftLaw} from './law.ts'
+import {type GiftLaw, giftLaw} from './law.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
-const attach = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, files: Upload[]) =>
+export const attach = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, files: Upload[]) =>
   attachAll(tx, files, {subject: giftSubject, subjectId: id, unitId})
 
-function columnsOf({firstItem, furtherItems, files: _, ...input}: ReportInput) {
+export function columnsOf({firstItem, furtherItems, files: _, ...input}: ReportInput) {
   const items = [...firstItem, ...furtherItems].flatMap(({what, kind, value}) =>
     what === null || value === null ? [] : {what, kind: kind ?? 'goods', value},
   )
@@ -85,13 +85,14 @@ function rule(tx: Tx, gift: GiftTable, ruling: Ruling, verb: string): Promise<vo
 }
 
 const awaitsSending = ({state, ofGovernor, sentUpOn}: GiftTable) =>
-  state === 'reported' && ofGovernor === 1 && !sentUpOn
+  state !== 'withdrawn' && ofGovernor === 1 && !sentUpOn
 
 const all = {
   decision: {action: 'decide', isOpen: ({state}) => state === 'reported'},
   sending: {action: 'record', isOpen: awaitsSending},
   'paper-decision': {action: 'record', isOpen: (gift) => gift.state === 'reported' && !awaitsSending(gift)},
   settlement: {action: 'settle', isOpen: ({state, outcome}) => state !== 'withdrawn' && outcome === null},
+  correction: {action: 'record', isOpen: ({state}) => state !== 'withdrawn'},
   withdrawal: {action: 'report', isOpen: isChangeable},
 } satisfies Record<string, Change<GiftTable, 'Gift'>>
 
@@ -125,4 +126,21 @@ export async function settleGift(tx: Tx, id: string, {version, files, ...input}:
 
 export async function withdrawGift(tx: Tx, id: string, {version, reason}: ReasonInput): Promise<void> {
   await gifts.change(tx, await lockFor(tx, 'withdrawal', id, version), {state: 'withdrawn'}, 'withdrawn', {reason})
+}
+
+/** HR puts a report right at any step. @throws Refusal conflict: it was ruled to be kept, and could not be any more */
+export async function correctReport(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {reason, version, ...input}: ReportInput & ReasonInput,
+) {
+  const gift = await lockFor(tx, 'correction', id, version)
+  const columns = columnsOf(input)
+  if (gift.ruling === 'kept' && !mayBeKept({...gift, ...columns}, await giftLaw(deps, tx.db)))
+    throw conflict('gift.problem.rulingFirst')
+  if (gift.settledOn && gift.settledOn < input.receivedOn)
+    throw invalidField('receivedOn', 'gift.problem.tooLate', {day: gift.settledOn})
+  await gifts.change(tx, gift, columns, 'changed', {reason})
+  await attach(tx, gift, input.files)
 }

@@ -1,6 +1,7 @@
 // The fields of a gift's forms. The report asks for all that the regulation wants (GF-03), and for nothing twice.
 import type {Reader} from '#core'
 import {directoryOn} from '#modules/personnel'
+import {paperFields} from '#services/from-paper'
 import {field, type Input, type Option, type Versioned} from '#web'
 import {optionalChoice} from '#web/fields'
 import {givers, itemKinds, outcomes} from './gift.ts'
@@ -69,3 +70,6 @@ export type SettlementInput = Versioned<typeof settlementFields>
 
 export const reasonFields = {reason: field.textarea(1000, {label: 'gift.field.reason'})}
 export type ReasonInput = Versioned<typeof reasonFields>
+
+const {signer: _, ...paper} = paperFields
+export const paperReportFields = {...reportFields, ...paper}

@@ -18,7 +18,12 @@ export const giftTabs = (current: string, {ability, t}: Pick<PageReader, 'abilit
   ].map((tab) => ({...tab, current: tab.href === current})),
 })
 
-function badgeOf({state, ofGovernor, sentUpOn, outcome, ruling}: GiftTable, t: Translate) {
+export const giftCrumbs = (gift: GiftTable, t: Translate) => [
+  {label: t('gift.many'), href: giftsPath},
+  {label: giftName(gift), href: giftPath(gift.id)},
+]
+
+export function giftBadge({state, ofGovernor, sentUpOn, outcome, ruling}: GiftTable, t: Translate) {
   if (state === 'closed') return {tone: 'good', label: t(`gift.outcome.${outcome}`)}
   if (state === 'withdrawn') return {tone: 'neutral', label: t('gift.stands.withdrawn')}
   const stands = state === 'decided' ? ruling : ofGovernor === 0 ? 'reported' : sentUpOn ? 'sentUp' : 'toSendUp'
@@ -49,7 +54,7 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
   }
   const items = rows.map((gift) => {
     const {id, reporter, giver, receivedOn, amount} = gift
-    return {href: giftPath(id), name: giftName(gift), reporter, giver, receivedOn, amount, badge: badgeOf(gift, t)}
+    return {href: giftPath(id), name: giftName(gift), reporter, giver, receivedOn, amount, badge: giftBadge(gift, t)}
   })
   return listPage(
     place,
@@ -81,7 +86,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     settledWords: settledText,
   } = gift
   const links = linksOf(giftChanges, gift, ability, t)
-  const main = links.find(({name}) => name !== 'withdrawal') ?? null
+  const main = links.find(({name}) => name !== 'withdrawal' && name !== 'correction') ?? null
   const corrects = isChangeable(gift) && can(ability, 'report', giftSubject, gift)
   return {
     title,
@@ -91,14 +96,14 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     ],
     version: gift.version,
     state: gift.state,
-    badge: badgeOf(gift, t),
+    badge: giftBadge(gift, t),
     main,
     menu: [
       {label: t('gift.print'), href: `${path}/print`, icon: 'printer'},
       ...(corrects ? [{label: t('gift.correct'), href: `${path}/edit`, icon: 'pencil'}] : []),
       ...links
         .filter((link) => link !== main)
-        .map((link) => ({...link, icon: link.name === 'withdrawal' ? 'trash' : 'check'})),
+        .map((link) => ({...link, icon: {withdrawal: 'trash', correction: 'pencil'}[link.name] ?? 'check'})),
     ],
     items: itemsOf(gift).map((item) => ({...item, kind: t(`gift.kind.${item.kind}`)})),
     amount: gift.amount,

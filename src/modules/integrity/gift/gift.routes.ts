@@ -14,6 +14,8 @@ import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
 import {giftPath, giftSubject, giftsPath} from './gift.ts'
 import {giftChangeRoutes, giftReportRoutes} from './gift-form.routes.ts'
 import {giftLaw} from './law.ts'
+import {mistakableSteps} from './mistake.actions.ts'
+import {giftMistakeRoutes} from './mistake.routes.ts'
 
 export function giftRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: giftsPath, view: 'integrity/gift/list', page: (ctx) => loadGifts(ctx, deps)})
@@ -21,6 +23,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
   router.get(giftPath(':id'), (ctx) => showGift(ctx, deps))
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx, deps))
   giftChangeRoutes(router, deps)
+  giftMistakeRoutes(router, deps)
 }
 
 async function loadGifts(ctx: Ctx, deps: Deps) {
@@ -43,8 +46,11 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
   if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsPath})
   const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
+  const page = giftPage(gift, agency, reader)
+  if ((await mistakableSteps(deps.db, caller.ability, gift)).length > 0)
+    page.menu.push({label: reader.t('gift.form.mistake.title'), href: `${giftPath(gift.id)}/mistake`, icon: 'close'})
   show(ctx, deps, 'integrity/gift/show', {
-    ...giftPage(gift, agency, reader),
+    ...page,
     files: await filesFor(deps, giftSubject, gift.id, reader.t),
     panels: await panelsOf(deps, caller, {subject: giftSubject, id: gift.id}, lang),
     history: (await timelineFor(deps, caller, giftSubject, gift.id, lang)).events,

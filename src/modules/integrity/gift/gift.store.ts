@@ -45,3 +45,16 @@ export const giftsOfYear = (db: Reader, provinceId: string, fiscalYear: number) 
     .where('unitId', '=', provinceId)
     .where((where) => where.between('receivedOn', fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)))
     .execute()
+
+/** Only the trail knows whether the latest ruling was given on screen. */
+export async function isRuledOnPaper(db: Reader, id: string): Promise<boolean> {
+  const onPaper = 'integrity.gift.decided-on-paper'
+  const latest = await db
+    .selectFrom('event')
+    .select('type')
+    .where((where) => where.and({subject: giftSubject, subjectId: id}))
+    .where('type', 'in', ['integrity.gift.decided', onPaper])
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+  return latest?.type === onPaper
+}

@@ -6,6 +6,7 @@ import type {GiftTable} from './tables.ts'
 
 export const giftSubject = 'Gift'
 export const giftsPath = '/integrity/gifts'
+export const giftFromPaperPath = (officialId: string): string => `${giftsPath}/officials/${officialId}/from-paper`
 export const giftPath = (id: string): string => `${giftsPath}/${id}`
 
 export const policySubject = 'GiftPolicy'

@@ -1,9 +1,13 @@
 // The No Gift Policy of a year: HR proposes its words, and the governor's signature declares it.
 import type {Deps, Tx} from '#core'
-import {conflict} from '#lib'
+import {conflict, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {type Ended, propose} from '#services/approvals'
+import {type approvalFields, type Ended, propose} from '#services/approvals'
+import {markFromPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
+import type {Input} from '#web'
+import {problemAt} from '#web/fields'
+import {dayProblems} from '../record-changes.ts'
 import {policyMatter, policySubject} from './gift.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
@@ -18,7 +22,15 @@ export const usualText = [
 /** It is often declared in September, for the year to come. */
 export const yearsOpen = (today: Day): string[] => [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
 
-type Proposal = {fiscalYear: number; words: string; route: string | null}
+export function policyDayProblems({fiscalYear, doneOn}: {fiscalYear?: number; doneOn?: Day}, today: Day): Problem[] {
+  const isOtherYear = fiscalYear && doneOn && !yearsOpen(doneOn).includes(String(fiscalYear))
+  return isOtherYear
+    ? [problemAt('doneOn', 'giftPolicy.otherYear', {year: fiscalYear})]
+    : dayProblems('doneOn', doneOn, today)
+}
+
+/** `earlier`: the paper on which it was signed already. */
+type Proposal = {fiscalYear: number; words: string; route: string | null; earlier?: Input<typeof approvalFields>}
 
 /**
  * One that came back is proposed again with the new words.
@@ -28,7 +40,7 @@ export async function proposePolicy(
   tx: Tx,
   deps: Deps,
   unitId: string,
-  {fiscalYear, words, route}: Proposal,
+  {fiscalYear, words, route, earlier}: Proposal,
 ): Promise<string> {
   tx.require('propose', policySubject, {unitId})
   await lockProvince(tx.db, unitId)
@@ -37,7 +49,8 @@ export async function proposePolicy(
   )
   if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
   const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
-  return propose(tx, deps, {matter: policyMatter, subjectId, route, note: null})
+  if (earlier) await markFromPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
+  return propose(tx, deps, {matter: policyMatter, subjectId, route, note: null, earlier})
 }
 
 export async function policyEnded(tx: Tx, id: string, {state, on, signature = []}: Ended): Promise<void> {
@@ -48,5 +61,14 @@ export async function policyEnded(tx: Tx, id: string, {state, on, signature = []
     policy,
     {state: 'declared', declaredOn: on, signature: JSON.stringify(signature)},
     'declared',
+  )
+}
+
+export async function reopenPolicy(tx: Tx, id: string): Promise<void> {
+  await policies.change(
+    tx,
+    await policies.locked(tx, id, null),
+    {state: 'proposed', declaredOn: null, signature: null},
+    'proposed',
   )
 }

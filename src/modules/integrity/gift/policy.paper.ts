@@ -3,7 +3,7 @@ import {type ApprovalKind, lines, officeNames, postOf} from '#services/approvals
 import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
 import {policiesPath, policyMatter, policySubject} from './gift.ts'
-import {policyEnded} from './policy.actions.ts'
+import {policyEnded, reopenPolicy} from './policy.actions.ts'
 import {policyById} from './policy.store.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
@@ -61,4 +61,5 @@ export const policyApproval: ApprovalKind = {
   },
   printed: policySheet,
   ended: policyEnded,
+  reopen: reopenPolicy,
 }

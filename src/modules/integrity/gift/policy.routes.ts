@@ -1,15 +1,17 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {decisionPath, openDecision} from '#services/approvals'
+import {approvalFields, decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
+import {paperEntriesOf} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
-import {field, formGroup, loadById, plainOptions, type Routes} from '#web'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, field, formGroup, loadById, panelsOf, plainOptions, type Routes, show, translatorFor} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
-import {proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
-import {policyApproval, policySheet} from './policy.paper.ts'
+import {policyDayProblems, proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
+import {paragraphsOf, policyApproval, policySheet} from './policy.paper.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
 const yearField = (years: string[]) =>
@@ -18,20 +20,20 @@ const yearField = (years: string[]) =>
 const routeOptions = (t: Translate) => policyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
 export function policyRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, policyList(deps))
+  listRoutes(router, deps, {...policyList(deps), view: 'integrity/gift/policies'})
   const years = () => yearsOpen(deps.clock.today())
   const form = formGroup(router, deps, {
     messages: 'giftPolicy',
-    keyOf: () => 'giftPolicy',
-    above: (_, t) => [{label: t('giftPolicy.one'), href: policiesPath}],
-  })
-  form('new', {
-    path: `${policiesPath}/new`,
-    async load(ctx) {
+    keyOf: (name) => (name === 'new' ? 'giftPolicy' : `giftPolicy.${name}`),
+    async load(ctx: Ctx) {
       const unitId = (await provinceUnit(deps.db)) ?? ''
       if (!can(ctx.state.caller.ability, 'propose', policySubject, {unitId})) throw forbidden()
       return unitId
     },
+    above: (_, t) => [{label: t('giftPolicy.one'), href: policiesPath}],
+  })
+  form('new', {
+    path: `${policiesPath}/new`,
     page: (_, t) => ({title: t('giftPolicy.add'), lead: t('giftPolicy.formLead')}),
     fields: {
       fiscalYear: yearField([]),
@@ -49,13 +51,46 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     redirect: decisionPath,
     created: true,
   })
+  form('fromPaper', {
+    path: policyPath('from-paper'),
+    fields: {fiscalYear: yearField([]), words: field.textarea(8000, {rows: 12}), ...approvalFields},
+    adapt: () => ({fiscalYear: yearField([String(fiscalYearOf(deps.clock.today()) - 1), ...years()])}),
+    values: async (unitId) => ({
+      fiscalYear: years()[0],
+      words: (await policiesOf(deps.db, unitId))[0]?.words ?? usualText,
+    }),
+    check: (input) => policyDayProblems(input, deps.clock.today()),
+    run: (tx, unitId, {fiscalYear, words, ...earlier}) =>
+      proposePolicy(tx, deps, unitId, {fiscalYear, words, route: 'governor', earlier}),
+    created: true,
+  })
+  router.get(policyPath(':id'), (ctx) => showPolicy(ctx, deps))
   router.get(`${policyPath(':id')}/print`, async (ctx) => {
-    const {id} = await loadById(deps, policies, 'read')(ctx)
-    await showIssued(ctx, deps, policySheet, id)
+    const {id, state} = await loadById(deps, policies, 'read')(ctx)
+    await showIssued(ctx, deps, policySheet, id, {drafting: state !== 'declared'})
   })
 }
 
 const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
+
+async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
+  const policy = await loadById(deps, policies, 'read')(ctx)
+  const {id, state, fiscalYear: year} = policy
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const name = t('giftPolicy.year', {year})
+  show(ctx, deps, 'integrity/gift/policy', {
+    title: `${t('giftPolicy.one')} ${name}`,
+    crumbs: [
+      {label: t('giftPolicy.one'), href: policiesPath},
+      {label: name, href: null},
+    ],
+    badge: {tone: tones[state], label: t(`giftPolicy.state.${state}`)},
+    print: `${policyPath(id)}/print`,
+    paragraphs: paragraphsOf(policy),
+    panels: await panelsOf(deps, caller, {subject: policySubject, id}, lang),
+  })
+}
 
 const policyList = (deps: Deps) =>
   plainList(deps, {
@@ -69,10 +104,11 @@ const policyList = (deps: Deps) =>
       const items = []
       for (const {id, fiscalYear: year, state, declaredOn} of rows) {
         const approvalRequest = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
+        const hasMark = (await paperEntriesOf(deps.db, {subject: policySubject, id})).length > 0
         const href =
           approvalRequest && can(ability, 'read', 'Decision', approvalRequest)
             ? decisionPath(approvalRequest.id)
-            : `${policyPath(id)}/print`
+            : `${policyPath(id)}${hasMark ? '' : '/print'}`
         items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
       }
       return items
@@ -87,5 +123,8 @@ const policyList = (deps: Deps) =>
       label: 'giftPolicy.add',
       allows: (ability) => canSome(ability, 'propose', policySubject),
     },
-    place: (reader) => giftTabs(policiesPath, reader),
+    place: (reader) => ({
+      ...giftTabs(policiesPath, reader),
+      fromPaper: canSome(reader.ability, 'propose', policySubject) ? policyPath('from-paper') : null,
+    }),
   })

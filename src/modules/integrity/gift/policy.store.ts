@@ -1,6 +1,6 @@
 import {entity, namesFrom, type Reader} from '#core'
 import type {Day} from '#thai'
-import {policiesPath, policySubject} from './gift.ts'
+import {policyPath, policySubject} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
 export const policies = entity('giftPolicy', {
@@ -10,7 +10,7 @@ export const policies = entity('giftPolicy', {
   name: namesFrom('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
   lists: ['signature'],
   unlogged: ['state'],
-  page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: () => policiesPath},
+  page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: policyPath},
 })
 
 export const policyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>

@@ -13,7 +13,8 @@ type Own = {id: string; unitId: string; recordedAt: string; recordedByName: stri
 export type GiftOutcome = 'returned' | 'handed-over' | 'kept'
 
 export type GiftTable = Own & {
-  accountId: string
+  /** Null for a report on paper. */
+  accountId: string | null
   officialId: string | null
   /** Who reports it, as he was called and posted on that day. */
   reporter: string

@@ -19,9 +19,13 @@ export async function holderOf(db: Reader, ability: Ability, officialId: string,
   return holder
 }
 
-export async function declareInterest(tx: Tx, holderId: string, input: InterestInput): Promise<string> {
+export async function declareInterest(
+  tx: Tx,
+  holderId: string,
+  input: InterestInput & {declaredOn?: Day | null},
+): Promise<string> {
   const {officialId, unitId} = await holderOf(tx.db, tx.ability, holderId, tx.today)
-  return interests.add(tx, 'declare', {...input, officialId, unitId, declaredOn: tx.today})
+  return interests.add(tx, 'declare', {...input, officialId, unitId, declaredOn: input.declaredOn ?? tx.today})
 }
 
 const end: Change<InterestTable, 'Interest'> = {action: 'declare', isOpen: ({givenUpOn}) => givenUpOn === null}
@@ -39,6 +43,7 @@ const untoldIn = (state: PostChangeTable['state']) => (change: PostChangeTable) 
 const all = {
   declaration: {action: 'declare', isOpen: awaitsDeclaration},
   notice: {action: 'notify', isOpen: untoldIn('standing')},
+  correction: {action: 'correct', isOpen: ({declaredOn, naccToldOn}) => Boolean(declaredOn ?? naccToldOn)},
   waiver: {action: 'waive', isOpen: untoldIn('standing')},
   revival: {action: 'waive', isOpen: untoldIn('waived')},
 } satisfies Record<string, Change<PostChangeTable, 'PostChange'>>
@@ -54,10 +59,16 @@ const attach = (tx: Tx, {id, unitId}: PostChangeTable, files: Upload[]) =>
 export const partiesHeld = async (db: Reader, {officialId}: PostChangeTable): Promise<string[]> =>
   (await ownInterests(db, [officialId])).filter(({givenUpOn}) => givenUpOn === null).map(({party}) => party)
 
-export async function affirmInterests(tx: Tx, id: string, files: Upload[], version: number): Promise<void> {
+export async function affirmInterests(
+  tx: Tx,
+  id: string,
+  files: Upload[],
+  version: number,
+  declaredOn = tx.today,
+): Promise<void> {
   const change = await lockFor(tx, 'declaration', id, version)
   const after = {parties: await partiesHeld(tx.db, change)}
-  await postChanges.change(tx, change, {declaredOn: tx.today}, 'declared', {after})
+  await postChanges.change(tx, change, {declaredOn}, 'declared', {after})
   await attach(tx, change, files)
 }
 

@@ -2,6 +2,9 @@ import {field, type Input, type Versioned} from '#web'
 import {agencyField, files} from '../gift/gift.fields.ts'
 import {holders, natures} from './interest.ts'
 
+/** Only for HR, which copies it from a paper. Nobody dates his own declaration. */
+export const declaredOn = field.actDay({optional: true, help: 'interest.declaredOnHelp'})
+
 export const interestFields = {
   party: field.text(240),
   nature: field.radios(natures, 'interest.nature'),

@@ -8,6 +8,7 @@ import {interestChanges, postChangeSteps} from './interest.actions.ts'
 import {
   awaitsDeclaration,
   givingUpOf,
+  interestPath,
   interestSubject,
   interestsOfPath,
   interestsPath,
@@ -86,6 +87,7 @@ export function interestsCard(
       badge: row.givenUpOn
         ? {tone: 'neutral', label: t('interest.givenUp', {day: row.givenUpOn})}
         : {tone: 'info', label: t('interest.declared', {day: row.declaredOn})},
+      correction: can(ability, 'correct', interestSubject, row) ? `${interestPath(row.id)}/correction` : null,
       end: linksOf(interestChanges, row, ability, t)[0] ?? null,
     })),
   }
@@ -113,7 +115,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
     main,
     menu: links
       .filter((link) => link !== main)
-      .map((link) => ({...link, icon: {waiver: 'close', revival: 'check'}[link.name] ?? 'mail'})),
+      .map((link) => ({...link, icon: {waiver: 'close', revival: 'check', correction: 'pencil'}[link.name] ?? 'mail'})),
     facts: factsOf(
       'postChange',
       {

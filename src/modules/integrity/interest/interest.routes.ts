@@ -11,8 +11,9 @@ import {agencyField, agencyOptions, files, reasonFields} from '../gift/gift.fiel
 import {giftTabs} from '../gift/gift.page.ts'
 import {giftLaw} from '../gift/law.ts'
 import {dayProblems, requireOpen} from '../record-changes.ts'
+import {interestCorrectionRoutes} from './correction.routes.ts'
 import * as act from './interest.actions.ts'
-import {endFields, interestFields, noticeFields} from './interest.fields.ts'
+import {declaredOn, endFields, interestFields, noticeFields} from './interest.fields.ts'
 import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
 import {
@@ -31,6 +32,7 @@ export function interestRoutes(router: Routes, deps: Deps): void {
   interestFormRoutes(router, deps)
   router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
   postChangeFormRoutes(router, deps)
+  interestCorrectionRoutes(router, deps)
 }
 
 function interestFormRoutes(router: Routes, deps: Deps): void {
@@ -44,8 +46,12 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
       const from = fromOf(ctx)
       return {...holder, from, back: from ? postChangePath(from) : interestsOfPath(holder.officialId)}
     },
-    fields: interestFields,
-    adapt: async () => ({agencyId: agencyField(await agencyOptions(db))}),
+    fields: {...interestFields, declaredOn},
+    adapt: async (holder, {state}) => ({
+      agencyId: agencyField(await agencyOptions(db)),
+      ...(!can(state.caller.ability, 'correct', interestSubject, holder) && {declaredOn: null}),
+    }),
+    check: (input) => dayProblems('declaredOn', input.declaredOn, clock.today()),
     values: () => ({heldBy: 'self'}),
     page: ({officialId, name, from, back}, t) => ({
       title: t('interest.add'),
@@ -94,12 +100,20 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   })
   form('declaration', {
     ...step('declaration'),
-    fields: {affirmed: field.custom({kind: 'checkbox'}, flag().refine(Boolean, 'postChange.affirm.needed')), files},
+    fields: {
+      affirmed: field.custom({kind: 'checkbox'}, flag().refine(Boolean, 'postChange.affirm.needed')),
+      declaredOn,
+      files,
+    },
+    adapt: (change, {state}) =>
+      can(state.caller.ability, 'correct', postChangeSubject, change) ? {} : {declaredOn: null},
+    check: (input, {orderedOn}) => dayProblems('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
     async widgets(change) {
       const parties = (await act.partiesHeld(deps.db, change)).join(', ')
       return {affirmed: {label: `postChange.affirm.${parties ? 'these' : 'none'}`, values: {parties}}}
     },
-    run: (tx, {id}, input, {version}) => act.affirmInterests(tx, id, input.files, version),
+    run: (tx, {id}, input, {version}) =>
+      act.affirmInterests(tx, id, input.files, version, input.declaredOn ?? tx.today),
   })
   form('notice', {
     ...step('notice'),

@@ -51,7 +51,8 @@ export const interestAbilities: DefineAbilities = ({actor, allow, forbid, provin
   const ofHr = {unitId: {$in: provinces('hr-head', 'hr-officer')}}
   for (const subject of [interestSubject, postChangeSubject] as const) {
     if (officialId) allow(['read', 'declare'], subject, {officialId})
-    allow(['read', 'list', 'declare'], subject, ofHr)
+    allow(['read', 'list', 'declare', 'correct'], subject, ofHr)
+    if (officialId) forbid('correct', subject, {officialId})
     allow(['read', 'list'], subject, {unitId: {$in: provinces('governor')}})
   }
   allow(['notify', 'waive'], postChangeSubject, ofHr)
