@@ -85,6 +85,7 @@ export const describeEntryPayload = lazy(async () => (await import('./entry/entr
 export const describeDifference = lazy(async () => (await import('./liaison/difference.page.ts')).describeDifference)
 export const careersFor = lazy(async () => (await import('./entry/career.store.ts')).careersFor)
 export const recordDecorations = lazy(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
+export const removeDecoration = lazy(async () => (await import('./entry/decoration.actions.ts')).removeDecoration)
 export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = lazy(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
 export const payerOf = lazy(async () => (await import('./order/discipline/index.ts')).payerOf)
@@ -111,7 +112,7 @@ export const personnel: Module = {
   name: 'personnel',
   api: {
     area: 'personnel',
-    closed: /^\/personnel\/(imports|liaison|officials\/export|.*\/(revelation|annexes))/,
+    closed: /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|annexes))/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities(define) {

@@ -7,6 +7,7 @@ import {asShown, officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
 import {office} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
+import {retype} from '../../support/retype.ts'
 
 const list = '/personnel/certificates'
 
@@ -89,4 +90,18 @@ test('HR issues one for an official who has no account, never for himself, and r
   const [own] = await waiting(hr)
   t.is(own.href, null)
   t.is((await hr.post(`${list}/${own.id}/issue`, {outcome: 'issue', version: '1'})).status, 403)
+})
+
+test('a mistaken refusal waits again, and a revoked certificate keeps its number and says so', async (t) => {
+  const {owner, hr, base} = await house(t)
+  await owner.post(`${base}/certificates`)
+  const [{href, id}] = await waiting(hr)
+  const withdrawal = `${list}/${id}/withdrawal`
+  t.is(await retype(hr, withdrawal), 409)
+  t.is(await retype(hr, href, {outcome: 'refuse'}), 303)
+  t.is(await retype(owner, withdrawal), 403)
+  t.is(await retype(hr, withdrawal), 303)
+  t.is(await retype(hr, href), 303)
+  t.is(await retype(hr, withdrawal), 303)
+  t.is((await owner.getJson(`${list}/${id}/print`)).json().number, '1/2570 (ยกเลิกแล้ว)')
 })

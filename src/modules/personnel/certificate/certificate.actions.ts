@@ -115,3 +115,17 @@ async function payloadOf(
       : post.replace(/^(ผู้ว่าราชการ|หัวหน้า)/, '')
   return {office, text, givenOn: `ให้ไว้ ณ วันที่ ${formatDay(tx.today, 'th', 'long')}`, signature: signer.lines}
 }
+
+/** An issued certificate is revoked, and keeps its number and text. A refused one waits again. */
+export async function withdrawCertificate(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const request = await visibleCertificate(tx.db, tx.ability, id)
+  if (!request) throw notFound()
+  const {officialId, unitId} = request
+  tx.require('issue', 'Certificate', {id: officialId, unitId})
+  const row = await certificates.locked(tx, id, version)
+  if (row.state === 'issued')
+    return certificates.change(tx, row, {state: 'revoked', reason}, 'revoked', {unitId, reason})
+  if (row.state !== 'refused') throw conflict('certificate.problem.nothingToWithdraw')
+  const waiting = {state: 'waiting', reason: null, answeredAt: null, answeredByName: null} as const
+  await certificates.change(tx, row, waiting, 'reopened', {unitId, reason})
+}

@@ -6,15 +6,15 @@ import type {CertificateRow} from './certificate.store.ts'
 import {type CertificatePayload, certificatePrint, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
 
-const tones = {waiting: 'attention', issued: 'good', refused: 'neutral'} as const
+const tones = {waiting: 'attention', issued: 'good', refused: 'neutral', revoked: 'neutral'} as const
 
 const numberOf = ({number, numberYear}: CertificateRow): string | null =>
   number === null ? null : writtenNumber({number, year: numberYear ?? 0})
 
 /** A line of a list. It leads to the printed certificate, or to the form to issue it. */
 export function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
-  const issues =
-    row.state === 'waiting' && can(ability, 'issue', 'Certificate', {id: row.officialId, unitId: row.unitId})
+  const mayIssue = can(ability, 'issue', 'Certificate', {id: row.officialId, unitId: row.unitId})
+  const issues = row.state === 'waiting' && mayIssue
   return {
     id: row.id,
     name: fullName(row),
@@ -25,7 +25,9 @@ export function certificateItem(row: CertificateRow, ability: Ability, t: Transl
     askedAt: row.askedAt,
     issuedOn: row.issuedOn,
     reason: row.reason,
-    href: row.state === 'issued' ? certificatePrint(row.id) : issues ? `${certificatesPath}/${row.id}/issue` : null,
+    withdrawal:
+      mayIssue && ['issued', 'refused'].includes(row.state) ? `${certificatesPath}/${row.id}/withdrawal` : null,
+    href: row.issuedOn ? certificatePrint(row.id) : issues ? `${certificatesPath}/${row.id}/issue` : null,
   }
 }
 
@@ -54,6 +56,6 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
 /** The certificate as it was issued, even if the official's file has changed since. */
 export function certificateDocument(row: CertificateRow, back: string) {
   const payload = JSON.parse(row.said ?? '{}') as CertificatePayload
-  const number = numberOf(row) ?? ''
+  const number = `${numberOf(row) ?? ''}${row.state === 'revoked' ? ' (ยกเลิกแล้ว)' : ''}`
   return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
 }

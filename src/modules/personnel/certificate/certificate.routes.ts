@@ -1,6 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
@@ -13,6 +14,7 @@ import {
   certificateSigners,
   mayAskCertificate,
   settleCertificate,
+  withdrawCertificate,
 } from './certificate.actions.ts'
 import {answerFields, checkAnswer, requestFields} from './certificate.fields.ts'
 import {certificateDocument, certificatesPage} from './certificate.page.ts'
@@ -89,9 +91,18 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrint(row.id) : certificatesPath),
     flash: (outcome) => `certificate.said.${outcome}`,
   })
+  form('withdrawal', {
+    path: `${one}/withdrawal`,
+    load: (ctx: Ctx) => toIssue(ctx, deps),
+    fields: {reason: slipReason},
+    version: ({row}) => row.version,
+    page: ({row}) => ({above: [{label: fullName(row), href: officialPath(row.officialId)}], grave: true}),
+    run: (tx, {row}, {reason}, {version}) => withdrawCertificate(tx, row.id, reason, version),
+  })
+
   router.get(`${one}/print`, async (ctx) => {
     const row = await certificateOf(ctx, deps)
-    if (row.state !== 'issued') throw notFound()
+    if (row.issuedOn === null) throw notFound()
     const mine = row.officialId === ctx.state.caller.actor.officialId
     const back = mine ? `${officialPath(row.officialId)}/owner` : `${certificatesPath}?state=issued`
     await showDocument(ctx, deps, 'personnel/certificate/print', certificateDocument(row, back))
@@ -107,7 +118,7 @@ async function officialOf(ctx: Ctx, deps: Deps) {
   return {row, isOwn: row.id === ctx.state.caller.actor.officialId}
 }
 
-const states = ['waiting', 'issued', 'refused'] as const
+const states = ['waiting', 'issued', 'refused', 'revoked'] as const
 
 async function loadCertificates(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller

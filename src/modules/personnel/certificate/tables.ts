@@ -6,9 +6,9 @@ declare module '#core' {
   }
 }
 
-export type CertificateState = 'waiting' | 'issued' | 'refused'
+export type CertificateState = 'waiting' | 'issued' | 'refused' | 'revoked'
 
-/** `said` is the text as it was issued, as JSON (`Said`). `reason` is why it was refused. */
+/** `said` is the text as it was issued, as JSON (`Said`). `reason` is why it was refused or revoked. */
 type CertificateTable = {
   id: string
   officialId: string

@@ -1,5 +1,7 @@
 import type {Tx} from '#core'
 import type {Day} from '#thai'
+import {removeEntry} from './entry.actions.ts'
+import {entriesOfKind} from './entry.store.ts'
 import {recordEntries} from './entry-batch.actions.ts'
 import {type EntryKind, entryKind} from './entry-kind.ts'
 
@@ -15,3 +17,21 @@ export const recordDecorations = (tx: Tx, granted: readonly Granted[], on: Day, 
       given: {validFrom: on, validTo: null, details: {decoration, gazette}},
     })),
   )
+
+type Announced = {officialId: string; decoration: string; gazette: string | null; grantedOn: Day | null}
+
+/** Removes the entry that says just what was recorded of this gazette. @throws Refusal forbidden */
+export async function removeDecoration(
+  tx: Tx,
+  {officialId, decoration, gazette, grantedOn}: Announced,
+  reason: string,
+) {
+  const place = {officialId, kind: entryKind('decoration') as EntryKind}
+  const entry = (await entriesOfKind(tx.db, [officialId], 'decoration'))
+    .get(officialId)
+    ?.find(
+      ({validFrom, details}) =>
+        validFrom === grantedOn && details.decoration === decoration && details.gazette === gazette,
+    )
+  if (entry) await removeEntry(tx, place, entry.entryId, {version: entry.version, reason})
+}

@@ -114,3 +114,11 @@ export async function removeComparison(tx: Tx, id: string): Promise<void> {
   await comparisons.remove(tx, await untouched(tx, id))
   await dropTable(tx, id)
 }
+
+/** For one that was decided wrongly, so that it can be made anew. Files that it corrected stay as they are. */
+export async function withdrawComparison(tx: Tx, id: string, reason: string): Promise<void> {
+  const row = await comparisons.lockForUpdate(tx, id, 'edit', null)
+  await dropDifferences(tx.db, id)
+  await comparisons.remove(tx, row, 'removed', {reason})
+  await dropTable(tx, id)
+}

@@ -1,5 +1,6 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {readingPanel, receiving, sentOf, tableUpload} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay} from '#thai'
@@ -25,7 +26,7 @@ import {
 import {choice, problemAt} from '#web/fields'
 import {confirmationFields, confirmingIfAsked} from '../official/unusual.fields.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {removeComparison} from './comparison.actions.ts'
+import {removeComparison, withdrawComparison} from './comparison.actions.ts'
 import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
 import {comparedFields, mostCompared} from './comparison.ts'
 import {decide} from './difference.actions.ts'
@@ -91,6 +92,14 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     }),
     redirect: (_, {id}, ctx) => viewPath(id, 'open', readRequest(ctx).about),
     flash: ({right, count}) => ({key: `comparison.said.${right}`, values: {count}}),
+  })
+  form('withdrawal', {
+    path: `${comparisonPath(':id')}/withdrawal`,
+    load: loadById(deps, comparisons, 'edit'),
+    fields: {reason: slipReason},
+    page: ({id, fileName}) => ({above: [{label: fileName, href: comparisonPath(id)}], grave: true}),
+    run: (tx, {id}, {reason}) => withdrawComparison(tx, id, reason),
+    flash: 'comparison.said.removed',
   })
   form('remove', {
     postTo: `${comparisonPath(':id')}/removal`,
@@ -206,6 +215,7 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
     act: state === 'open' ? {verb: t('comparison.decide'), total} : null,
     unread: state === 'open' && among('unread', null).length > 0 ? unreadCallout(id, t) : null,
     reading: readingPanel(ctx, await sentOf(deps, id), isUntouched),
+    withdrawal: isUntouched ? null : `${comparisonPath(id)}/withdrawal`,
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
   }
   const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}

@@ -1,6 +1,6 @@
 import type {Reader, Tx} from '#core'
 import {forbidden, invalid} from '#lib'
-import {attachAll} from '#services/files'
+import {attachAll, filesOfRecords, removeFile} from '#services/files'
 import {type Day, numberKey} from '#thai'
 import type {Input, Versioned} from '#web'
 import {problemAt} from '#web/fields'
@@ -68,4 +68,13 @@ export async function answerLetter(tx: Tx, id: string, {files, version, ...input
   const row = await letters.lockForUpdate(tx, id, 'edit', version)
   await letters.change(tx, row, input, 'answered')
   await attachAll(tx, files, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
+}
+
+/** Takes back the answer if there is one; otherwise the letter goes, with its files. */
+export async function withdrawFromLetter(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const row = await letters.lockForUpdate(tx, id, 'edit', version)
+  if (row.answeredOn)
+    return letters.change(tx, row, {answeredOn: null, answerer: null, answer: null}, 'changed', {reason})
+  for (const file of await filesOfRecords(tx.db, 'CommissionLetter', [id])) await removeFile(tx, file.id, reason)
+  await letters.remove(tx, row, 'removed', {reason})
 }

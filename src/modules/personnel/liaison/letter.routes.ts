@@ -1,17 +1,18 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {filesFor} from '#services/files'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {byWhom} from './difference.page.ts'
-import {answerLetter, checkAnswer, checkLetter, saveCommissionLetter} from './letter.actions.ts'
+import {answerLetter, checkAnswer, checkLetter, saveCommissionLetter, withdrawFromLetter} from './letter.actions.ts'
 import {answerFields, letterFields} from './letter.fields.ts'
 import {letterPath, letters, lettersPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
 
-type Step = 'new' | 'change' | 'answer'
+type Step = 'new' | 'change' | 'answer' | 'withdrawal'
 
 export function letterRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<Letter | null>(router, deps, {
@@ -63,8 +64,19 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     check: ({answeredOn}, row) => checkAnswer(row, answeredOn, deps.clock.today()),
     run: (tx, {id}, input, {version}) => answerLetter(tx, id, {...input, version}),
   })
+  form('withdrawal', {
+    ...step('withdrawal'),
+    load: editable,
+    fields: {reason: slipReason},
+    page: (row, t) => ({...step('withdrawal').page(row, t), title: withdrawalLabel(row, t), grave: true}),
+    run: (tx, {id}, {reason}, {version}) => withdrawFromLetter(tx, id, reason, version),
+    redirect: (_, {id, answeredOn}) => (answeredOn ? letterPath(id) : lettersPath),
+  })
   router.get(letterPath(':id'), (ctx) => showOne(ctx, deps))
 }
+
+const withdrawalLabel = ({answeredOn}: Letter, t: Translate) =>
+  t(answeredOn ? 'commissionLetter.withdrawAnswer' : 'commissionLetter.step.withdrawal')
 
 function stateOf({dueOn, answeredOn}: Letter, today: Day, t: Translate) {
   const badge = (state: string, tone: string) => ({tone, label: t(`commissionLetter.stands.${state}`)})
@@ -128,7 +140,12 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above(t), {label: row.number, href: null}],
     state: stateOf(row, deps.clock.today(), t),
     answer: {...to('answer'), ...(row.answeredOn && {label: t('commissionLetter.mendAnswer')})},
-    menu: can(caller.ability, 'edit', 'CommissionLetter', row) ? [{...to('change'), icon: 'pencil'}] : [],
+    menu: can(caller.ability, 'edit', 'CommissionLetter', row)
+      ? [
+          {...to('change'), icon: 'pencil'},
+          {...to('withdrawal'), label: withdrawalLabel(row, t), icon: 'trash'},
+        ]
+      : [],
     facts: (['number', 'datedOn', 'dueOn', ...answered] as const).map(fact),
     files: await filesFor(deps, 'CommissionLetter', row.id, t),
     history: events,

@@ -1,3 +1,4 @@
+import type {Dated} from '../tables.ts'
 import type {DatedKind} from './official-file.store.ts'
 import {type OfficialRow, type OfficialValues, postingFields} from './official-row.ts'
 
@@ -54,3 +55,7 @@ export function fieldsChanged(row: OfficialRow, next: OfficialRow) {
     Object.fromEntries(changed.map((field) => [field, loggedValue(field, one)]))
   return {before: of(row), after: of(next)}
 }
+
+/** The valid rows that have begun, without the earliest: a file is never without one. `rows` are the latest first. */
+export const pastChanges = (rows: readonly Dated[]): Dated[] =>
+  rows.filter(({pending, supersededAt}) => pending === 0 && supersededAt === null).slice(0, -1)

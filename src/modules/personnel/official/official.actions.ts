@@ -182,7 +182,7 @@ export const happened = (verb: string, {id, unitId}: Pick<OfficialRow, 'id' | 'u
 })
 
 /** An official can be put only into an open unit within the person's reach. He may stay in his present one. */
-async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
+export async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored || unitId === '') return []
   const unit = await visibleUnit(tx.db, tx.ability, unitId)
   if (!unit) return [{field: 'unitId', message: {key: 'form.choiceUnknown'}}]

@@ -99,3 +99,15 @@ async function settle(tx: Tx, request: RequestRow, state: 'accepted' | 'refused'
   await correctionRequests.change(tx, row, answered, state, {unitId, after: {requestAbout: about}})
   return true
 }
+
+/** The request waits again. What was corrected in the file stays. @throws Refusal not-found, forbidden, conflict */
+export async function reopenRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const request = await requestShown(tx.db, tx.ability, id)
+  if (!request) throw notFound()
+  const {officialId, unitId} = request
+  tx.require('answer', 'CorrectionRequest', {id: officialId, unitId})
+  const row = await correctionRequests.locked(tx, id, version)
+  if (row.state === 'waiting') throw conflict('official.form.changedMeanwhile')
+  const waiting = {state: 'waiting', answer: null, answeredAt: null, answeredByName: null} as const
+  await correctionRequests.change(tx, row, waiting, 'reopened', {unitId, reason})
+}

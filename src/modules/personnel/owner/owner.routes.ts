@@ -2,6 +2,7 @@ import {can, canSome, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
+import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
@@ -13,7 +14,7 @@ import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {aboutText} from './ask.page.ts'
 import {askRoutes, ownFile} from './ask.routes.ts'
 import {requestsPath} from './correction-request.ts'
-import {answerCorrection, certifyFile} from './owner.actions.ts'
+import {answerCorrection, certifyFile, reopenRequest} from './owner.actions.ts'
 import {answerFields} from './owner.fields.ts'
 import {ownerPage, requestItem, requestsPage} from './owner.page.ts'
 import {changesSince, lastCertification, looksAt, type RequestRow, requestShown, requestsShown} from './owner.store.ts'
@@ -34,6 +35,14 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
   })
   askRoutes(router, deps)
   listRoutes(router, deps, {path: requestsPath, view: 'personnel/owner/index', page: (ctx) => loadInbox(ctx, deps)})
+  form('reopening', {
+    path: `${requestsPath}/:id/reopening`,
+    load: (ctx: Ctx) => requestToAnswer(ctx, deps),
+    fields: {reason: slipReason},
+    version: ({version}) => version,
+    page: (_, t) => ({above: [{label: t('entry.owner.inbox'), href: requestsPath}]}),
+    run: (tx, {id}, {reason}, {version}) => reopenRequest(tx, id, reason, version),
+  })
   form('answer', {
     path: `${requestsPath}/:id/answer`,
     load: (ctx: Ctx) => requestToAnswer(ctx, deps),

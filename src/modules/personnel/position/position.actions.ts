@@ -1,6 +1,7 @@
 import {assertUnchanged, can, differs, isDuplicate, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
+import type {Mistake} from '../latest-change.ts'
 import {visibleUnit} from '../unit/unit.store.ts'
 import type {PositionChange, PositionFreeze, PositionInput} from './position.fields.ts'
 import {
@@ -10,6 +11,8 @@ import {
   latestState,
   linkHolders,
   positions,
+  statesOf,
+  supersedeState,
 } from './position.store.ts'
 import {columnsOf, dayProblem, derivedOf, type NewPosition, positionRow} from './position.ts'
 import {postsNumbered} from './position-link.store.ts'
@@ -34,7 +37,7 @@ export async function createPosition(tx: Tx, {since, ...input}: PositionInput & 
 /** The unique index knows a number in one writing only. A post may keep the number it has. */
 async function numberProblem(
   {db}: Tx,
-  {kind, department, number}: PositionInput,
+  {kind, department, number}: Pick<PositionTable, 'kind' | 'department' | 'number'>,
   stored: PositionTable | null,
 ): Promise<Problem | null> {
   if (stored?.number === number && stored.department === department) return null
@@ -93,9 +96,46 @@ async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, vers
 /** Abolishes a post on a day. @throws Refusal conflict when somebody holds it, or has or will have it after that day */
 export async function abolishPosition(tx: Tx, id: string, {since, reason, version}: PositionFreeze): Promise<void> {
   const row = await lockForUpdate(tx, id, version)
+  await assertVacant(tx, id, since)
+  await write(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})
+}
+
+async function assertVacant(tx: Tx, id: string, since: Day): Promise<void> {
   const holdings = (await holdingsOfPositions(tx.db, [id])).get(id) ?? []
   if (holdings.some(({to}) => to === null || to > since)) throw conflict('position.problem.occupied')
-  await write(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})
+}
+
+/** Gives the latest change its true day, or takes it back. Earlier ones are reached one after the other. */
+export async function correctLatestChange(
+  tx: Tx,
+  id: string,
+  {manner, since, reason, version}: Mistake,
+): Promise<void> {
+  const row = await positions.lockForUpdate(tx, id, 'edit', version)
+  const last = await latestState(tx.db, id)
+  const [, previous] = await statesOf(tx.db, id)
+  const recorded = {reason, now: tx.now, by: tx.actor.name, replaces: last.id}
+  const more = {reason, before: {since: last.validFrom}}
+  if (manner === 'redate' && since !== null) {
+    throwAny([dayProblem(since, previous?.validFrom ?? null, tx.today)])
+    if (row.abolishedOn) await assertVacant(tx, id, since)
+    await insertState(tx.db, row, {...recorded, from: since})
+    return positions.change(tx, row, {abolishedOn: row.abolishedOn && since, changedAt: tx.now}, 'redated', {
+      ...more,
+      after: {since},
+    })
+  }
+  // an abolition has replaced any other change of its day, which has to stay
+  const source = row.abolishedOn ? last : previous
+  if (!source) throw invalidField('manner', 'personnel.mistake.first')
+  const changes = {...columnsOf(source), ...derivedOf(source), abolishedOn: null, changedAt: tx.now}
+  const restored = {...row, ...changes}
+  if ((await unitProblems(tx, source.unitId, null)).length > 0 || (await numberProblem(tx, restored, row)))
+    throw conflict('personnel.mistake.placeGone')
+  if (previous && !differs(previous, columnsOf(source))) await supersedeState(tx.db, last.id, tx.now)
+  else await insertState(tx.db, restored, {...recorded, from: last.validFrom})
+  await unlessTaken(positions.change(tx, row, changes, 'taken-back', more))
+  await linkHolders(tx.db, [source.number])
 }
 
 type Changes = Partial<PositionColumns & Pick<PositionTable, 'abolishedOn'>>

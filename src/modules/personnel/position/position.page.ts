@@ -75,6 +75,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
       reason: state.reason,
       by: state.recordedByName,
     })),
+    mistake: states[0]?.validFrom && can(ability, 'edit', 'Position', row) ? `${path}/mistake` : null,
     history: history.events,
     allHistory: history.all,
   }

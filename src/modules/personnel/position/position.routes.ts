@@ -4,12 +4,20 @@ import {timelineFor} from '#services/history'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
+import {checkMistake, latestChange, mistakeFields} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {abolishPosition, changePosition, createPosition, freezePosition, releasePosition} from './position.actions.ts'
+import {
+  abolishPosition,
+  changePosition,
+  correctLatestChange,
+  createPosition,
+  freezePosition,
+  releasePosition,
+} from './position.actions.ts'
 import {changeFields, checkLevels, dayFields, newPositionFields} from './position.fields.ts'
 import {positionPage} from './position.page.ts'
-import {holdersOf, holdingsOfPositions, officialsNamed, positions, statesOf} from './position.store.ts'
+import {holdersOf, holdingsOfPositions, latestState, officialsNamed, positions, statesOf} from './position.store.ts'
 import {positionPath, positionsPath} from './position.ts'
 import {positionFilters, positionsPage} from './position-list.page.ts'
 import {countPositions, ministriesOf} from './position-list.store.ts'
@@ -67,6 +75,8 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   const nameOf = ({number, title}: PositionTable) => `${number} ${title}`
   const form = formGroup<PositionTable>(router, deps, {
     messages: 'position',
+    // the other forms take their words from `texts`
+    keyOf: () => 'personnel.mistake',
     flashOf: (name) => `position.said.${name}`,
     async load(ctx) {
       const row = await positionOf(ctx, deps)
@@ -98,6 +108,22 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
       ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
     ],
     run: (tx, {id}, input, {version}) => changePosition(tx, id, {...input, version}),
+  })
+  form('mistake', {
+    path: `${one}/mistake`,
+    fields: mistakeFields,
+    version: ({version}) => version,
+    check: checkMistake,
+    async follows(db, {id}, t) {
+      const state = await latestState(db, id)
+      return [
+        latestChange(state, t),
+        {label: t('position.record'), value: `${state.number} ${state.title}`},
+        {label: t('position.abolished'), value: t(state.abolished ? 'layout.yes' : 'layout.no')},
+      ]
+    },
+    run: (tx, {id}, input, {version}) => correctLatestChange(tx, id, {...input, version}),
+    flash: 'personnel.mistake.said',
   })
   for (const [name, act] of [
     ['freeze', freezePosition],

@@ -78,10 +78,13 @@ export async function beginPositions(db: Writer, rows: readonly Post[], recorded
   )
 }
 
+export const supersedeState = (db: Writer, id: string, now: string) =>
+  db.updateTable('positionState').set({supersededAt: now}).where('id', '=', id).execute()
+
 /** Adds a state that counts from a day. It supersedes `replaces`. */
 export async function insertState(db: Writer, row: Post, recorded: Recorded & {replaces: string | null}) {
   const {replaces, now} = recorded
-  if (replaces) await db.updateTable('positionState').set({supersededAt: now}).where('id', '=', replaces).execute()
+  if (replaces) await supersedeState(db, replaces, now)
   await db.insertInto('positionState').values(stateRow(row, recorded)).execute()
 }
 

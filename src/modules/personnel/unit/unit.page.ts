@@ -40,6 +40,7 @@ export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Transl
       none: t('personnel.unit.noParts'),
     },
     states: describeStates(states, named, lang, t),
+    mistake: states[0]?.validFrom && can(ability, 'move', 'Unit', unit) ? `${pathOf(unit.id)}/mistake` : null,
     panels: read.panels,
     history: history.events,
     allHistory: history.all,

@@ -118,20 +118,23 @@ export async function insertUnits(db: Writer, units: Unit[], now: string): Promi
   await inBatches(states, (batch) => db.insertInto('unitState').values(batch).execute(), 200)
 }
 
+export const supersedeState = (db: Writer, id: string, now: string) =>
+  db.updateTable('unitState').set({supersededAt: now}).where('id', '=', id).execute()
+
 /** Adds a state that counts from a day. It supersedes one that began on the same day, or the one it corrects. */
 export async function insertState(
   db: Writer,
   unitId: string,
   {state, from, replaces, now}: {state: UnitState; from: Day | null; replaces: string | null; now: string},
 ): Promise<void> {
-  if (replaces) await db.updateTable('unitState').set({supersededAt: now}).where('id', '=', replaces).execute()
+  if (replaces) await supersedeState(db, replaces, now)
   await db
     .insertInto('unitState')
     .values(stateRow(unitId, state, from, now))
     .execute()
 }
 
-export const stateOf = ({name, abbreviation, parentId, reportsToId, ministry, kind}: Unit): UnitState => ({
+export const stateOf = ({name, abbreviation, parentId, reportsToId, ministry, kind}: Unit | UnitState): UnitState => ({
   name,
   abbreviation,
   parentId,

@@ -3,6 +3,7 @@ import {onceOf} from '../../../support/database.ts'
 import {hrDesk} from '../../../support/hr-desk.ts'
 import {correct, officialIn} from '../../../support/official-form.ts'
 import {idOf, office} from '../../../support/personnel-file.ts'
+import {retype} from '../../../support/retype.ts'
 
 const comparisons = '/personnel/liaison/comparisons'
 const toKey = '/personnel/liaison/keying/differences'
@@ -161,4 +162,12 @@ onceOf(test)('a word of DPIS is asked about once, and a file sent by mistake is 
   t.deepEqual(await shown(at), [['สถานะ', 'ปฏิบัติราชการ', 'พ้นจากราชการ']])
   t.is((await hr.post(`${at}/removal`)).status, 303)
   t.deepEqual(await deps.db.selectFrom('difference').select('id').execute(), [])
+})
+
+test('a comparison that was decided wrongly is withdrawn with what waits to be keyed', async (t) => {
+  const {hr, compare, shown, decide} = await desk(t)
+  const at = await compare([{...same, per_surname: 'ใจงาม'}])
+  await decide(at, {right: 'ours'})
+  t.is(await retype(hr, `${at}/withdrawal`), 303)
+  t.deepEqual(await shown(toKey), [])
 })

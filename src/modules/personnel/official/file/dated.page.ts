@@ -6,6 +6,7 @@ import {confirmButton} from '#web'
 import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, postName} from '../official.ts'
+import {pastChanges} from '../official-correction.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
 import type {OfficialSummary} from './read-file.ts'
 
@@ -41,6 +42,10 @@ function tableRows(officialId: string, kind: DatedKind, all: DatedRows, director
     superseded: each.supersededAt !== null,
     state: stateOf(each, each === holding, locale),
     note: each.supersededAt ? locale.t('official.dated.supersededAt', {at: each.supersededAt}) : null,
+    mistake:
+      locale.keeps && pastChanges(all[kind]).includes(each)
+        ? `${officialPath(officialId)}/changes/${each.id}/withdrawal`
+        : null,
     withdrawal: locale.keeps && isForthcoming(each) ? withdrawalOf(officialId, each, locale) : null,
   }))
 }

@@ -1,6 +1,8 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
+import {fullName} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, show} from '#web'
 import {withEducation} from '../../entry/education.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
@@ -15,11 +17,13 @@ import {
   storedValues,
   unitChoices,
 } from '../change/index.ts'
+import {withdrawDated} from '../dated-mistake.actions.ts'
 import {withdraw} from '../forthcoming/index.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {correctOfficial, createOfficial, requireCorrect, revealNationalId} from '../official.actions.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
-import {visibleOfficial} from '../official-file.store.ts'
+import {datedKinds, pastChanges} from '../official-correction.ts'
+import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWork} from '../official-status.ts'
 import {attachDocument, removeDocument} from './documents.actions.ts'
@@ -99,6 +103,28 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   form('withdrawn', {
     postTo: `${one}/forthcoming/:row/withdrawal`,
     run: (tx, {id}, _, {param}) => withdraw(tx, id, param('row')),
+  })
+  form('mistake', {
+    path: `${one}/changes/:row/withdrawal`,
+    async load(ctx: Ctx) {
+      const row = await officialOf(ctx, deps)
+      requireCorrect(ctx.state.caller, row)
+      return row
+    },
+    fields: {reason: slipReason},
+    page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}], grave: true}),
+    async follows(db, {id}, t) {
+      const rows = await datedRowsOf(db, id)
+      return datedKinds.map((kind) => ({
+        label: t(`official.dated.${kind}`),
+        value:
+          pastChanges(rows[kind])
+            .map(({validFrom}) => t('personnel.mistake.on', {day: validFrom ?? ''}))
+            .join(', ') || null,
+      }))
+    },
+    run: (tx, {id}, {reason}, {param}) => withdrawDated(tx, id, param('row'), reason),
+    flash: 'official.form.mistake.said',
   })
   form('attached', {
     path: `${one}/documents`,

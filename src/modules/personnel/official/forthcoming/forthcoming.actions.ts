@@ -36,7 +36,7 @@ export async function takeEffect(tx: Tx, officialId: string): Promise<void> {
 }
 
 /** The official's row with the values that his dated rows have today. */
-function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 'today' | 'now'>): OfficialRow {
+export function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 'today' | 'now'>): OfficialRow {
   const values = datedKinds.flatMap((kind) => {
     const holds = rows[kind].find(
       ({supersededAt, validFrom}) => supersededAt === null && (validFrom === null || validFrom <= today),

@@ -4,6 +4,7 @@ import {fullName} from '#thai'
 import {officialsToCorrect} from '../../official/list/list.read.ts'
 import {visibleOfficial} from '../../official/official-file.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
+import type {Dated} from '../../tables.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 
 /** An official, if the reader may add him to an order. */
@@ -28,3 +29,14 @@ export async function readFound({db}: Deps, ability: Ability, q: string, id: str
     units: [...directory.values()].filter(({closedOn}) => closedOn === null).map(({id, label}) => ({value: id, label})),
   }
 }
+
+/** The dated rows of an order bear the ids of its line. */
+export const isWrittenByOrder = async (db: Reader, {id, officialId}: Dated): Promise<boolean> =>
+  Boolean(
+    await db
+      .selectFrom('personnelOrderLine')
+      .select('id')
+      .where('officialId', '=', officialId)
+      .where((where) => where.or({id, backId: id}))
+      .executeTakeFirst(),
+  )

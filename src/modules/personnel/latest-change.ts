@@ -1,0 +1,21 @@
+// What units and posts share when their latest change was a mistake: it gets its true day, or is taken back.
+import type {Translate} from '#core'
+import {slipReason} from '#services/from-paper'
+import type {Day} from '#thai'
+import {type Consequence, field, type Versioned} from '#web'
+import {problemAt} from '#web/fields'
+
+export const mistakeFields = {
+  manner: field.radios(['redate', 'withdraw'], 'personnel.mistake', {label: 'personnel.mistake.manner'}),
+  since: field.date({label: 'personnel.mistake.since', optional: true, usualWithin: 330}),
+  reason: slipReason,
+}
+export type Mistake = Versioned<typeof mistakeFields>
+
+export const checkMistake = ({manner, since}: Partial<Mistake>) =>
+  manner === 'redate' && since === null ? [problemAt('since', 'form.required')] : []
+
+export const latestChange = ({validFrom}: {validFrom: Day | null}, t: Translate): Consequence => ({
+  label: t('personnel.mistake.latest'),
+  value: validFrom && t('personnel.mistake.on', {day: validFrom}),
+})

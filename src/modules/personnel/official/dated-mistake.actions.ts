@@ -1,0 +1,33 @@
+// Withdraws a posting, pay or status that was typed by mistake. The one before it then counts until the next.
+
+import type {Tx} from '#core'
+import {conflict, notFound, Refusal} from '#lib'
+import {isWrittenByOrder} from '../order/line/line.store.ts'
+import {postProblems} from '../position/post-to-fill.ts'
+import {rowOn} from './forthcoming/index.ts'
+import {happened, requireCorrect, unitProblems} from './official.actions.ts'
+import {datedKinds, fieldsChanged, pastChanges} from './official-correction.ts'
+import {datedRowsOf, lockVisibleOfficial, supersedeDated, updateOfficial} from './official-file.store.ts'
+import {leftService} from './official-status.ts'
+
+/** @throws Refusal not-found, forbidden; conflict: it is the first or an order's, or the former post is gone */
+export async function withdrawDated(tx: Tx, officialId: string, rowId: string, reason: string): Promise<void> {
+  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
+  if (!row) throw notFound()
+  requireCorrect(tx, row)
+  const rows = await datedRowsOf(tx.db, officialId)
+  const kind = datedKinds.find((each) => rows[each].some(({id}) => id === rowId))
+  if (!kind) throw notFound()
+  const mistaken = pastChanges(rows[kind]).find(({id}) => id === rowId)
+  if (!mistaken) throw conflict('official.form.changedMeanwhile')
+  if (await isWrittenByOrder(tx.db, mistaken)) throw conflict('official.dated.byOrder')
+  await supersedeDated(tx.db, kind, [rowId], tx.now)
+  const next = rowOn(row, await datedRowsOf(tx.db, officialId), tx)
+  const problems = await unitProblems(tx, next.unitId, row.unitId)
+  if (next.status !== leftService && (next.positionId !== row.positionId || row.status === leftService))
+    problems.push(...(await postProblems(tx, {named: next, officialId, since: mistaken.validFrom})))
+  if (problems[0]) throw new Refusal('conflict', problems[0].message)
+  if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
+  const {before, after} = fieldsChanged(row, next)
+  tx.record({...happened('corrected', next), before: {...before, [`${kind}Since`]: mistaken.validFrom}, after, reason})
+}
