@@ -32,7 +32,12 @@ export async function ethicsDemo(all: Deps): Promise<void> {
       ),
     )
     await hr(over ? addDays(start, 83) : today, async (tx) => {
-      const named = {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัดมุกดาหาร', namedBy: null, remarks: null}
+      const named = {
+        responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัดมุกดาหาร',
+        namedBy: null,
+        namedOn: null,
+        remarks: null,
+      }
       await nameResponsible(tx, id, 1, named)
       for (const [day, kind, title, staff, citizens] of activities.filter(([day]) => addDays(start, day) < today))
         await addActivity(tx, id, {kind, title, staff, citizens, heldOn: addDays(start, day), words: null})

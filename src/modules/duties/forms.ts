@@ -1,8 +1,10 @@
 // What the forms of this module share.
 
 import type {Deps, Translate} from '#core'
+import type {Problem} from '#lib'
+import type {Day} from '#thai'
 import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
-import {choices} from '#web/fields'
+import {choices, problemAt} from '#web/fields'
 import {type ItemTable, itemPath} from './duty.ts'
 import {type OpenedItem, openedItem} from './year/opened.ts'
 
@@ -44,3 +46,9 @@ export function ticksOf(item: ItemTable): number[] {
   const met: string[] = JSON.parse(item.met)
   return demandsOf(item).flatMap((demand, at) => (met.includes(demand) ? [at] : []))
 }
+
+/** Refuses each of these days that lies ahead. */
+export const daysAhead = (days: Record<string, Day | null | undefined>, {clock}: Deps): Problem[] =>
+  Object.entries(days).flatMap(([name, day]) => (day && day > clock.today() ? problemAt(name, 'ethics.dayAhead') : []))
+
+export const removeField = field.checkbox({label: 'duty.removeEntry', optional: true})

@@ -33,7 +33,7 @@ const ethicsPage = (name: 'ethicsCode' | 'ethicsReport') =>
 
 export const duties: Module = {
   name: 'duties',
-  api: {area: 'duties'},
+  api: {area: 'duties', closed: /^\/duties\/years\/.*\/pmqa\/(from-paper|correction)/},
   nav: [
     {
       label: 'duty.many',
@@ -89,6 +89,7 @@ export const duties: Module = {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
   },
+  paperActs: {'pmqa-approved': async () => (await import('./pmqa/mistake.actions.ts')).pmqaApproved},
   approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval},
   issuedDocuments: async () => [
     (await import('./ethics/report.ts')).reportTemplate,

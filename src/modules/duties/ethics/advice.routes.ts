@@ -1,10 +1,11 @@
 // The standards and the advice given, for everybody who works in the province; his own questions with their answers.
 import {can, type Deps} from '#core'
-import {notFound} from '#lib'
+import {forbidden, notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
+import {slipReason} from '#services/from-paper'
 import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
 import {provinceFor} from '../duty.store.ts'
-import {advise, ask} from './ethics.actions.ts'
+import {advise, ask, mayWithdraw, withdrawAdvice} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
 import {ethicsPath, questionPath, questionSubject, standardsOn} from './ethics.ts'
 
@@ -34,6 +35,18 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   router.get(questionPath(':id'), (ctx) => showQuestion(ctx, deps))
+  form('withdrawal', {
+    path: `${questionPath(':id')}/withdrawal`,
+    async load(ctx: Ctx) {
+      const row = await loadById(deps, questions, 'read')(ctx)
+      if (!mayWithdraw(ctx.state.caller, row)) throw forbidden()
+      return row
+    },
+    fields: {reason: slipReason},
+    lead: ({question, answer}) => ({text: answer ?? question}),
+    version: ({version}) => version,
+    run: (tx, {id}, {reason}, {version}) => withdrawAdvice(tx, id, version, reason),
+  })
   const answerable = loadById(deps, questions, 'answer')
   form('reply', {
     path: `${questionPath(':id')}/answer`,
@@ -76,6 +89,7 @@ async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
       .map((row) => ({
         ...{id: row.id, question: row.question, askedOn: row.askedOn, by: row.recordedByName},
         ...{answer: row.answer, answeredOn: row.answeredOn, answeredBy: row.answeredByName},
+        withdrawal: mayWithdraw(ctx.state.caller, row) ? `${questionPath(row.id)}/withdrawal` : null,
         reply: can(ability, 'answer', questionSubject, row) ? `${questionPath(row.id)}/answer` : null,
       })),
   })

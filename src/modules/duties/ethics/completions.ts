@@ -16,7 +16,7 @@ export const ethicsCompletions: Record<string, Completion> = {
     hears,
     async dayOf(db, year, earlier) {
       const row = await ethicsYearOf(db, await dutyIdOf(db, year))
-      return row?.namedBy ? (earlier ?? bangkokDay(row.recordedAt)) : null
+      return row?.namedBy ? (row.namedOn ?? earlier ?? bangkokDay(row.recordedAt)) : null
     },
   },
   'gift-policy': {

@@ -1,12 +1,12 @@
-import {assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict} from '#lib'
+import {assertUnchanged, can, type Deps, type RowOf, type Tx} from '#core'
+import {conflict, forbidden} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
 import {whileOpen} from '../item/item.actions.ts'
 import {activities, ethicsYearOf, ethicsYears, questions} from './ethics.store.ts'
-import {activityKinds} from './ethics.ts'
+import {activityKinds, questionSubject} from './ethics.ts'
 import {reportTemplate} from './report.ts'
 
 const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
@@ -14,6 +14,7 @@ const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpd
 export const responsibleFields = {
   responsible: field.text(240),
   namedBy: field.text(240, {optional: true}),
+  namedOn: field.actDay({optional: true}),
   remarks: field.textarea(4000, {optional: true, help: 'ethics.forAllHelp'}),
 }
 
@@ -69,4 +70,24 @@ export async function advise(tx: Tx, id: string, version: number, input: {answer
   const row = await questions.lockForUpdate(tx, id, 'answer', version)
   const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
   await questions.change(tx, row, {...input, ...by}, 'answered')
+}
+
+/** The report counts as not sent. What was archived of it stays as an earlier edition. */
+export async function withdrawSending(tx: Tx, dutyId: string, reason: string): Promise<void> {
+  await lockYear(tx, dutyId)
+  const year = await ethicsYearOf(tx.db, dutyId)
+  if (!year?.sentOn) throw conflict('ethics.notSent')
+  await ethicsYears.change(tx, year, {sentOn: null, letter: null}, 'sending-withdrawn', {reason})
+}
+
+/** Advice is taken back by those who give it, and a question without advice by whoever asked it. */
+export const mayWithdraw = ({ability, actor}: Pick<Tx, 'ability' | 'actor'>, row: RowOf<'ethicsQuestion'>): boolean =>
+  row.answer === null ? row.accountId === actor.accountId : can(ability, 'answer', questionSubject, row)
+
+export async function withdrawAdvice(tx: Tx, id: string, version: number, reason: string): Promise<void> {
+  const row = await questions.lockForUpdate(tx, id, 'read', version)
+  if (!mayWithdraw(tx, row)) throw forbidden()
+  if (row.answer === null) return questions.remove(tx, row, 'removed', {reason})
+  const unanswered = {answer: null, forAll: null, answeredOn: null, answeredByName: null}
+  await questions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
 }

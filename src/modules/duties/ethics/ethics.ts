@@ -26,6 +26,7 @@ type YearTable = Own & {
   dutyId: string
   responsible: string
   namedBy: string | null
+  namedOn: Day | null
   remarks: string | null
   sentOn: Day | null
   letter: string | null

@@ -35,6 +35,7 @@ export const ethicsHooks: DutyKindHooks = {
         ...link(may.keep, 'activity'),
         ...link(year !== undefined, 'report'),
         ...link(may.keep && year !== undefined, 'sending', over && !year?.sentOn && (await reportsItself(db, duty))),
+        ...link(may.keep && Boolean(year?.sentOn), 'mistake', false, `${at}/sending/withdrawal`),
         ...link(true, 'advice', false, ethicsPath),
         ...link(canSome(caller.ability, 'edit', breachSubject), 'breaches', false, breachesPath),
       ],

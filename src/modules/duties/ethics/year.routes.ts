@@ -1,10 +1,11 @@
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
 import {thaiDate} from '#web/fields'
-import {dutyForms} from '../forms.ts'
+import {daysAhead, dutyForms} from '../forms.ts'
 import {dueIn} from '../list/list.ts'
 import {type OpenedYear, openedYear} from '../year/opened.ts'
 import {
@@ -14,6 +15,7 @@ import {
   nameResponsible,
   responsibleFields,
   sendReport,
+  withdrawSending,
 } from './ethics.actions.ts'
 import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
 import {ethicsYearPath} from './ethics.ts'
@@ -50,6 +52,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       return {...opened, row: await ethicsYearOf(deps.db, opened.duty.id)}
     },
     fields: responsibleFields,
+    check: ({namedOn}) => daysAhead({namedOn}, deps),
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
     run: (tx, {duty}, input, {version}) => nameResponsible(tx, duty.id, version, input),
@@ -77,6 +80,11 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     run: (tx, {duty, row}, {remove, ...input}, {version}) =>
       changeActivity(tx, duty.id, row.id, version, remove ? null : input),
   })
+  form('mistake', {
+    ...ofYear('mistake', 'sending/withdrawal'),
+    fields: {reason: slipReason},
+    run: (tx, {duty}, {reason}) => withdrawSending(tx, duty.id, reason),
+  })
   form('sending', {
     ...ofYear('sending'),
     fields: {sentOn: field.actDay(), letter: field.text(120)},
@@ -86,6 +94,6 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${ethicsYearPath(':id')}/report`, async (ctx) => {
     const {duty} = await openedYear(ctx, deps, 'read', 'ethics')
-    await showIssued(ctx, deps, reportTemplate, duty.id)
+    await showIssued(ctx, deps, reportTemplate, duty.id, {drafting: !(await ethicsYearOf(deps.db, duty.id))?.sentOn})
   })
 }

@@ -4,7 +4,7 @@ import {fiscalYearEnd} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
 import {optionalText, requiredText} from '#web/fields'
 import {dutyPath, itemPath} from '../duty.ts'
-import {demandsOf, dutyForms, metField, ofItem, reasonFields, ticksOf} from '../forms.ts'
+import {daysAhead, demandsOf, dutyForms, metField, ofItem, reasonFields, ticksOf} from '../forms.ts'
 import {doubted} from '../list/doubt.ts'
 import {works} from '../works.ts'
 import {type OpenedItem, type OpenedYear, openedItem, openedYear} from '../year/opened.ts'
@@ -71,10 +71,15 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
       met: metField([]),
       answer: field.textarea(8000, {optional: true, rows: 6}),
       done: field.checkbox({label: 'dutyItem.done', help: 'dutyItem.doneHelp', optional: true}),
+      doneOn: field.actDay({optional: true, help: 'dutyItem.doneOnHelp'}),
     },
     adapt: ({item}) => ({met: metField(demandsOf(item))}),
-    widgets: ({item}) => ({met: demandsOf(item).length > 0 ? {} : null, done: item.recordOn ? null : {}}),
-    values: ({item}) => ({met: ticksOf(item), answer: item.answer, done: item.state === 'done'}),
+    widgets: ({item}) => ({
+      met: demandsOf(item).length > 0 ? {} : null,
+      ...(item.recordOn && {done: null, doneOn: null}),
+    }),
+    values: ({item}) => ({met: ticksOf(item), answer: item.answer, done: item.state === 'done', doneOn: item.doneOn}),
+    check: ({doneOn}) => daysAhead({doneOn}, deps),
     model: async ({item, duty, t}, {page}) => (demandsOf(item).length > 0 ? doubted(await page(), duty, t) : page()),
     run(tx, {item}, input, {version}) {
       // the ticks count the demands as they were on the page

@@ -83,7 +83,12 @@ async function whyNotDone(tx: Tx, item: ItemTable, met: readonly string[]): Prom
 }
 
 /** Whoever finishes an item that has no owner becomes it. @throws Refusal invalid: unmet demands, or no evidence */
-export async function answerItem(tx: Tx, id: string, version: number | null, input: Answer & {done: boolean}) {
+export async function answerItem(
+  tx: Tx,
+  id: string,
+  version: number | null,
+  input: Answer & {done: boolean; doneOn?: Day | null},
+) {
   const item = await lockItem(tx, id, 'answer', version)
   const changes = {answer: input.answer, met: JSON.stringify(input.met)}
   if (item.recordOn) return items.change(tx, item, changes, 'answered')
@@ -91,7 +96,7 @@ export async function answerItem(tx: Tx, id: string, version: number | null, inp
   if (problems.length > 0) throw invalid(problems)
   const done = {
     state: 'done',
-    doneOn: item.doneOn ?? tx.today,
+    doneOn: input.doneOn ?? item.doneOn ?? tx.today,
     reason: null,
     ownerId: item.ownerId ?? tx.actor.accountId,
   } as const

@@ -2,6 +2,7 @@ import {hash} from 'node:crypto'
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {filesOfRecords} from '#services/files'
+import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {duties, dutyById, evidenceOf, items} from '../duty.store.ts'
 import {evidenceSubject, type ItemTable} from '../duty.ts'
@@ -41,16 +42,27 @@ async function lockOwnItem(tx: Tx, id: string, version: number | null): Promise<
   return item
 }
 
-type Edition = {url: string | null; pages: string[]; content: Part[]}
+type Edition = {url: string | null; pages: string[]; content: Part[]; publishedOn?: Day | null}
 
-async function putOut(tx: Tx, item: ItemTable, {url, pages, content}: Edition, met: string[]): Promise<void> {
+async function putOut(
+  tx: Tx,
+  item: ItemTable,
+  {url, pages, content, publishedOn = null}: Edition,
+  met: string[],
+): Promise<void> {
   const latest = await latestOf(tx.db, item.id)
   if (latest?.state === 'standing') await disclosures.update(tx, latest, {state: 'replaced'})
-  const row = {itemId: item.id, dutyId: item.dutyId, edition: (latest?.edition ?? 0) + 1, publishedOn: tx.today, url}
+  const row = {
+    itemId: item.id,
+    dutyId: item.dutyId,
+    edition: (latest?.edition ?? 0) + 1,
+    publishedOn: publishedOn ?? tx.today,
+    url,
+  }
   const snapshot = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
   await disclosures.add(tx, {...row, ...snapshot, state: 'standing'}, 'published')
   const done = (JSON.parse(item.demands) as string[]).every((demand) => met.includes(demand))
-  await answerItem(tx, item.id, null, {answer: item.answer, met, done})
+  await answerItem(tx, item.id, null, {answer: item.answer, met, done, doneOn: item.doneOn ?? publishedOn})
 }
 
 /** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
@@ -84,14 +96,19 @@ export async function isPictured(db: Reader, itemId: string, url: string): Promi
   return ids.length > 0 && (await filesOfRecords(db, evidenceSubject, ids)).length > 0
 }
 
-type Linked = Checked & {url: string; uploads: readonly Upload[]}
+type Linked = Checked & {url: string; uploads: readonly Upload[]; publishedOn?: Day | null}
 
 /** The link is never fetched. Its picture is evidence, and stays inside the office. @throws Refusal */
-export async function publishLink(tx: Tx, deps: Deps, id: string, {version, met, url, uploads}: Linked) {
+export async function publishLink(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, met, url, uploads, publishedOn = null}: Linked,
+) {
   const item = await lockOwnItem(tx, id, version)
   if (uploads.length > 0) await addEvidence(tx, deps, id, {form: 'link', title: item.title, url, uploads})
   else if (!(await isPictured(tx.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
-  await putOut(tx, item, {url, pages: pagesOf(item).map(({page}) => page), content: []}, met)
+  await putOut(tx, item, {url, pages: pagesOf(item).map(({page}) => page), content: [], publishedOn}, met)
 }
 
 /** Also in a closed year: what should not be public cannot wait for a reopening. @throws Refusal */
@@ -110,11 +127,12 @@ export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason
 
 type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
-/** `version` is 0 for who saw none. @throws Refusal */
-export async function recordScore(tx: Tx, itemId: string, version: number, input: Score): Promise<void> {
+/** `version` is 0 for who saw none. Null removes it. @throws Refusal */
+export async function recordScore(tx: Tx, itemId: string, version: number, input: Score | null): Promise<void> {
   const {dutyId, kind} = await lockItem(tx, itemId, 'edit')
   if (kind !== 'openness') throw notFound()
   const [there] = await scoresOf(tx.db, 'itemId', itemId)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})
-  await scores.put(tx, there, {...input, itemId, dutyId}, 'scored')
+  if (input) await scores.put(tx, there, {...input, itemId, dutyId}, 'scored')
+  else if (there) await scores.remove(tx, there, 'score-removed')
 }

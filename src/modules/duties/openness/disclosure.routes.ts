@@ -7,7 +7,7 @@ import {type Ctx, field, type Routes, show} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {evidenceOf} from '../duty.store.ts'
 import {webUrl} from '../evidence/evidence.routes.ts'
-import {demandsOf, dutyForms, metField, reasonFields, ticksOf} from '../forms.ts'
+import {daysAhead, demandsOf, dutyForms, metField, reasonFields, removeField, ticksOf} from '../forms.ts'
 import {doubted, doubtOf} from '../list/doubt.ts'
 import {type OpenedItem, openedItem} from '../year/opened.ts'
 import {
@@ -79,6 +79,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     ...ofDisclosure(deps, 'link'),
     fields: {
       url: field.parsedBy(field.text(2000, {help: 'openness.help.url'}), webUrl()),
+      publishedOn: field.actDay({label: 'dutyItem.field.publishedOn', help: 'dutyItem.doneOnHelp', optional: true}),
       files: field.files({label: 'dutyItem.picture', accept: acceptedFiles()}),
       met: metField([]),
     },
@@ -94,10 +95,12 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     values: async (opened) => ({met: ticksOf(opened.item), url: await lastLinkOf(opened)}),
     version: ({item}) => item.version,
     model: async ({duty, t}, {page}) => doubted(await page(), duty, t),
-    check: async ({url, files}, {item}) =>
-      files?.length || (url && (await isPictured(deps.db, item.id, url)))
+    check: async ({url, files, publishedOn}, {item}) => [
+      ...daysAhead({publishedOn}, deps),
+      ...(files?.length || (url && (await isPictured(deps.db, item.id, url)))
         ? []
-        : [problemAt('files', 'openness.problem.noPicture')],
+        : [problemAt('files', 'openness.problem.noPicture')]),
+    ],
     run: (tx, {item}, {files, ...input}, {version}) =>
       publishLink(tx, deps, item.id, {...input, version, uploads: files}),
   })
@@ -119,10 +122,12 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       remark: field.textarea(4000, {optional: true}),
       explanation: field.textarea(4000, {optional: true}),
       finalScore: field.integer(0, 100, {optional: true}),
+      remove: removeField,
     },
+    widgets: ({row}) => (row ? {} : {remove: null}),
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {item}, input, {version}) => recordScore(tx, item.id, version, input),
+    run: (tx, {item}, {remove, ...input}, {version}) => recordScore(tx, item.id, version, remove ? null : input),
   })
   router.get(disclosurePath(':id', 'editions/:edition'), async (ctx) => {
     const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')

@@ -3,8 +3,10 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
-import {type Ended, propose, withdrawRequest} from '#services/approvals'
+import {type approvalFields, type Ended, propose, withdrawRequest} from '#services/approvals'
+import {markFromPaper, withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
+import type {Input} from '#web'
 import {duties} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
 import {assignItems, finishItem, whileOpen} from '../item/item.actions.ts'
@@ -20,6 +22,8 @@ const takenAt = {
   profile: ['profile', 'drafting'],
   owners: ['profile', 'drafting'],
   review: ['drafting'],
+  'from-paper': ['drafting'],
+  correction: ['submitted', 'assessed', 'plan-running'],
   amendment: ['reviewed', 'approved', 'submitted'],
   submission: ['approved', 'submitted'],
   assessor: ['submitted', 'assessed', 'plan-running'],
@@ -39,7 +43,7 @@ async function lockForUpdate(tx: Tx, dutyId: string, step: Step, version: number
   return standing
 }
 
-async function begun(...args: Parameters<typeof lockForUpdate>) {
+export async function begun(...args: Parameters<typeof lockForUpdate>) {
   const standing = await lockForUpdate(...args)
   if (!standing.assessment) throw conflict('pmqa.problem.otherStage')
   return {...standing, row: standing.assessment}
@@ -61,19 +65,30 @@ export async function handOutCategories(tx: Tx, dutyId: string, owners: Readonly
   }
 }
 
-function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): void {
+export function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): void {
   if (day > tx.today) throw invalidField(field, 'pmqa.problem.dayAhead')
   if (earliest && day < earliest) throw invalidField(field, 'pmqa.problem.dayEarly', {day: earliest})
 }
 
-/** Fixes the scores as the working group reviewed them, and sends them to the governor. @returns the paper's id */
-export async function review(tx: Tx, deps: Deps, dutyId: string, version: number | null, note: string | null) {
+/**
+ * Fixes the scores as the working group reviewed them, and sends them to the governor, unless he has signed them
+ * `earlier`. @returns the paper's id
+ */
+export async function review(
+  tx: Tx,
+  deps: Deps,
+  dutyId: string,
+  version: number | null,
+  note: string | null,
+  earlier?: Input<typeof approvalFields>,
+) {
   const {row, marks, own, asked, wrong} = await begun(tx, dutyId, 'review', version)
   if (wrong.length > 0) throw invalidField('', 'pmqa.wrongList', {places: wrong.join(', ')})
   for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(tx, item.id)
-  const reviewed = {state: 'reviewed', reviewedOn: tx.today, marks: JSON.stringify(marks)} as const
+  const reviewed = {state: 'reviewed', reviewedOn: earlier ? null : tx.today, marks: JSON.stringify(marks)} as const
   await assessments.change(tx, row, reviewed, 'pmqa-reviewed', {after: {overall: formatScore(own.overall)}})
-  return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, route: null, note})
+  if (earlier) await markFromPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
+  return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, route: null, note, earlier})
 }
 
 const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
@@ -88,6 +103,7 @@ export async function decided(tx: Tx, dutyId: string, {state, on, words: text}: 
 /** What was approved stays as an earlier edition. */
 export async function amend(tx: Tx, dutyId: string, version: number | null, reason: string): Promise<void> {
   const {row} = await begun(tx, dutyId, 'amendment', version)
+  await withdrawMarks(tx, {subject: dutySubject, id: dutyId}, reason)
   await withdrawRequest(tx, dutySubject, dutyId)
   await assessments.change(tx, row, draftAgain, 'pmqa-amended', {reason})
 }

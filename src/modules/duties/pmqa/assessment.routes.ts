@@ -1,5 +1,7 @@
 import type {Deps, Translate} from '#core'
+import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
@@ -15,6 +17,7 @@ import {
   type Step,
   writeProfile,
 } from './assessment.actions.ts'
+import {correctDays} from './mistake.actions.ts'
 import {assessorFields, ownerRows, profileFields, scoreRows} from './pmqa.fields.ts'
 import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
@@ -103,6 +106,28 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     fields: {note: field.textarea(2000, {label: 'pmqa.note', optional: true})},
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
     run: (tx, {duty}, {note}, {version}) => review(tx, deps, duty.id, version, note),
+  })
+  form('from-paper', {
+    ...step('from-paper', ({own}) => ({score: formatScore(own.overall)})),
+    fields: approvalFields,
+    model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
+    run: (tx, {duty}, paper, {version}) => review(tx, deps, duty.id, version, null, paper),
+    flash: 'dutyItem.said',
+  })
+  form('correction', {
+    ...step('correction'),
+    fields: {
+      submittedOn: field.actDay({optional: true}),
+      assessedOn: field.actDay({optional: true}),
+      reason: slipReason,
+    },
+    adapt: ({assessment}) => (assessment?.assessedOn ? {} : {assessedOn: null}),
+    values: ({assessment}) => assessment,
+    follows: async (db, {duty}, t) => [
+      {label: t('duty.field.overall'), value: formatScore((await standingNow(db, duty)).final.overall)},
+    ],
+    run: (tx, {duty}, input, {version}) => correctDays(tx, duty.id, version, input),
+    flash: 'dutyItem.said',
   })
   form('amendment', {
     ...step('amendment'),

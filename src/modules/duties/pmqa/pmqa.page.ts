@@ -139,6 +139,8 @@ async function year(reading: Reading): Promise<Section> {
     ...step('assessor', stage === 'submitted'),
     ...(reported.possible ? step('indicator', reported.waits) : []),
     ...step('amendment', false),
+    ...step('from-paper', false),
+    ...step('correction', false),
     ...paper,
     link('print'),
   ]

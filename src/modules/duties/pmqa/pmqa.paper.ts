@@ -9,6 +9,7 @@ import {dutyById} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemPath} from '../duty.ts'
 import {doubtNotes} from '../list/doubt.ts'
 import {decided} from './assessment.actions.ts'
+import {reopenApproval} from './mistake.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
 import {type AssessmentTable, answerParts, hasReached, pageLimits, profileParts, type Staff} from './pmqa.ts'
 import {bandOf, formatScore} from './score.ts'
@@ -132,6 +133,7 @@ export const pmqaApproval: ApprovalKind = {
   href: dutyPath,
   printed: pmqaDocument,
   ended: decided,
+  reopen: reopenApproval,
   doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)

@@ -1,6 +1,7 @@
 import {z} from 'zod'
 import {can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {ticked} from '#web/fields'
@@ -13,7 +14,7 @@ import {standingOfYear} from '../item/standing.store.ts'
 import {isOrphan} from '../item/standing.ts'
 import {differences, type List, listFor} from '../list/list.ts'
 import {type OpenedYear, openedYear} from './opened.ts'
-import {closeDuty, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
+import {closeDuty, hindrancesOf, openDuty, removeDuty, reopenDuty, takeOverList} from './year.actions.ts'
 
 const formLabels = (name: string, t: Translate) => ({
   title: t(`duty.way.${name}`),
@@ -107,6 +108,13 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {duty}, _, {version}) => closeDuty(tx, deps, duty.id, version),
     flash: 'duty.said.closed',
+  })
+  form('removal', {
+    ...ofYear('removal'),
+    fields: {reason: slipReason},
+    version: ({duty}) => duty.version,
+    run: (tx, {duty}, {reason}, {version}) => removeDuty(tx, duty.id, version, reason),
+    redirect: () => dutiesPath,
   })
   form('reopening', {
     ...ofYear('reopening'),

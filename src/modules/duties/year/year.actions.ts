@@ -1,6 +1,7 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
+import {decisionsOf} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {addYears} from '#thai'
 import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf} from '../duty.store.ts'
@@ -10,6 +11,7 @@ import {reopened, reworded, whileOpen} from '../item/item.actions.ts'
 import {possibleOwners} from '../item/owner.store.ts'
 import {differences, type List, listFor} from '../list/list.ts'
 import {works} from '../works.ts'
+import {deleteDrafts, hasWork} from './removal.store.ts'
 import {yearTemplate} from './year.paper.ts'
 
 const unanswered = ({id, unitId, kind}: DutyTable) => ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
@@ -107,4 +109,13 @@ export async function reopenDuty(tx: Tx, id: string, version: number | null, rea
   if (duty.destroyedOn) throw notFound()
   if (!duty.closedOn) throw conflict('duty.isOpen')
   await duties.change(tx, duty, {closedOn: null}, 'reopened', {after: {reason}})
+}
+
+/** For a year that was opened by mistake. @throws Refusal conflict: it has evidence, or something of it has gone out */
+export async function removeDuty(tx: Tx, id: string, version: number, reason: string): Promise<void> {
+  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
+  if ((await hasWork(tx.db, id)) || (await decisionsOf(tx.db, dutySubject, id)).length > 0)
+    throw conflict('duty.hasWork')
+  await deleteDrafts(tx.db, id)
+  await duties.remove(tx, duty, 'removed', {reason})
 }

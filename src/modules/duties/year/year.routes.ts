@@ -75,6 +75,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     ...link(may.keep, 'closing', counts.settled === counts.all),
     ...link(closedOn !== null && can(caller.ability, 'edit', dutySubject, duty), 'reopening'),
     ...link(true, 'print'),
+    ...link(may.keep, 'removal'),
   ]
   const fact = (name: string, value: string, note: string | null = null) => ({
     label: t(`duty.field.${name}`),

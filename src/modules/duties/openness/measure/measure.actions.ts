@@ -11,3 +11,7 @@ export async function recordResult(tx: Tx, input: NewRow<'itaResult'>, version: 
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})
   await results.put(tx, there, input, there ? 'changed' : 'added')
 }
+
+export async function removeResult(tx: Tx, id: string, version: number): Promise<void> {
+  await results.remove(tx, await results.lockForUpdate(tx, id, 'edit', version))
+}

@@ -1,0 +1,132 @@
+import test from 'ava'
+import {dutyOffice} from '../../support/duties.ts'
+import {samples} from '../../support/files.ts'
+import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
+import {penOf} from '../../support/pen.ts'
+import {pmqaOffice} from '../../support/pmqa.ts'
+import {retype} from '../../support/retype.ts'
+
+test('a self-assessment that was approved on paper goes on from that day, and back step by step', async (t) => {
+  const {deps, hr, year} = await pmqaOffice(t)
+  const at = `${year.address}/pmqa`
+  t.is((await sendWithScan(hr, `${at}/from-paper`, {doneOn: '1/12/2569', signer: 'นายวิชัย ปกครองดี'})).status, 303)
+  t.is(await retype(hr, `${at}/submission`, {submittedOn: '5/12/2569'}), 303)
+  t.is(await retype(hr, `${at}/assessor`), 303)
+  const {correct} = await markOf(hr, year.address)
+  t.is(await retype(hr, correct, {doneOn: '6/12/2569'}), 422)
+  t.is(await retype(hr, correct, {doneOn: '2/12/2569'}), 303)
+  t.is(await retype(hr, `${at}/correction`, {submittedOn: ''}), 422)
+  t.is(await retype(hr, `${at}/correction`, {submittedOn: '4/12/2569'}), 303)
+  t.like(await deps.db.selectFrom('pmqaAssessment').selectAll().executeTakeFirstOrThrow(), {
+    state: 'assessed',
+    approvedOn: '2026-12-02',
+    submittedOn: '2026-12-04',
+  })
+  t.is(await retype(hr, `${at}/correction`, {submittedOn: '', assessedOn: ''}), 303)
+  t.like(await deps.db.selectFrom('pmqaAssessment').selectAll().executeTakeFirstOrThrow(), {
+    state: 'approved',
+    assessorScores: null,
+  })
+  t.is(await retype(hr, `${at}/amendment`), 303)
+  t.is(await markOf(hr, year.address), undefined)
+  t.is(await retype(hr, `${year.address}/removal`), 409)
+})
+
+test('a year that was opened by mistake is removed', async (t) => {
+  const {deps, hr, head, year} = await pmqaOffice(t)
+  t.is(await retype(head, `${year.address}/removal`), 403)
+  t.is(await retype(hr, `${year.address}/removal`), 303)
+  t.deepEqual(await deps.db.selectFrom('duty').select('id').execute(), [])
+  t.is((await hr.get('/duties')).status, 200)
+})
+
+test('ethics takes the day of its order, and a wrong sending is recorded anew', async (t) => {
+  const {deps, hr, year} = await dutyOffice(t)
+  const {id, address} = await year('ethics', 2569)
+  const at = `/duties/ethics/years/${id}`
+  const order = {responsible: 'กลุ่มงาน', namedBy: 'คำสั่งที่ 1/2568'}
+  t.is(await retype(hr, `${at}/responsible`, {...order, namedOn: '16/1/2570'}), 422)
+  t.is(await retype(hr, `${at}/responsible`, {...order, namedOn: '9/10/2568'}), 303)
+  t.is(await retype(hr, `${at}/sending/withdrawal`), 409)
+  t.is(await retype(hr, `${at}/sending`, {sentOn: '2/10/2569', letter: 'มห 1'}), 303)
+  t.is(await retype(hr, `${at}/sending/withdrawal`), 303)
+  t.is(await retype(hr, `${at}/sending`, {sentOn: '20/10/2569', letter: 'มห 2'}), 303)
+  const items = await deps.db
+    .selectFrom('dutyItem')
+    .select('doneOn')
+    .where('state', '=', 'done')
+    .orderBy('doneOn')
+    .execute()
+  t.deepEqual(items, [{doneOn: '2025-10-09'}, {doneOn: '2026-10-20'}])
+  t.is(await retype(hr, `${address}/removal`), 409)
+})
+
+test('advice is taken back by HR, and then the question by whoever asked it', async (t) => {
+  const {deps, hr, head} = await dutyOffice(t)
+  t.is(await retype(head, '/duties/ethics/questions/new', {question: 'รับได้ไหม'}), 303)
+  const at = `/duties/ethics/questions/${(await deps.db.selectFrom('ethicsQuestion').selectAll().executeTakeFirstOrThrow()).id}`
+  t.is(await retype(hr, `${at}/withdrawal`), 403)
+  t.is(await retype(hr, `${at}/answer`, {answer: 'ได้'}), 303)
+  t.is(await retype(head, `${at}/withdrawal`), 403)
+  t.is(await retype(hr, `${at}/withdrawal`), 303)
+  t.is(await retype(head, `${at}/withdrawal`), 303)
+  t.deepEqual(await deps.db.selectFrom('ethicsQuestion').select('id').execute(), [])
+})
+
+test('an item is done, and a link is public, since the true day; mistaken scores are removed', async (t) => {
+  const {deps, hr, list, year} = await dutyOffice(t)
+  for (const kind of ['ethics', 'openness'] as const) list(kind, 2570, [{code: 'A', title: 'ประกาศ', due: '09-30'}])
+  const ethics = await year('ethics')
+  const {address} = await ethics.item('A')
+  const url = 'https://example.org/a'
+  t.is(await retype(hr, `${address}/link`, {title: 'หน้าเว็บ', url}), 303)
+  t.is(await retype(hr, `${address}/answer`, {done: 'yes', doneOn: '16/1/2570'}), 422)
+  t.is(await retype(hr, `${address}/answer`, {done: 'yes', doneOn: '9/10/2569'}), 303)
+  t.like(await ethics.item('A'), {doneOn: '2026-10-09'})
+  t.is(await retype(hr, `${ethics.address}/removal`), 409)
+  const at = `${(await (await year('openness')).item('A')).address}/disclosure`
+  await sendWithScan(hr, `${at}/link`, {url, publishedOn: '9/10/2569'}, [
+    {field: 'files', name: 'a.png', bytes: samples.png},
+  ])
+  t.like(await deps.db.selectFrom('disclosure').selectAll().executeTakeFirstOrThrow(), {publishedOn: '2026-10-09'})
+  t.is(await retype(hr, `${at}/score`, {score: '100'}), 303)
+  t.is(await retype(hr, `${at}/score`, {remove: 'yes'}), 303)
+  t.deepEqual(await deps.db.selectFrom('disclosureScore').select('id').execute(), [])
+  t.is(await retype(hr, '/duties/measures/result', {iit: '90', eit: '90', oit: '90', total: '90'}), 303)
+  t.is(await retype(hr, '/duties/measures/result', {remove: 'yes'}), 303)
+  t.deepEqual(await deps.db.selectFrom('itaResult').select('id').execute(), [])
+})
+
+test('a signature that was copied wrongly is taken back until the assessment is submitted', async (t) => {
+  const {deps, hr, governor, step} = await pmqaOffice(t)
+  await step('review')
+  const pen = penOf(
+    t,
+    hr,
+    `/decisions/${(await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()).id}`,
+    governor.accountId,
+  )
+  await pen.record('approve', '15/1/2570')
+  t.is(await pen.takeBack(), 303)
+  await pen.record('approve', '15/1/2570')
+  await step('submission', {submittedOn: '15/1/2570'})
+  t.is(await pen.takeBack(), 409)
+})
+
+test('a signature of the No Gift Policy that was copied wrongly is taken back', async (t) => {
+  const {deps, hr, as} = await dutyOffice(t)
+  const governor = await as('governor')
+  t.is(await retype(hr, '/integrity/gift-policies/new', {route: 'governor'}), 303)
+  const pen = penOf(
+    t,
+    hr,
+    `/decisions/${(await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()).id}`,
+    governor.accountId,
+  )
+  await pen.record('approve', '15/1/2570')
+  t.is(await pen.takeBack(), 303)
+  t.like(await deps.db.selectFrom('giftPolicy').selectAll().executeTakeFirstOrThrow(), {
+    state: 'proposed',
+    declaredOn: null,
+  })
+})
