@@ -55,7 +55,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
     const start = fiscalYearStart(fiscalYear)
     const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'
     await by(hr, addDays(start, 30), (tx) =>
-      planYear(tx, {unitId, fiscalYear}, {aims, budget: 180_000_00, staffBudget: 6_400_000_00}, 0),
+      planYear(tx, {unitId, fiscalYear}, {aims, budget: 180_000_00, approvedOn: null, staffBudget: 6_400_000_00}, 0),
     )
     for (const {after, cost, budget, ...course} of courses) {
       const startsOn = addDays(start, after)

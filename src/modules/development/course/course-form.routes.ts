@@ -1,5 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
 import {choices, optionalText} from '#web/fields'
@@ -64,6 +65,19 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
     fields: {reason: field.textarea(2000, {rows: 2})},
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => act.cancelCourse(tx, id, reason, version),
+  })
+  form('reopening', {
+    path: `${one}/reopening`,
+    load: editable,
+    fields: {reason: slipReason},
+    version: ({version}) => version,
+    follows: async (db, {id}, t) => [
+      {
+        label: t('course.result.passed'),
+        value: String((await participantsOf(db, id)).filter(({result}) => result === 'passed').length),
+      },
+    ],
+    run: (tx, {id}, {reason}, {version}) => act.reopenCourse(tx, id, reason, version),
   })
   form('participants', {
     path: `${one}/participants`,

@@ -7,7 +7,16 @@ import {optionalChoice, problemAt} from '#web/fields'
 import {backwards} from '../requested-year.ts'
 import {assertOpen, isClosed} from '../year/year.ts'
 import {participantsFor, participantsOf} from './course.store.ts'
-import {type Course, courses, type Participant, participants, providers, results, trainingKinds} from './course.ts'
+import {
+  type Course,
+  courses,
+  type Participant,
+  participantSubject,
+  participants,
+  providers,
+  results,
+  trainingKinds,
+} from './course.ts'
 
 const thai = translator('th')
 export const mostPlaces = 500
@@ -159,4 +168,21 @@ async function settle(
   }
   const organiser = course.organiser ?? thai(`course.provider.${course.provider}`)
   await recordTraining(tx, {...course, organiser}, filed, why ?? thai('course.filed.result'))
+}
+
+/** Takes back a cancellation, or all results with their entries in the files. Nobody takes back his own result. */
+export async function reopenCourse(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const course = await courses.lockForUpdate(tx, id, 'edit', version)
+  await assertOpen(tx.db, course)
+  if (course.state === 'planned') throw conflict('course.problem.planned')
+  const withResult = (await participantsOf(tx.db, id)).filter(({result}) => result !== 'named')
+  for (const person of withResult) tx.require('judge', participantSubject, person)
+  await courses.change(tx, course, {state: 'planned', cost: null, reason: null}, 'reopened', {reason})
+  await settle(
+    tx,
+    course,
+    withResult,
+    new Map(withResult.map((it) => [it.id, {result: 'named', certificate: null}])),
+    reason,
+  )
 }

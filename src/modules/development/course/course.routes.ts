@@ -96,7 +96,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
       went,
     }),
     next,
-    more,
+    more: [...more, ...link('reopening', 'close', canEdit && !closed && course.state !== 'planned')],
     rows,
     removes: rows.some(({removal}) => removal),
     hidden: all.length - people.length,

@@ -8,7 +8,7 @@ import {officialsOf} from '../names.store.ts'
 import {assertOpen} from '../year/year.ts'
 import {lockCourse, mostPlaces, postsAt, takesPlace} from './course.actions.ts'
 import {candidatesFor, participantsOf} from './course.store.ts'
-import {type Course, courses, participantSubject, participants} from './course.ts'
+import {courses, participantSubject, participants} from './course.ts'
 
 /** A line as it is pasted from a letter: perhaps numbered, perhaps with the number of the post in brackets. */
 function readLine(line: string) {
@@ -17,11 +17,11 @@ function readLine(line: string) {
 }
 
 /** Somebody outside the actor's units is as unknown as nobody. @throws Refusal invalid, with every line that is wrong */
-async function officialsIn(tx: Tx, course: Course, list: string): Promise<string[]> {
+export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: string): Promise<string[]> {
   const rows = list.split(/[\r\n]+/).flatMap((line) => (line.trim() ? [readLine(line.trim())] : []))
   if (rows.length > mostPlaces) throw invalidField('names', 'course.problem.tooMany', {most: mostPlaces})
   const names = rows.map(({name}) => name)
-  const called = await officialsCalled(tx.db, course.unitId, names)
+  const called = await officialsCalled(tx.db, unitId, names)
   const people = await officialsOf(tx.db, [...new Set([...called.values()].flat().map(({id}) => id))])
   const mayName = (id: string) => {
     const official = people.get(id)

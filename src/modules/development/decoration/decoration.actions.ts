@@ -1,6 +1,6 @@
 import {type Caller, can, canSome, type Tx} from '#core'
-import {forbidden, invalid, invalidField, notFound} from '#lib'
-import {lockProvince, provinceOfUnit, recordDecorations, serviceMedal} from '#modules/personnel'
+import {forbidden, invalid, invalidField} from '#lib'
+import {lockProvince, provinceOfUnit, recordDecorations, removeDecoration, serviceMedal} from '#modules/personnel'
 import type {Day} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
 import type {StepInput} from './decoration.fields.ts'
@@ -23,15 +23,15 @@ export async function advance(
   input: StepInput = {},
 ): Promise<number> {
   if (!canSome(tx.ability, 'edit', 'DecorationProposal')) throw forbidden()
-  if (view === 'announced') throw notFound()
   await lockProvinces(tx)
   const listed = await Array.fromAsync(listOf(tx.db, tx.ability, year, tx.today))
   const rows = tickedAmong(
     listed.filter((row) => row.view === view && within(row) && mayActOn(tx, row)),
     ticks,
   )
-  const {whyDropped, decoration, ground, letter, sentOn, gazette, grantedOn} = input
+  const {whyDropped, decoration, ground, letter, sentOn, gazette, grantedOn, reason} = input
   if ((view === 'proposed' || view === 'sent') && whyDropped) await change(tx, rows, {whyDropped}, 'dropped')
+  else if ((view === 'sent' || view === 'announced') && reason) await takeBack(tx, rows, reason)
   else if (view === 'reach') await propose(tx, year, rows, null)
   else if (view === 'not' && decoration && ground) await propose(tx, year, rows, {decoration, ground})
   else if (view === 'proposed' && letter && sentOn) await change(tx, rows, {letter, sentOn}, 'sent')
@@ -78,4 +78,16 @@ async function announce(tx: Tx, rows: Listed[], input: {gazette: string; granted
     .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))
     .map(({career: {id, unitId}, decoration}) => ({official: {id, unitId}, decoration: decoration ?? ''}))
   await recordDecorations(tx, granted, input.grantedOn, input.gazette)
+}
+
+/** Each goes back by one step, and what its gazette wrote leaves the file. */
+async function takeBack(tx: Tx, rows: Listed[], reason: string): Promise<void> {
+  for (const proposal of rows.flatMap((row) => row.proposal ?? [])) {
+    const isAnnounced = proposal.state === 'announced'
+    const before: Partial<Proposal> = isAnnounced
+      ? {state: 'sent', gazette: null, grantedOn: null}
+      : {state: 'proposed', letter: null, sentOn: null}
+    await proposals.change(tx, proposal, before, 'taken-back', {reason})
+    if (isAnnounced) await removeDecoration(tx, proposal, reason)
+  }
 }

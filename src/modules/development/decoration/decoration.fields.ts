@@ -1,6 +1,7 @@
 // The form beneath a year's list. Each view asks for what its own step needs.
 import {z} from 'zod'
 import {decorationNames} from '#modules/personnel'
+import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type Input, plainOptions} from '#web'
 import {choice, problemAt} from '#web/fields'
@@ -17,6 +18,9 @@ export const stepFields = {
   decoration: field.omissible(field.custom({kind: 'select', options: decorations}, choice(decorationNames))),
   ground: field.omissible(field.textarea(1000, {help: true})),
   whyDropped: field.omissible(field.parsedBy(field.text(1000, {optional: true, help: true}), field.text(1000).schema)),
+  reason: field.omissible(
+    field.parsedBy(field.text(2000, {label: 'decoration.whyBack', optional: true}), slipReason.schema),
+  ),
 }
 
 export type StepInput = Partial<Input<typeof stepFields>>
@@ -27,13 +31,23 @@ const onward: Partial<Record<View, Name[]>> = {
   not: ['decoration', 'ground'],
   proposed: ['letter', 'sentOn'],
   sent: ['gazette', 'grantedOn'],
+  announced: ['reason'],
 }
 
 /** What is under way goes on or is dropped. The fields of both steps are shown, and those of the chosen one are read. */
 export function fieldsOfView(view: View, step: unknown): object {
   const isUnderWay = view === 'proposed' || view === 'sent'
-  const shown = [...(onward[view] ?? []), ...(isUnderWay ? ['step', 'whyDropped'] : [])]
-  const read: string[] = isUnderWay && step === 'drop' ? ['whyDropped'] : (onward[view] ?? [])
+  const shown = [
+    ...(onward[view] ?? []),
+    ...(isUnderWay ? ['step', 'whyDropped'] : []),
+    ...(view === 'sent' ? ['reason'] : []),
+  ]
+  const read: string[] =
+    isUnderWay && step === 'drop'
+      ? ['whyDropped']
+      : view === 'sent' && step === 'back'
+        ? ['reason']
+        : (onward[view] ?? [])
   const ignored = z.unknown().transform(() => null)
   const unread = Object.entries(stepFields).filter(([name]) => !read.includes(name))
   return Object.fromEntries(

@@ -1,11 +1,13 @@
-import {can, differs, insertOrRefuse, type Tx} from '#core'
+import {can, differs, type EventExtras, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService} from '#modules/personnel'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
+import {officialsIn} from '../course/participant.actions.ts'
 import {officialsOf} from '../names.store.ts'
 import {backwards} from '../requested-year.ts'
+import type {Year} from '../year/year.store.ts'
 import {activitiesOf, appraisalWithGaps, planOfYear} from './plan.store.ts'
 import {
   type Activity,
@@ -39,10 +41,10 @@ async function planFor(tx: Tx, officialId: string, fiscalYear: number, appraisal
 }
 
 /** What one agreed to is no longer what stands there: both are asked again. */
-async function reopen(tx: Tx, plan: Plan): Promise<void> {
+async function reopen(tx: Tx, plan: Plan, more: EventExtras = {}): Promise<void> {
   const anew = {state: 'draft', officialAgreedOn: null, superiorAgreedOn: null, superiorAgreedBy: null} as const
   if (plan.state === 'draft') await plans.update(tx, plan, {})
-  else await plans.change(tx, plan, anew, 'reopened')
+  else await plans.change(tx, plan, anew, 'reopened', more)
 }
 
 async function addNeeds(tx: Tx, plan: Plan, needs: Partial<Activity>[]): Promise<void> {
@@ -178,13 +180,40 @@ export async function followActivity(
   const plan = await plans.lockForUpdate(tx, id, 'write', version)
   if (!isAgreed(plan)) throw conflict('individualPlan.problem.notAgreed')
   const activity = await activities.locked(tx, activityId, null, {planId: id})
-  if (activity.progress === 'moved') throw conflict('individualPlan.problem.settled')
-  const settles = input.progress !== 'running' || activity.progress === 'done'
+  if (activity.progress === 'moved' && input.progress === 'moved') throw conflict('individualPlan.problem.settled')
+  const settles = input.progress !== 'running' || isSettled(activity)
   if (settles && !can(tx.ability, 'settle', planSubject, plan)) throw forbidden('individualPlan.problem.settles')
   await activities.change(tx, activity, input, 'followed')
+  if (activity.progress === 'moved') await removeMovedCopy(tx, plan, activity)
   if (input.progress === 'moved')
     await addNeeds(tx, await planFor(tx, plan.officialId, plan.fiscalYear + 1, null), [activity])
   const state = stateOf(await activitiesOf(tx.db, id))
   if (state === plan.state) await plans.update(tx, plan, {})
   else await plans.change(tx, plan, {state}, state === 'done' ? 'done' : 'resumed')
+}
+
+/** Next year's plan keeps the activity once somebody has agreed to it there. */
+async function removeMovedCopy(tx: Tx, {officialId, fiscalYear}: Plan, {need, way}: Activity): Promise<void> {
+  const next = await planOfYear(tx.db, officialId, fiscalYear + 1)
+  if (next?.state !== 'draft') return
+  const copy = (await activitiesOf(tx.db, next.id)).find(
+    (it) => it.need === need && it.way === way && it.progress === 'open',
+  )
+  if (copy) await removeActivity(tx, next.id, copy.id, next.version)
+}
+
+/** HR begins the plans of people who have no account and no appraisal here. @returns their ids */
+export async function beginPlansOf(tx: Tx, year: Year, names: string): Promise<string[]> {
+  const ids = []
+  for (const officialId of await officialsIn(tx, year, names))
+    ids.push((await planFor(tx, officialId, year.fiscalYear, null)).id)
+  return ids
+}
+
+/** Takes back the agreement and keeps the follow-ups; a draft without activities is removed. */
+export async function withdrawPlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const plan = await plans.lockForUpdate(tx, id, 'transcribe', version)
+  if (plan.state !== 'draft') return reopen(tx, plan, {reason})
+  if ((await activitiesOf(tx.db, id)).length > 0) throw conflict('individualPlan.problem.hasActivities')
+  await plans.remove(tx, plan, 'removed', {reason})
 }

@@ -27,7 +27,7 @@ export const planBadge = ({state}: Plan, t: Translate) => ({
   tone: planTones[state],
 })
 
-export const planCrumbs = ({fiscalYear}: Plan, t: Translate) => [
+export const planCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
   ...yearCrumbs(fiscalYear, t),
   {label: t('individualPlan.one'), href: yearPath(fiscalYear, '/plans')},
 ]
@@ -66,7 +66,7 @@ function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: PageR
       .join(' · '),
     badge: {label: t(`individualPlan.progress.${progress}`), tone: activityTones[progress]},
     edit: writes ? path : null,
-    follow: isAgreed(plan) && (writes || (progress === 'done' && may('settle'))) ? `${path}/follow-up` : null,
+    follow: isAgreed(plan) && (writes || may('settle')) ? `${path}/follow-up` : null,
     removal: writes ? confirmButton(removal, t) : null,
   }
 }
@@ -110,6 +110,7 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
     agree: isAsked && !hindrance ? confirmButton(agreement, t) : null,
     add: may('write') ? `${path}/activities/new` : null,
     print: `${path}/print`,
+    withdrawal: may('transcribe') && (plan.state !== 'draft' || all.length === 0) ? `${path}/withdrawal` : null,
     onPaper: onPaper ? `${path}/paper` : null,
     activities: all.map((activity) => activityShown(plan, activity, reader)),
     courses: courses.map((course) => ({

@@ -2,6 +2,7 @@ import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
@@ -21,7 +22,8 @@ import {
 } from '#web'
 import {officialsOf} from '../names.store.ts'
 import {requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
-import {yearPath} from '../year/year.ts'
+import type {Year} from '../year/year.store.ts'
+import {yearPath, yearSubject} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {planBadge, planCrumbs, planDocument, planPage} from './plan.page.ts'
 import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
@@ -43,6 +45,17 @@ export function planRoutes(router: Routes, deps: Deps): void {
     run: (tx, _, __, {ctx}) => act.beginPlan(tx, queryOf(ctx).appraisal ?? null),
     redirect: it.planPath,
     flash: 'individualPlan.said.begun',
+  })
+  formGroup<Year>(router, deps, {
+    messages: 'individualPlan',
+    load: (ctx) => requestedYear(ctx, deps, 'edit'),
+    above: planCrumbs,
+  })('new', {
+    path: it.planPath('new'),
+    fields: {names: field.textarea(40_000, {label: 'course.field.names', help: 'course.help.names', rows: 8})},
+    page: ({fiscalYear}) => ({action: yearPath(fiscalYear, '/plans/new')}),
+    run: (tx, year, {names}) => act.beginPlansOf(tx, year, names),
+    redirect: ([id, other], {fiscalYear}) => (id && !other ? it.planPath(id) : yearPath(fiscalYear, '/plans')),
   })
   router.get(one, async (ctx) => {
     const {caller, lang} = ctx.state
@@ -118,6 +131,14 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     lead: ({activity}) => ({need: activity.need}),
     run: (tx, {id, activity}, input, {version}) => act.followActivity(tx, id, activity.id, input, version),
   })
+  form('withdrawal', {
+    path: `${one}/withdrawal`,
+    load: planTo('transcribe'),
+    fields: {reason: slipReason},
+    version: ({version}) => version,
+    run: (tx, {id}, {reason}, {version}) => act.withdrawPlan(tx, id, reason, version),
+    redirect: (_, {id, state, fiscalYear}) => (state === 'draft' ? yearPath(fiscalYear, '/plans') : it.planPath(id)),
+  })
   form('paper', {
     path: `${one}/paper`,
     load: planTo('transcribe'),
@@ -153,6 +174,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     tabsAreYears: true,
     own: own ? it.planPath(own.id) : null,
     begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
+    forOthers: can(ability, 'edit', yearSubject, {unitId}) ? yearPath(fiscalYear, '/plans/new') : null,
     pager: pagerOf(first, next),
     empty:
       deleted > 0

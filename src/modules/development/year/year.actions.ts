@@ -8,6 +8,7 @@ export const yearFields = {
   aims: field.textarea(8000, {rows: 6}),
   budget: field.money({zero: true}),
   staffBudget: field.money({}, {help: 'development.help', optional: true}),
+  approvedOn: field.actDay({optional: true}),
 }
 
 /** Writes the aims and the budget of a year. @throws Refusal forbidden, conflict */

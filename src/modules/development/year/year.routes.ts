@@ -5,6 +5,7 @@ import {timelineFor} from '#services/history'
 import {blocksModel, counting} from '#services/live-pages'
 import {formatBaht} from '#thai'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'
@@ -31,6 +32,8 @@ export function yearRoutes(router: Routes, deps: Deps): void {
       return {year, plan: await yearPlanOf(deps.db, year)}
     },
     fields: yearFields,
+    check: ({approvedOn}) =>
+      approvedOn && approvedOn > deps.clock.today() ? [problemAt('approvedOn', 'individualPlan.problem.future')] : [],
     values: async ({year, plan}) =>
       plan ?? {aims: (await yearPlanOf(deps.db, {...year, fiscalYear: year.fiscalYear - 1}))?.aims},
     version: ({plan}) => plan?.version ?? 0,

@@ -1,9 +1,7 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
 
-import type {Expression} from 'kysely'
-import {type SqlBool, sql} from 'kysely'
-import type {Ability, Reader} from '#core'
-import {hasId} from '#core'
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, hasId, type Reader} from '#core'
 import type {Completion} from '#modules/duties'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService} from '#modules/personnel'
@@ -40,7 +38,9 @@ export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
     .limit(1)
     .executeTakeFirst()
   if (!plan || !course) return null
-  return earlier ?? bangkokDay(plan.recordedAt > course.recordedAt ? plan.recordedAt : course.recordedAt)
+  return (
+    plan.approvedOn ?? earlier ?? bangkokDay(plan.recordedAt > course.recordedAt ? plan.recordedAt : course.recordedAt)
+  )
 }
 
 /**

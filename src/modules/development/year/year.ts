@@ -22,6 +22,7 @@ declare module '#core' {
       aims: string
       budget: number
       staffBudget: number | null
+      approvedOn: string | null
     }
   }
 }

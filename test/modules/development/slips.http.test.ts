@@ -1,0 +1,71 @@
+import test from 'ava'
+import {course, development} from '../../support/development.ts'
+import {dutyOffice} from '../../support/duties.ts'
+import {hrDesk} from '../../support/hr-desk.ts'
+import {retype} from '../../support/retype.ts'
+
+test('the plan of a year counts from the day it was approved', async (t) => {
+  const {deps, hr, year} = await dutyOffice(t)
+  await year('development')
+  t.is(await retype(hr, `${development}/courses/new`, course()), 303)
+  t.is(await retype(hr, `${development}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2570'}), 422)
+  t.is(await retype(hr, `${development}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2569'}), 303)
+  t.deepEqual(await deps.db.selectFrom('dutyItem').select('doneOn').where('state', '=', 'done').execute(), [
+    {doneOn: '2026-10-09'},
+  ])
+})
+
+test('HR enters a plan that was signed on paper, and takes back its day, a move and an empty plan', async (t) => {
+  const {deps, hr, official, page} = await hrDesk(t)
+  const plan =
+    (await hr.post(`${development}/plans/new`, {names: `${official.firstName} ${official.surname}`})).location ?? ''
+  t.is(await retype(hr, `${plan}/activities/new`, {need: 'ทีม', way: 'ฝึก'}), 303)
+  t.is(await retype(hr, `${plan}/withdrawal`), 409)
+  t.is(await retype(hr, `${plan}/paper`, {signedOn: '25/10/2569'}), 303)
+  const [{follow}] = (await page(plan)).activities
+  t.is(await retype(hr, follow, {progress: 'moved', result: 'เลื่อน'}), 303)
+  t.is(await retype(hr, follow, {progress: 'done'}), 303)
+  const [next] = (await page(`${development}/plans?year=2571`)).items
+  t.is(await retype(hr, (await page(next.href)).withdrawal), 303)
+  t.is(await retype(hr, `${plan}/withdrawal`), 303)
+  t.is(await retype(hr, `${plan}/paper`, {signedOn: '15/10/2569'}), 303)
+  t.like(await deps.db.selectFrom('individualPlan').selectAll().executeTakeFirstOrThrow(), {
+    state: 'done',
+    superiorAgreedOn: '2026-10-15',
+  })
+})
+
+test('a cancellation and results of the wrong course are taken back, also from the files', async (t) => {
+  const {deps, hr, as, official} = await hrDesk(t)
+  const at = (await hr.post(`${development}/courses/new`, course({startsOn: '4/1/2570', endsOn: '5/1/2570'}))).location
+  t.is(await retype(hr, `${at}/reopening`), 409)
+  t.is(await retype(hr, `${at}/cancellation`), 303)
+  t.is(await retype(hr, `${at}/reopening`), 303)
+  t.is(await retype(hr, `${at}/participants`, {names: `${official.firstName} ${official.surname}`}), 303)
+  t.is(await retype(hr, `${at}/results`, {cost: '1'}), 303)
+  t.is(await retype(await as({roles: ['hr-officer'], officialId: official.id}), `${at}/reopening`), 403)
+  t.is(await retype(hr, `${at}/reopening`), 303)
+  t.like(await deps.db.selectFrom('officialEntry').select('removed').where('kind', '=', 'training').execute(), [
+    {removed: 1},
+  ])
+})
+
+test('a decoration goes back from the gazette, out of the file, and back from its letter', async (t) => {
+  const {deps, hr, official} = await hrDesk(t)
+  const send = async (view: string, fields = {}) =>
+    (await hr.post(`/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})).status
+  await send('reach')
+  await send('proposed', {letter: 'มห 1', sentOn: '5/1/2570'})
+  await send('sent', {gazette: 'เล่ม 1', grantedOn: '10/1/2570'})
+  t.is(await send('announced'), 422)
+  t.is(await send('announced', {reason: 'ผิดคน'}), 303)
+  t.is(await send('sent', {step: 'back', reason: 'ผิดคน'}), 303)
+  t.like(await deps.db.selectFrom('decorationProposal').selectAll().executeTakeFirstOrThrow(), {
+    state: 'proposed',
+    letter: null,
+    gazette: null,
+  })
+  t.like(await deps.db.selectFrom('officialEntry').select('removed').where('kind', '=', 'decoration').execute(), [
+    {removed: 1},
+  ])
+})
