@@ -25,6 +25,7 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
     db
       .selectFrom('dataRequest')
       .select(['kind', 'state', 'dueOn', 'answeredOn'])
+      .where('state', '!=', 'withdrawn')
       .where('unitId', '=', provinceId)
       .where('receivedOn', '>=', from)
       .where('receivedOn', '<', until)

@@ -17,6 +17,7 @@ function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
     .selectAll()
     // without its reasons for a delay, a breach that is destroyed would be judged wrongly
     .$if(table === 'dataBreach', (rows) => rows.where('destroyedOn', 'is', null))
+    .$if(table === 'dataRequest', (rows) => rows.where('state', '!=', 'withdrawn'))
     .orderBy('id')
   const some =
     'ids' in which

@@ -6,6 +6,7 @@ import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {refusedAt} from '../../support/dockets.ts'
 import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
+import {retype} from '../../support/retype.ts'
 import {partOf} from '../../support/word.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
@@ -112,4 +113,22 @@ test('an extract of the trail holds what its maker may read, and nothing of dock
   await docket()
   t.is(await extractBy(head), before)
   t.deepEqual(refusedAt(await head.postJson(`${path}/extract`, {from: '1/1/2560', to: '2/1/2560'})), ['from'])
+})
+
+test('a mistaken notice is recorded anew as a first notice, and the telling stays', async (t) => {
+  const {guardian, head, deps} = await privacyOffice(t)
+  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
+  t.is(await retype(guardian, `${path}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '10.00'}), 303)
+  t.is(await retype(guardian, `${path}/mistake`, {sending: 'telling'}), 422)
+  t.is(await retype(guardian, `${path}/telling`, {toldHow: 'จดหมาย', remedy: 'เปลี่ยนรหัส'}), 303)
+  t.is(await retype(head, `${path}/mistake`), 403)
+  t.is(await retype(guardian, `${path}/mistake`, {sending: 'notice'}), 303)
+  t.is(await retype(guardian, `${path}/notice`, {notifiedOn: '6/1/2570', notifiedTime: '10.00'}), 303)
+  t.like(await deps.db.selectFrom('dataBreach').selectAll().executeTakeFirstOrThrow(), {
+    lastSentOn: '2027-01-06',
+    toldOn: '2027-01-15',
+  })
+  t.notRegex(sheetOf(await guardian.get(`${path}/papers/notice`)), /เพิ่มเติม/)
+  t.is(await retype(guardian, `${path}/mistake`, {sending: 'telling'}), 303)
+  t.is((await guardian.get(`${path}/papers/telling`)).status, 404)
 })

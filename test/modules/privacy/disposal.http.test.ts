@@ -18,6 +18,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {linkOffice} from '../../support/links.ts'
+import {penOf} from '../../support/pen.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {petitionsIn} from '../../support/petitions.ts'
 import {tablesWith} from '../../support/remains.ts'
@@ -324,4 +325,19 @@ test('the action itself places no hold on a record for somebody who may not read
   const {caller} = await person(deps, {roles: ['privacy-officer'], unitId: await provinceUnit(deps.db)})
   const hold = {kind: 'matter', reference: '1/2570', reason: 'คดี'}
   t.like(await t.throwsAsync(transact(deps, caller, (tx) => placeHold(tx, deps, 'record', hold))), {kind: 'forbidden'})
+})
+
+test('an approval that was copied wrongly is taken back until the destruction is ordered', async (t) => {
+  const {deps, head, chief, province, listed} = await office(t, 1)
+  const governor = await person(deps, {roles: ['governor'], unitId: province})
+  const list = await listed(head)
+  const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  await list.sign(chief, {outcome: 'agree'})
+  const pen = penOf(t, head, `/decisions/${id}`, governor.accountId)
+  await pen.record('approve', '16/1/2580')
+  t.is(await pen.takeBack(), 303)
+  t.is(await list.order(), 409)
+  await pen.record('approve', '16/1/2580')
+  await list.order()
+  t.is(await pen.takeBack(), 409)
 })

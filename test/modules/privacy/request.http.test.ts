@@ -184,7 +184,7 @@ test('a refusal needs its reason, nobody answers himself, and the year counts co
   )
 })
 
-test("a letter's mistyped day is put right until it is answered, and its 30 days follow", async (t) => {
+test("a letter's mistyped day is put right also when it is answered, and its 30 days follow", async (t) => {
   const {guardian, accused: he} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
   const correct = (at: string, receivedOn: string, reason = 'พิมพ์ผิด') =>
@@ -200,7 +200,7 @@ test("a letter's mistyped day is put right until it is answered, and its 30 days
   const own = pathOf(await he.postJson(`${requestsAt}/own`, {}))
   t.is((await correct(own, '10/1/2570')).status, 403, 'the program itself noted that day')
   await guardian.post(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570', answer: 'ส่งมอบแล้ว'})
-  t.is((await correct(path, '11/1/2570')).status, 409)
+  t.is((await correct(path, '11/1/2570')).status, 303)
 })
 
 test('an account without a personnel file cannot ask for its own data', async (t) => {

@@ -1,6 +1,7 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
+import {slipReason} from '#services/from-paper'
 import {bangkokDay, bangkokMinute} from '#thai'
 import {type Ctx, field, formGroup, loadById, type Routes, type Submission} from '#web'
 import {problemAt} from '#web/fields'
@@ -99,6 +100,18 @@ export function breachFormRoutes(router: Routes, deps: Deps): void {
     adapt: ({knownAt}) => ({toldOn: since(bangkokDay(knownAt))}),
     values: () => ({toldOn: today()}),
     ...versioned(act.tellPersons),
+  })
+  const sendings = ['notice', 'telling'] as const
+  form('mistake', {
+    ...step('mistake'),
+    fields: {sending: field.radios(sendings, 'dataBreach.sending'), reason: slipReason},
+    adapt: ({notifiedAt, toldOn}) => ({
+      sending: field.radios(
+        sendings.filter((each) => (each === 'notice' ? notifiedAt : toldOn)),
+        'dataBreach.sending',
+      ),
+    }),
+    ...versioned(act.takeBackSending),
   })
   form('extract', {
     ...step('extract'),

@@ -7,7 +7,7 @@ import {bangkokDay, type Day, formatDay} from '#thai'
 import type {Upload} from '#web'
 import {lawOf, ownProvince} from '../law.ts'
 import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
-import {noticeTemplate, tellingTemplate} from './breach.papers.ts'
+import {noticeAfter, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachSubject, hoursLater, instantOf, partsUnwritten, type StepName, steps} from './breach.ts'
 import {extractOf} from './extract.ts'
@@ -42,7 +42,7 @@ export async function changeFacts(tx: Tx, deps: Deps, id: string, input: Facts, 
 async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
   const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
-  await archiveIssued(tx, deps, noticeTemplate, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  await archiveIssued(tx, deps, noticeAfter(row.notifiedAt), row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
 }
 
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: Notice, version: number) {
@@ -78,4 +78,22 @@ export async function attachEvidence(tx: Tx, deps: Deps, id: string, uploads: re
   const row = await lockFor(tx, 'attach', id, null)
   if (uploads.length === 0) throw invalidField('files', 'dataBreach.problem.noFile')
   await attachAll(tx, uploads, ownerOf(row, deps))
+}
+
+const unsent = {
+  notice: {notifiedAt: null, lastSentOn: null, letter: null, partsMissing: null},
+  telling: {toldOn: null, toldHow: null, remedy: null},
+}
+
+/** The notice goes with its supplements. Their papers stay as earlier editions. */
+export async function takeBackSending(
+  tx: Tx,
+  _: Deps,
+  id: string,
+  input: {sending: keyof typeof unsent; reason: string},
+  version: number,
+) {
+  await breaches.change(tx, await lockFor(tx, 'mistake', id, version), unsent[input.sending], 'taken-back', {
+    reason: input.reason,
+  })
 }

@@ -1,5 +1,5 @@
 import {translator} from '#core'
-import {type DocumentTemplate, lastEdition} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import type {Block} from '#services/live-pages'
 import {formatInstant} from '#thai'
 import {documentOf, documentView} from '../paper.ts'
@@ -28,14 +28,14 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
   return `${nature ?? follows}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
 }
 
-export const noticeTemplate: DocumentTemplate = {
+/** @param sentBefore when the first notice went, if this one supplements it */
+export const noticeAfter = (sentBefore: string | null): DocumentTemplate => ({
   name: 'breach-notice',
   view: documentView,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
     if (!row) return null
     const {contact, effects, measures, lateReason} = row
-    const sentBefore = (await lastEdition(db, noticeTemplate.name, id)) > 0 ? row.notifiedAt : null
     return documentOf(deps, db, row.unitId, {
       title: `แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล${sentBefore ? ' (เพิ่มเติม)' : ''}`,
       on: row.lastSentOn ?? deps.clock.today(),
@@ -50,7 +50,9 @@ export const noticeTemplate: DocumentTemplate = {
     })
   },
   unkept: async () => [],
-}
+})
+
+export const noticeTemplate = noticeAfter(null)
 
 export const tellingTemplate: DocumentTemplate = {
   name: 'breach-telling',

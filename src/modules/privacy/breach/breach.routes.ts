@@ -22,9 +22,9 @@ export function breachRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showBreach(ctx, deps))
   for (const [name, paper] of Object.entries({notice: noticeTemplate, telling: tellingTemplate}))
     router.get(`${one}/papers/${name}`, async (ctx) => {
-      const {id, destroyedOn} = await loadById(deps, breaches, 'know')(ctx)
+      const {id, destroyedOn, notifiedAt, toldOn} = await loadById(deps, breaches, 'know')(ctx)
       if (destroyedOn) throw notFound()
-      await showIssued(ctx, deps, paper, id)
+      await showIssued(ctx, deps, paper, id, {drafting: !(name === 'notice' ? notifiedAt : toldOn)})
     })
 }
 

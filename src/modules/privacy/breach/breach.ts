@@ -69,6 +69,7 @@ export const steps = {
   facts: {action: 'edit', offered: () => true},
   extract: {action: 'know', offered: () => true},
   attach: {action: 'know', offered: () => true},
+  mistake: {action: 'edit', offered: ({notifiedAt, toldOn}: BreachTable) => Boolean(notifiedAt ?? toldOn)},
 } as const
 
 export type StepName = keyof typeof steps

@@ -12,12 +12,14 @@ export const disposableRequests: Disposable = {
   subject: requestSubject,
   async ended(db, ability, until, id) {
     const rows = await there(db, ability)
-      .where('answeredOn', '<=', until)
+      .where((where) =>
+        where.or([where('answeredOn', '<=', until), where('state', '=', 'withdrawn').and('receivedOn', '<=', until)]),
+      )
       .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
       .orderBy('answeredOn')
       .orderBy('id')
       .execute()
-    return rows.map((row) => ({id: row.id, reference: codeOf(row.id), endedOn: row.answeredOn ?? until}))
+    return rows.map((row) => ({id: row.id, reference: codeOf(row.id), endedOn: row.answeredOn ?? row.receivedOn}))
   },
   numbered: async (db, ability, code) =>
     (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,

@@ -1,5 +1,5 @@
-import type {Deps, NewRow, Reader, Tx} from '#core'
-import {conflict, forbidden, invalid} from '#lib'
+import {type Ability, can, type Deps, type NewRow, type Reader, type Tx} from '#core'
+import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {officialsCalled} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
@@ -9,7 +9,7 @@ import {answerDeadline, ownProvince} from '../law.ts'
 import type {Answer, Letter} from './request.fields.ts'
 import {answerTemplate} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
-import {hasCopy, requestSubject} from './request.ts'
+import {hasCopy, type RequestTable, requestSubject} from './request.ts'
 
 const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) => (await answerDeadline(deps, db))(receivedOn)
 
@@ -54,10 +54,12 @@ export async function recordRequest(tx: Tx, deps: Deps, letter: Letter) {
   return id
 }
 
-/** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict */
+/** Puts right the day of a letter. @throws Refusal not-found, forbidden, conflict */
 export async function correctReceipt(tx: Tx, deps: Deps, id: string, receivedOn: Day, reason: string): Promise<void> {
   const row = await requests.lockForUpdate(tx, id, 'redate', null)
-  if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
+  if (row.destroyedOn) throw notFound()
+  if (row.answeredOn && row.answeredOn < receivedOn)
+    throw invalidField('receivedOn', 'dataRequest.problem.afterAnswer', {day: row.answeredOn})
   const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
   await requests.change(tx, row, days, 'redated', {after: {reason}})
 }
@@ -82,4 +84,20 @@ export async function noteCopy(tx: Tx, id: string) {
     tx.record({type: 'personnel.official.viewed', subject: 'OfficialFile', subjectId: row.officialId, unitId})
   }
   return {...row, officialId: row.officialId}
+}
+
+/** An answer is taken back by those who answer, a letter by those who record, and an own request only by its applicant. */
+export function mayWithdraw(ability: Ability, row: RequestTable): boolean {
+  if (row.destroyedOn || row.state === 'withdrawn') return false
+  return can(ability, row.answeredOn ? 'answer' : row.channel === 'letter' ? 'redate' : 'ask', requestSubject, row)
+}
+
+/** Takes back the answer if there is one, otherwise the request. A copy that was taken stays noted. */
+export async function withdrawFromRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const row = await requests.lockForUpdate(tx, id, 'know', version)
+  if (!mayWithdraw(tx.ability, row)) throw forbidden()
+  if (!row.answeredOn) return requests.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
+  await requests.change(tx, row, {state: 'waiting', answer: null, answeredOn: null, letter: null}, 'answer-withdrawn', {
+    reason,
+  })
 }

@@ -5,6 +5,7 @@ import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
 import {pagerOf, withQuery} from '#web'
 import {answerDeadline, ownProvince} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
+import {mayWithdraw} from './request.actions.ts'
 import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts'
 import {
   copyUntil,
@@ -122,11 +123,12 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
     ways: [
       ...(waits && may('answer') ? [link('answer', `${path}/answer`, true)] : []),
       ...(waits && may('answer') && may('copy') && officialId ? [link('file', officialPath(officialId))] : []),
-      ...(waits && may('redate') ? [link('receipt', `${path}/receipt`)] : []),
+      ...(row.state !== 'withdrawn' && may('redate') ? [link('receipt', `${path}/receipt`)] : []),
       ...(hasCopy(row, today) && may('copy')
         ? [link('zip', `${path}/copy/zip`, true), link('copy', `${path}/copy`)]
         : []),
-      ...(waits ? [] : [link('letter', `${path}/letter`)]),
+      ...(row.answeredOn ? [link('letter', `${path}/letter`)] : []),
+      ...(mayWithdraw(ability, row) ? [link(waits ? 'withdrawal' : 'answerWithdrawal', `${path}/withdrawal`)] : []),
     ],
     cards: [
       card('dataRequest.one', {

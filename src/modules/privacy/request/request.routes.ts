@@ -3,6 +3,7 @@ import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showDocument, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
+import {slipReason} from '#services/from-paper'
 import {readBefore, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
@@ -10,11 +11,20 @@ import {copyOf, zipOf} from '../copy/copy.ts'
 import {ownProvince} from '../law.ts'
 import {documentView} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
-import {answerRequest, askToSee, correctReceipt, noteCopy, officialMeant, recordRequest} from './request.actions.ts'
+import {
+  answerRequest,
+  askToSee,
+  correctReceipt,
+  mayWithdraw,
+  noteCopy,
+  officialMeant,
+  recordRequest,
+  withdrawFromRequest,
+} from './request.actions.ts'
 import {answerFields, checkAnswer, letterFields, notAhead} from './request.fields.ts'
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerTemplate} from './request.paper.ts'
-import {requests} from './request.store.ts'
+import {requestById, requests} from './request.store.ts'
 import {type RequestTable, requestPath, requestSubject, requestsPath} from './request.ts'
 
 const one = requestPath(':id')
@@ -93,14 +103,38 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     path: `${one}/receipt`,
     load: loadById(deps, requests, 'redate'),
     fields: {receivedOn: field.actDay(), reason: field.text(500)},
-    values: () => ({receivedOn: deps.clock.today()}),
+    values: ({receivedOn}) => ({receivedOn}),
+    async follows(db, {id}, t) {
+      const row = await requestById(db, id)
+      return row ? [{label: t('dataRequest.one'), value: t('dataRequest.due', {day: row.dueOn})}] : []
+    },
     page: ({id}) => ({back: requestPath(id)}),
     check: ({receivedOn}) => notAhead('receivedOn', receivedOn, deps.clock.today()),
     run: (tx, {id}, {receivedOn, reason}) => correctReceipt(tx, deps, id, receivedOn, reason),
     redirect: (_, {id}) => requestPath(id),
   })
+  form('withdrawal', {
+    path: `${one}/withdrawal`,
+    async load(ctx: Ctx) {
+      const row = await known(ctx)
+      if (!mayWithdraw(ctx.state.caller.ability, row)) throw forbidden()
+      return row
+    },
+    fields: {reason: slipReason},
+    version: ({version}) => version,
+    page: ({id, answeredOn}, t) => ({
+      back: requestPath(id),
+      ...(answeredOn && {title: t('dataRequest.way.answerWithdrawal'), lead: t('dataRequest.answerWithdrawalLead')}),
+    }),
+    run: (tx, {id}, {reason}, {version}) => withdrawFromRequest(tx, id, reason, version),
+    redirect: (_, {id}) => requestPath(id),
+  })
   router.get(one, (ctx) => showRequest(ctx, deps))
-  router.get(`${one}/letter`, async (ctx) => showIssued(ctx, deps, answerTemplate, (await known(ctx)).id))
+  router.get(`${one}/letter`, async (ctx) => {
+    const {id, answeredOn} = await known(ctx)
+    if (!answeredOn) throw notFound()
+    await showIssued(ctx, deps, answerTemplate, id)
+  })
   router.get(`${one}/copy`, async (ctx) => showDocument(ctx, deps, documentView, (await taken(ctx, deps)).model))
   router.get(`${one}/copy/zip`, async (ctx) => {
     const copy = await taken(ctx, deps)

@@ -19,7 +19,8 @@ export type RequestTable = Recorded & {
   identifiedBy: string | null
   receivedOn: Day
   dueOn: Day
-  state: 'waiting' | 'granted' | 'refused'
+  /** `withdrawn`: it was recorded by mistake, and counts nowhere. */
+  state: 'waiting' | 'granted' | 'refused' | 'withdrawn'
   answer: string | null
   answeredOn: Day | null
   letter: string | null
@@ -56,7 +57,10 @@ export const hasCopy = (request: RequestTable, today: Day): boolean => today <= 
 
 export function requestBadge({state, dueOn}: {state: string; dueOn: Day}, today: Day, t: Translate) {
   if (state !== 'waiting')
-    return {tone: state === 'refused' ? 'neutral' : 'good', label: t(`dataRequest.state.${state}`)}
+    return {
+      tone: state === 'refused' || state === 'withdrawn' ? 'neutral' : 'good',
+      label: t(`dataRequest.state.${state}`),
+    }
   return dueOn < today
     ? {tone: 'danger', label: t('privacy.late')}
     : {tone: 'attention', label: t('dataRequest.state.waiting')}

@@ -1,6 +1,7 @@
 // บัญชีหนังสือขอทำลาย. It names records by their numbers alone, because it outlasts them.
 
 import {translator} from '#core'
+import {conflict} from '#lib'
 import {type ApprovalKind, cell, type DocumentBlock, figure, heading} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, linesOf} from './retention.store.ts'
@@ -68,6 +69,12 @@ export const proposedList: ApprovalKind = {
       amount: null,
       document,
     }
+  },
+  async reopen(tx, id) {
+    const list = await disposals.locked(tx, id, null)
+    // the records of a list that was not approved may stand on another by now
+    if (list.state !== 'approved' || list.archives !== null) throw conflict('decision.problem.tookEffect')
+    await disposals.change(tx, list, {state: 'proposed', approvedOn: null}, 'proposed')
   },
   async ended(tx, id, {state: ending, on, words: text}) {
     const state = states[ending as keyof typeof states] ?? 'given-up'

@@ -1,0 +1,41 @@
+import test from 'ava'
+import {pathOf, privacyOffice, requestsAt} from '../../support/privacy.ts'
+import {retype} from '../../support/retype.ts'
+
+test('an answered letter gets its true day; then its answer, and the letter itself, are withdrawn', async (t) => {
+  const {guardian, deps} = await privacyOffice(t)
+  const letter = {
+    kind: 'see',
+    from: 'public',
+    applicant: 'นางมี นา',
+    contact: '042',
+    identifiedBy: 'บัตร',
+    words: 'ขอดู',
+    receivedOn: '5/1/2569',
+  }
+  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
+  t.is(await retype(guardian, `${path}/answer`, {state: 'granted', answer: 'ให้แล้ว', answeredOn: '8/1/2570'}), 303)
+  t.is(await retype(guardian, `${path}/receipt`, {receivedOn: '9/1/2570'}), 422)
+  t.is(await retype(guardian, `${path}/receipt`, {receivedOn: '5/1/2570'}), 303)
+  t.is(await retype(guardian, `${path}/withdrawal`), 303)
+  t.like(await deps.db.selectFrom('dataRequest').selectAll().executeTakeFirstOrThrow(), {
+    state: 'waiting',
+    answer: null,
+    dueOn: '2027-02-04',
+  })
+  t.is((await guardian.get(`${path}/letter`)).status, 404)
+  t.is(await retype(guardian, `${path}/withdrawal`), 303)
+  t.regex((await guardian.get(path)).text, /ถอนแล้ว/)
+  t.is(await retype(guardian, `${path}/withdrawal`), 403)
+})
+
+test('a grant that is taken back closes the copy, and only the applicant withdraws his own request', async (t) => {
+  const {guardian, officer, grant} = await privacyOffice(t)
+  const path = pathOf(await officer.postJson(`${requestsAt}/own`))
+  await grant(path)
+  t.is(await retype(officer, `${path}/withdrawal`), 403)
+  t.is(await retype(guardian, `${path}/withdrawal`), 303)
+  t.is((await officer.get(`${path}/copy`)).status, 409)
+  t.is(await retype(guardian, `${path}/withdrawal`), 403)
+  t.is(await retype(officer, `${path}/withdrawal`), 303)
+})
