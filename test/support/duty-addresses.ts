@@ -19,7 +19,7 @@ export const dutyAddresses: Record<string, May> = {
   'GET /duties/years/:id': readsDuties,
   'GET /duties/years/:id/print': readsDuties,
   ...formsAt('/duties/years', ['new'], keepsDuties),
-  ...formsAt('/duties/years/:id', ['owners', 'list', 'item', 'closing', 'reopening'], keepsDuties),
+  ...formsAt('/duties/years/:id', ['owners', 'list', 'item', 'closing', 'reopening', 'removal'], keepsDuties),
   // anybody may own an item
   'GET /duties/items/:id': 'everybody',
   'GET /duties/evidence/:id': 'everybody',

@@ -15,12 +15,16 @@ const seesBreaches = works.filter((who) => !withoutFile.includes(who))
 
 export const ethicsAddresses: Record<string, May> = {
   'GET /duties/ethics': works,
-  ...formsAt('/duties/ethics/questions', ['new'], works),
+  ...formsAt('/duties/ethics/questions', ['new', ':id/withdrawal'], works),
   'GET /duties/ethics/questions/:id': works,
   ...formsAt('/duties/ethics/questions/:id', ['answer'], hr),
   'GET /duties/ethics/breaches': seesBreaches,
   'GET /duties/ethics/breaches/:id': seesBreaches,
   ...formsAt('/duties/ethics/breaches', ['of/:official', ':id/edit'], hr),
   'GET /duties/ethics/years/:id/report': readsDuties,
-  ...formsAt('/duties/ethics/years/:id', ['responsible', 'activity', 'activities/:activity', 'sending'], hr),
+  ...formsAt(
+    '/duties/ethics/years/:id',
+    ['responsible', 'activity', 'activities/:activity', 'sending', 'sending/withdrawal'],
+    hr,
+  ),
 }

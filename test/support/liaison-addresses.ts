@@ -21,6 +21,8 @@ export const liaisonAddresses: Record<string, May> = {
   ...form('/personnel/liaison/letters/new', hr),
   ...form('/personnel/liaison/letters/:id/change', hr),
   ...form('/personnel/liaison/letters/:id/answer', hr),
+  ...form('/personnel/liaison/letters/:id/withdrawal', hr),
+  ...form('/personnel/liaison/comparisons/:id/withdrawal', registers),
   'GET /duties/decorations': registers,
   'POST /duties/decorations': hr,
   'GET /duties/decorations/export.xlsx': registers,

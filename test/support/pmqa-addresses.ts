@@ -1,7 +1,17 @@
 import type {May} from './addresses.ts'
 import {formsAt, keepsDuties, readsDuties} from './duty-addresses.ts'
 
-const steps = ['profile', 'owners', 'review', 'amendment', 'submission', 'assessor', 'indicator']
+const steps = [
+  'profile',
+  'owners',
+  'review',
+  'amendment',
+  'submission',
+  'assessor',
+  'indicator',
+  'from-paper',
+  'correction',
+]
 
 export const pmqaAddresses: Record<string, May> = {
   ...formsAt('/duties/years/:id/pmqa', steps, keepsDuties),

@@ -1,0 +1,11 @@
+import type {WayBack} from './way-back.ts'
+
+export const complianceWaysBack: Record<string, WayBack> = {
+  office_parameter: ['/compliance/rules/:authority/:rule/parameters/:name'],
+  rule_result: {derived: 'It is worked out from its record, and anew when that is corrected.'},
+  rule_result_past: {derived: 'It keeps what a result was before the check changed it.'},
+  rule_result_of_day: {derived: 'It is worked out from the records as they were on a day.'},
+  checked_day: {derived: 'It notes that the results of a day were worked out.'},
+  check_pending: {derived: 'It marks a changed record for the next check.'},
+  check_state: {derived: 'It notes how far the check has come.'},
+}

@@ -1,0 +1,28 @@
+import type {WayBack} from './way-back.ts'
+
+export const dutiesWaysBack: Record<string, WayBack> = {
+  duty: ['/duties/years/:id/removal', '/duties/years/:id/reopening'],
+  duty_item: [
+    '/duties/items/:id/edit',
+    '/duties/items/:id/answer',
+    '/duties/items/:id/reopening',
+    '/duties/items/:id/waiver',
+  ],
+  duty_evidence: ['/duties/items/:id/withdrawal/:evidence'],
+  disclosure: ['/duties/items/:id/disclosure/withdrawal/:edition'],
+  disclosure_score: ['/duties/items/:id/disclosure/score'],
+  integrity_measure: ['/duties/measures/:id', '/duties/measures/:id/remove'],
+  ita_result: ['/duties/measures/result'],
+  ethics_year: ['/duties/ethics/years/:id/responsible', '/duties/ethics/years/:id/sending/withdrawal'],
+  ethics_activity: ['/duties/ethics/years/:id/activities/:activity'],
+  ethics_question: ['/duties/ethics/questions/:id/answer', '/duties/ethics/questions/:id/withdrawal'],
+  ethics_breach: ['/duties/ethics/breaches/:id/edit'],
+  pmqa_assessment: [
+    '/duties/years/:id/pmqa/amendment',
+    '/duties/years/:id/pmqa/correction',
+    '/duties/years/:id/pmqa/assessor',
+    '/decisions/:id/mistake',
+    '/recorded-later/:id/correction',
+  ],
+  pmqa_answer: ['/duties/items/:id/pmqa/answer', '/duties/years/:id/pmqa/amendment'],
+}

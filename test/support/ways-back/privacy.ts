@@ -1,0 +1,13 @@
+import type {WayBack} from './way-back.ts'
+
+export const privacyWaysBack: Record<string, WayBack> = {
+  processing_activity: ['/duties/privacy/activities/:key/edit'],
+  data_request: ['/duties/privacy/requests/:id/receipt', '/duties/privacy/requests/:id/withdrawal'],
+  data_breach: ['/duties/privacy/breaches/:id/facts', '/duties/privacy/breaches/:id/mistake'],
+  retention_period: ['/duties/privacy/retention/:kind'],
+  legal_hold: ['/duties/privacy/holds/:id/release'],
+  disposal: ['/duties/privacy/disposals/:id/give-up', '/decisions/:id/mistake'],
+  disposal_line: ['/duties/privacy/disposals/:id/give-up'],
+  traffic_line: {derived: 'The server writes one for each request.'},
+  traffic_log: {derived: 'It notes since when the lines of traffic are whole.'},
+}
