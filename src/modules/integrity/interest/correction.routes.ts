@@ -8,12 +8,13 @@ import {dayProblems} from '../record-changes.ts'
 import {interestFields} from './interest.fields.ts'
 import {interests, postChanges} from './interest.store.ts'
 import {interestPath, interestsOfPath, postChangePath} from './interest.ts'
+import type {InterestTable, PostChangeTable} from './tables.ts'
 
 const stepDay = field.actDay({optional: true})
 
 export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
-  formGroup(router, deps, {
+  formGroup<InterestTable>(router, deps, {
     messages: 'interest',
     load: loadById(deps, interests, 'correct'),
     above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfPath(officialId)}],
@@ -39,7 +40,7 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
       else await interests.change(tx, interest, input, 'changed', {reason})
     },
   })
-  formGroup(router, deps, {
+  formGroup<PostChangeTable>(router, deps, {
     messages: 'postChange',
     load: loadById(deps, postChanges, 'correct'),
     above: ({id, name}) => [{label: name, href: postChangePath(id)}],
