@@ -59,6 +59,8 @@ export const qualityAddresses: Record<string, May> = {
   'POST /audit/quality/improvements/:id/plan': heads,
   'GET /audit/quality/improvements/:id/follow-ups/new': works,
   'POST /audit/quality/improvements/:id/follow-ups': works,
+  'GET /audit/quality/improvements/:id/follow-ups/:step/mistake': works,
+  'POST /audit/quality/improvements/:id/follow-ups/:step/mistake': works,
   'GET /audit/quality/improvements/:id/verification': works,
   'POST /audit/quality/improvements/:id/verification': works,
   'GET /audit/quality/assessors': sees,

@@ -1,5 +1,6 @@
 import {type Ability, canSome} from '#core'
 import type {FirstSteps} from '#services/tasks'
+import {postedAuditors} from './auditor/auditor.store.ts'
 import {auditorsPath} from './auditor/auditor.ts'
 import {chartersPath} from './charter/audit-charter.ts'
 import {engagementsPath} from './engagement/engagement.ts'
@@ -11,12 +12,7 @@ const steps: FirstSteps['steps'] = [
   {
     messages: 'auditStart.auditors',
     href: auditorsPath,
-    doneBy: (db) =>
-      db
-        .selectFrom('official')
-        .innerJoin('unit', 'unit.id', 'official.unitId')
-        .select('official.id')
-        .where('unit.kind', '=', 'audit-unit'),
+    doneBy: (db) => postedAuditors(db).select('official.id'),
   },
   {
     messages: 'auditStart.charter',

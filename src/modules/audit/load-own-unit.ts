@@ -3,12 +3,11 @@ import {forbidden} from '#lib'
 import type {Ctx} from '#web'
 import {ownAuditUnit} from './own-unit.ts'
 
-/** A `load` for a form that begins a record. Only sending it needs an open audit unit, whose id it then gives. */
+/** A `load` for a form that begins a record. It gives the id of the reader's audit unit. */
 export const loadOwnUnit =
   <S extends Subject>({db}: Deps, action: Action<S>, subject: S) =>
   async (ctx: Ctx): Promise<string> => {
     const {ability} = ctx.state.caller
-    if (ctx.method === 'POST') return (await ownAuditUnit(db, ability, action, subject)).id
     if (!canSome(ability, action, subject)) throw forbidden()
-    return ''
+    return (await ownAuditUnit(db, ability, action, subject)).id
   }

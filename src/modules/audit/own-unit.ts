@@ -33,7 +33,8 @@ export async function ownAuditUnit<S extends Subject>(
 ): Promise<AuditUnit> {
   const [unit] = await ownAuditUnits(db, ability, action, subject)
   if (unit) return unit
-  if (!canSome(ability, action, subject) || (await auditUnits(db)).length > 0) throw forbidden('audit.problem.noUnit')
+  if (!canSome(ability, action, subject)) throw forbidden('audit.problem.noUnit')
   const detail = canSome(ability, 'read', 'Unit') ? {remedy: {label: 'auditPaper.units', href: '/personnel/units'}} : {}
-  throw new Refusal('forbidden', {key: 'auditPaper.problem.noAuditUnit'}, [], detail)
+  const key = (await auditUnits(db)).length > 0 ? 'audit.problem.roleElsewhere' : 'auditPaper.problem.noAuditUnit'
+  throw new Refusal('forbidden', {key}, [], detail)
 }

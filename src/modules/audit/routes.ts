@@ -5,6 +5,7 @@ import {auditeeRoutes} from './auditee/notice.routes.ts'
 import {auditorRoutes} from './auditor/auditor.routes.ts'
 import {charterRoutes} from './charter/audit-charter.routes.ts'
 import {draftDiscardRoutes} from './draft-discard.routes.ts'
+import {correctionRoutes} from './engagement/correction.routes.ts'
 import {engagementRoutes} from './engagement/engagement.routes.ts'
 import {stepRoutes} from './engagement/step.routes.ts'
 import {replyRoutes} from './finding/answer/answer.routes.ts'
@@ -39,6 +40,7 @@ import {scheduleRoutes} from './schedule/schedule.routes.ts'
 import {hoursRoutes} from './schedule/work-hours.routes.ts'
 import {auditorKinRoutes} from './team/auditor-kin.routes.ts'
 import {teamRoutes} from './team/team.routes.ts'
+import {teamSlipRoutes} from './team/team-slip.routes.ts'
 import {tortRoutes} from './tort/tort.routes.ts'
 import {universeRoutes} from './universe/auditable.routes.ts'
 import {officeDutyRoutes} from './universe/office-duties.routes.ts'
@@ -64,6 +66,7 @@ export const routes: DefinePages = (router, deps) => {
   auditorRoutes(router, deps)
   engagementRoutes(router, deps)
   stepRoutes(router, deps)
+  correctionRoutes(router, deps)
   libraryRoutes(router, deps)
   programmeRoutes(router, deps)
   matrixLibraryRoutes(router, deps)
@@ -90,6 +93,7 @@ export const routes: DefinePages = (router, deps) => {
   distributionRoutes(router, deps)
   annualReportRoutes(router, deps)
   teamRoutes(router, deps)
+  teamSlipRoutes(router, deps)
   auditorKinRoutes(router, deps)
   analysisRoutes(router, deps)
 }

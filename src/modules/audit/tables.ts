@@ -61,7 +61,7 @@ export type AuditCharterTable = Approved &
     version: number
   }
 
-/** A yearly review of the charter. Rows are only added. */
+/** A yearly review of the charter. */
 export type AuditCharterReviewTable = Recorded & {
   id: string
   charterId: string

@@ -1,7 +1,8 @@
 // The people of an audit unit, who can be made responsible for its tasks.
 
 import type {Reader} from '#core'
-import {auditorsToJudge} from '#modules/audit'
+import {auditorsToJudge, staffOf} from '#modules/audit'
+import type {Day} from '#thai'
 import {fullName} from '#thai'
 
 /** Far more than a province's audit unit has. */
@@ -18,10 +19,13 @@ export async function colleaguesOf(db: Reader, unitId: string): Promise<Colleagu
 export const colleagueOptions = async (db: Reader, unitId: string) =>
   (await colleaguesOf(db, unitId)).map(({id, name}) => ({value: id, label: name}))
 
-/** Whether an official may not verify a task because it is his own. He may if the unit has nobody else. */
+/** Whether an official may not verify a task because it is his own. He may if no other auditor can sign in to do it. */
 export const isHisOwn = async (
   db: Reader,
   {ownerId, unitId}: {ownerId: string | null; unitId: string},
   officialId: string | null,
+  today: Day,
 ): Promise<boolean> =>
-  ownerId !== null && ownerId === officialId && (await colleaguesOf(db, unitId)).some(({id}) => id !== officialId)
+  ownerId !== null &&
+  ownerId === officialId &&
+  (await staffOf(db, unitId, today)).signers.some((each) => each.officialId !== officialId)

@@ -55,6 +55,7 @@ const row = (more: Partial<ImpairmentTable> = {}): ImpairmentTable => ({
   disclosedOn: null,
   disclosureLetter: null,
   safeguard: null,
+  withdrawnReason: null,
   recordedAt: '2027-01-15T02:00:00Z',
   recordedByName: 'หนึ่ง',
   version: 1,

@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {conclude, practice, score} from '../../support/assessments.ts'
 import {auditOffice, type Staff} from '../../support/audit-office.ts'
 import {read, send} from '../../support/audit-plans.ts'
+import {mistakeLinks, resend} from '../../support/audit-slips.ts'
 import {upload} from '../../support/others.ts'
 
 const assessments = '/audit/quality/assessments'
@@ -99,4 +100,24 @@ test('cycles stand side by side, the change of each standard told', async (t) =>
   t.is(items[1].cells[1].change, null)
   t.is((await read(chief, second)).actions.length, 1, 'concluded twice, planned once')
   t.is((await read(chief, `${assessments}/comparison?which=external`)).columns.length, 0)
+})
+
+test('mistaken follow-ups are withdrawn, and the improvement stands where the others leave it', async (t) => {
+  const {chief, auditor, action, deps, assess} = await improving(t)
+  const row = () => deps.db.selectFrom('improvementAction').selectAll().executeTakeFirstOrThrow()
+  await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
+  for (const outcome of ['progress', 'progress', 'done'])
+    await resend(t, auditor, `${action}/follow-ups/new`, {...followed, outcome})
+  await resend(t, chief, `${action}/verification`, {...followed, outcome: 'closed'})
+  const [closed, done, second, first] = await mistakeLinks(chief, action)
+  await resend(t, auditor, second)
+  t.like(await row(), {state: 'closed'})
+  await resend(t, auditor, done, {}, 409)
+  await resend(t, auditor, closed, {}, 403)
+  await resend(t, chief, closed)
+  t.like(await row(), {state: 'done', closedOn: null})
+  await resend(t, auditor, done)
+  t.like(await row(), {state: 'open', doneOn: null})
+  await assess('2570', chief, null)
+  await resend(t, auditor, first, {}, 409)
 })

@@ -14,7 +14,13 @@ export const qualityWaysBack: Record<string, WayBack> = {
   engagement_sample: ['/audit/quality/assessments/:id/sample'],
   sampled_engagement: ['/audit/quality/assessments/:id/sample/engagements/:sampled/replacement'],
   improvement_action: ['/audit/quality/improvements/:id/plan'],
+  improvement_follow_up: ['/audit/quality/improvements/:id/follow-ups/:step/mistake'],
+  assessor_note: [
+    '/audit/quality/assessments/:id/notes/:note/edit',
+    '/audit/quality/assessments/:id/notes/:note/removal',
+  ],
   assessor: ['/audit/quality/assessors/:id/edit'],
+  // Ending it closes the account at once; that it was open until then is true, and stays.
   assessment_assessor: ['/audit/quality/assessments/:id/assessors/:part/end'],
   cycle_step: ['/audit/quality/assessments/:id/steps/:step', '/audit/quality/assessments/:id/steps/:step/removal'],
   standard_evidence: ['/audit/quality/evidence/:id/withdrawal'],

@@ -58,6 +58,13 @@ export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promi
   const row = await annualReports.locked(tx, id, null)
   const {state, on, decisionId} = ended
   const changes: Partial<AnnualAuditReportTable> =
-    state === 'noted' ? {state, notedOn: on} : {state: 'draft', document: null, figures: null}
+    state === 'noted' ? {state, notedOn: row.notedOn ?? on} : {state: 'draft', document: null, figures: null}
   await annualReports.change(tx, row, {decisionId, ...changes}, state, {after: {day: on}})
+}
+
+/** A noted report becomes a draft that goes up again. The signed paper and its day stay. @throws Refusal conflict */
+export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Promise<void> {
+  const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
+  if (row.state !== 'noted') throw conflict('auditSlip.problem.notNoted')
+  await annualReports.change(tx, row, {state: 'draft', document: null, figures: null}, 'revised', {reason})
 }

@@ -139,6 +139,7 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
     edit: draft && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/edit` : null,
     propose:
       draft && missing.length === 0 && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/proposal` : null,
+    revise: row.state === 'noted' && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/revision` : null,
     print: `${path}/print`,
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
     panels,

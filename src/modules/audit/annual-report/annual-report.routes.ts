@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -9,7 +10,7 @@ import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal} from '../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {fiscalYear} from '../universe/auditable.ts'
-import {beginAnnualReport, proposeAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
+import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
 import {textFields} from './annual-report.fields.ts'
 import {aboveReports, annualReportList, annualReportPage, nameOf} from './annual-report.page.ts'
 import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
@@ -41,8 +42,8 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   })
   router.get(one, (ctx) => showReport(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {id} = await loadById(deps, annualReports, 'read')(ctx)
-    await showIssued(ctx, deps, annualReportSheet, id)
+    const {id, state} = await loadById(deps, annualReports, 'read')(ctx)
+    await showIssued(ctx, deps, annualReportSheet, id, {drafting: state !== 'noted'})
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,
@@ -67,6 +68,12 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {id}, input, {version}) => writeAnnualReport(tx, id, {...input, version}),
     flash: 'audit.said.edited',
+  })
+  form('revision', {
+    path: `${one}/revision`,
+    load: loadById(deps, annualReports, 'propose'),
+    fields: {reason: slipReason},
+    run: (tx, {id}, {reason}) => reviseAnnualReport(tx, id, reason),
   })
   form('proposal', {
     path: `${one}/proposal`,

@@ -58,6 +58,7 @@ function stepOf(row: FollowUpTable, files: ReadonlyMap<string, ShownFile[]>, {t}
     words: kindsWithText.has(row.kind) ? row.words : null,
     percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
     newDueOn: row.newDueOn,
+    mistake: null,
     files: own.has(row.kind) ? (files.get(row.id) ?? []) : [],
   }
 }

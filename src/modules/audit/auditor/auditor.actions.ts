@@ -42,6 +42,12 @@ export async function finishDuty(tx: Tx, id: string, dutyId: string, end: {toDay
   await duties.change(tx, duty, {toDay: end.toDay}, 'duty-ended', {unitId})
 }
 
+/** Unlike a duty that has ended, one that was entered by mistake bars nobody for a year. */
+export async function withdrawDuty(tx: Tx, id: string, dutyId: string, reason: string): Promise<void> {
+  const {unitId} = await auditorFor(tx, id, 'record')
+  await duties.remove(tx, await duties.locked(tx, dutyId, null, {officialId: id}), 'duty-withdrawn', {unitId, reason})
+}
+
 /** @throws Refusal invalid at `heldOn`: in the future */
 export async function recordTraining(tx: Tx, id: string, {topic, heldOn, hours}: Training): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'train')

@@ -11,12 +11,17 @@ import {kinPath} from '../team/auditor-kin.ts'
 import type {AuditorRecords, AuditorRow, AuditUnit} from './auditor.store.ts'
 import {auditorPath, auditorsPath, hoursOf, isHeldOn} from './auditor.ts'
 
-type UnitRead = {unit: AuditUnit; confirmations: IndependenceConfirmationTable[]; panels: Panel[]}
+type UnitRead = {
+  unit: AuditUnit
+  withoutAccount: string[]
+  confirmations: IndependenceConfirmationTable[]
+  panels: Panel[]
+}
 
-type ListRead = {rows: AuditorRow[]; standings: Map<string, Standing>; units: UnitRead[]}
+type ListRead = {rows: AuditorRow[]; standings: Map<string, Standing>; units: UnitRead[]; isUnlisted: boolean}
 
 /** The independence of the audit unit and of its auditors. */
-export function auditorsPage({rows, standings, units}: ListRead, {ability, lang, today, t}: PageReader) {
+export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ability, lang, today, t}: PageReader) {
   const title = t('audit.auditors.title')
   return {
     title,
@@ -28,7 +33,11 @@ export function auditorsPage({rows, standings, units}: ListRead, {ability, lang,
       confirm: can(ability, 'confirm', 'AuditUnit', unit) ? `/audit/units/${unit.id}/confirmation` : null,
       panels,
     })),
-    items: rows.map((row) => itemOf(row, standings.get(row.id), lang, t)),
+    isUnlisted,
+    items: rows.map((row) => ({
+      ...itemOf(row, standings.get(row.id), lang, t),
+      withoutAccount: units.some(({withoutAccount}) => withoutAccount.includes(row.id)),
+    })),
     next: null,
     total: rows.length,
     empty: {why: t('audit.auditors.none'), todo: t('audit.auditors.noneTodo'), action: null},
@@ -131,6 +140,7 @@ function dutyRow(duty: AuditorDutyTable, path: string, may: boolean, today: Day,
       ? {label: t('audit.duty.held'), tone: kind === 'committee' ? 'info' : 'attention'}
       : {label: t(fromDay > today ? 'audit.duty.toCome' : 'audit.duty.over'), tone: 'neutral'},
     end: may && (toDay === null || toDay >= today) ? `${path}/duties/${id}/end` : null,
+    mistake: may ? `${path}/duties/${id}/mistake` : null,
   }
 }
 

@@ -1,10 +1,12 @@
-import {type Action, can, canSome, type Deps, type Translate} from '#core'
+import {type Action, can, canSome, type Deps, hasRole, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
+import {mistakeForm} from '../mistake-form.ts'
+import {staffOf} from '../paper/signer.store.ts'
 import {standings} from '../standing.ts'
 import {
   acknowledgeEthics,
@@ -13,6 +15,7 @@ import {
   recordDuty,
   recordTraining,
   removeTraining,
+  withdrawDuty,
 } from './auditor.actions.ts'
 import {checkPeriod, dutyFields, trainingFields} from './auditor.fields.ts'
 import {auditorPage, auditorsPage} from './auditor.page.ts'
@@ -71,6 +74,16 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, duty}, {toDay}, {version}) => finishDuty(tx, id, duty.id, {toDay, version}),
     flash: 'audit.said.dutyEnded',
   })
+  form('mistake', {
+    path: `${one}/duties/:duty/mistake`,
+    ...mistakeForm({
+      load: auditorFor('record'),
+      param: 'duty',
+      entries: async ({id}) => (await recordsOf(deps.db, [id])).duties,
+      describe: ({what}) => what,
+    }),
+    run: (tx, {id, entry}, {reason}) => withdrawDuty(tx, id, entry.id, reason),
+  })
   form('trainingForm', {
     path: `${one}/trainings/new`,
     postTo: `${one}/trainings`,
@@ -113,11 +126,14 @@ async function loadAuditors(ctx: Ctx, deps: Deps) {
   for (const unit of reached)
     units.push({
       unit,
+      withoutAccount: (await staffOf(deps.db, unit.id, deps.clock.today())).withoutAccount,
       confirmations: await confirmationsOf(deps.db, unit.id),
       panels: await panelsOf(deps, caller, {subject: 'AuditUnit', id: unit.id}, lang),
     })
   const found = standings(ids, await recordsOf(deps.db, ids), deps.clock.today())
-  return auditorsPage({rows, standings: found, units}, readerOf(ctx, deps))
+  const {actor} = caller
+  const isUnlisted = hasRole(actor, 'chief-auditor', 'auditor') && !ids.includes(actor.officialId ?? '')
+  return auditorsPage({rows, standings: found, units, isUnlisted}, readerOf(ctx, deps))
 }
 
 /** The auditor named by the address, if this reader may see it. */

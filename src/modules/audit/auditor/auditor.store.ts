@@ -28,8 +28,8 @@ export const confirmations = withEvents('independenceConfirmation', {
   as: {confirmedOn: 'day'},
 })
 
-/** Officials in service who are posted to an internal audit unit. */
-const auditors = (db: Reader) =>
+/** Officials in service who are posted to an internal audit unit. An account with the role makes nobody an auditor. */
+export const postedAuditors = (db: Reader) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -52,7 +52,7 @@ export type AuditorRow = Awaited<ReturnType<typeof visibleAuditors>>[number]
 
 /** Ordered by name. */
 export const visibleAuditors = (db: Reader, ability: Ability) =>
-  auditors(db)
+  postedAuditors(db)
     .select(columns)
     .where(visible(ability, 'read', 'Auditor', 'official'))
     .orderBy('official.sortKey')
@@ -60,7 +60,7 @@ export const visibleAuditors = (db: Reader, ability: Ability) =>
     .execute()
 
 export const visibleAuditor = (db: Reader, ability: Ability, id: string): Promise<AuditorRow | undefined> =>
-  auditors(db)
+  postedAuditors(db)
     .select(columns)
     .where('official.id', '=', id)
     .where(visible(ability, 'read', 'Auditor', 'official'))
@@ -68,7 +68,7 @@ export const visibleAuditor = (db: Reader, ability: Ability, id: string): Promis
 
 /** The ids of the auditors the reader may read, as a subquery. */
 export const visibleAuditorIds = (db: Reader, ability: Ability) =>
-  auditors(db)
+  postedAuditors(db)
     .select('official.id')
     .where(visible(ability, 'read', 'Auditor', 'official'))
 
@@ -78,12 +78,12 @@ export async function auditorsToJudge(
   which: {ids: string[]} | {after: string | null; limit: number},
 ): Promise<AuditorRow[]> {
   if (!('ids' in which)) {
-    const all = auditors(db).select(columns).orderBy('official.id').limit(sql.lit(which.limit))
+    const all = postedAuditors(db).select(columns).orderBy('official.id').limit(sql.lit(which.limit))
     return (which.after === null ? all : all.where('official.id', '>', which.after)).execute()
   }
   const rows: AuditorRow[] = []
   await inBatches(which.ids, async (ids) =>
-    rows.push(...(await auditors(db).select(columns).where('official.id', 'in', ids).execute())),
+    rows.push(...(await postedAuditors(db).select(columns).where('official.id', 'in', ids).execute())),
   )
   return rows
 }

@@ -4,7 +4,7 @@ import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import type {CharterReview, Publication} from './audit-charter.fields.ts'
-import {charters, chartersOf, reviews, supersedeCharters} from './audit-charter.store.ts'
+import {charters, chartersOf, reviews, reviewsOf, supersedeCharters} from './audit-charter.store.ts'
 import {charterMatter} from './audit-charter.ts'
 
 /**
@@ -77,4 +77,12 @@ export async function reviewCharter(tx: Tx, id: string, input: CharterReview): P
   const {payload} = await reviews.insert(tx, {charterId: id, reviewedOn, result, note})
   const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn
   await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...payload, ...(note && {reason: note})})
+}
+
+export async function withdrawReview(tx: Tx, id: string, reviewId: string, reason: string): Promise<void> {
+  const row = await charters.lockForUpdate(tx, id, 'propose', null)
+  const review = await reviews.locked(tx, reviewId, null, {charterId: id})
+  const latest = (await reviewsOf(tx.db, id)).find((each) => each.id !== reviewId)
+  const {after = {}} = await charters.update(tx, row, {reviewedOn: latest?.reviewedOn ?? null})
+  await reviews.remove(tx, review, 'review-withdrawn', {unitId: row.unitId, after, reason})
 }

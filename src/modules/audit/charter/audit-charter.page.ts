@@ -90,11 +90,12 @@ export function charterPage(
     review: approved && may('propose') ? `${path}/review` : null,
     print: `${path}/print`,
     menu: row.state === 'draft' && may('draft') ? draftMenu(path, may('propose'), t) : [],
-    reviews: reviews.map(({reviewedOn, result, note, recordedByName}) => ({
+    reviews: reviews.map(({id, reviewedOn, result, note, recordedByName}) => ({
       reviewedOn,
       result: t(`audit.charter.result.${result}`),
       note,
       by: recordedByName,
+      mistake: may('propose') ? `${path}/reviews/${id}/mistake` : null,
     })),
     returned: returnedNotice(papers, row.state === 'draft', t),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),

@@ -7,13 +7,21 @@ import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, tr
 import {recordCharterApproval} from '../from-paper/approval.actions.ts'
 import {checkPublication, fromPaperPage, publishedFields} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
+import {mistakeForm} from '../mistake-form.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
 import type {AuditCharterTable} from '../tables.ts'
-import {draftCharter, editCharter, proposeCharter, publishCharter, reviewCharter} from './audit-charter.actions.ts'
+import {
+  draftCharter,
+  editCharter,
+  proposeCharter,
+  publishCharter,
+  reviewCharter,
+  withdrawReview,
+} from './audit-charter.actions.ts'
 import {publicationFields, reviewFields, textFields} from './audit-charter.fields.ts'
 import {charterPage, chartersPage, nameOf} from './audit-charter.page.ts'
 import {charterApproval, charterSheet} from './audit-charter.paper.ts'
-import {charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
+import {charterById, charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
 import {charterPath, chartersPath} from './audit-charter.ts'
 
 const one = `${chartersPath}/:id`
@@ -71,6 +79,22 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => reviewCharter(tx, id, {...input, version}),
     flash: 'audit.said.reviewed',
+  })
+  const proposable = loadById(deps, charters, 'propose')
+  form('mistake', {
+    path: `${one}/reviews/:review/mistake`,
+    ...mistakeForm({
+      load: proposable,
+      param: 'review',
+      entries: ({id}) => reviewsOf(deps.db, id),
+      describe: ({result, reviewedOn}, t) =>
+        t('auditSlip.dated', {what: t(`audit.charter.result.${result}`), day: reviewedOn}),
+    }),
+    async follows(db, {id}, t) {
+      const day = (await charterById(db, id))?.reviewedOn
+      return [{label: t('audit.charter.reviewedOn'), value: day ? t('auditSlip.day', {day}) : null}]
+    },
+    run: (tx, {id, entry}, {reason}) => withdrawReview(tx, id, entry.id, reason),
   })
   form('fromPaper', {
     path: `${one}/from-paper`,

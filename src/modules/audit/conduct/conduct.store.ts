@@ -5,6 +5,7 @@ import {type Day, fiscalYearOf, fullName} from '#thai'
 import {auditorsToJudgeOn, auditUnits, recordsOf} from '../auditor/auditor.store.ts'
 import type {AtReport} from '../engagement/at-report.ts'
 import {latestAnswer} from '../finding/answer/answer.store.ts'
+import {notWithdrawn} from '../finding/follow-up/follow-up.store.ts'
 import {chartersConducted, plansConducted} from './planning.store.ts'
 
 export type ConductRows = Awaited<ReturnType<typeof conductRows>>
@@ -190,6 +191,7 @@ const looksAt = (db: Reader, unitId: string, since: Day) =>
     .selectFrom('followUp')
     .innerJoin('finding', 'finding.id', 'followUp.findingId')
     .select(['followUp.findingId', 'followUp.kind', 'followUp.onDay', 'followUp.newDueOn'])
+    .where(notWithdrawn)
     .where(openSince(unitId, since))
     .where('finding.state', 'in', ['issued', 'responded', 'in-progress', 'closed'])
     .where('followUp.kind', 'not in', [
@@ -198,6 +200,7 @@ const looksAt = (db: Reader, unitId: string, since: Day) =>
       'done-returned',
       'extension-asked',
       'extension-refused',
+      'step-withdrawn',
     ])
     .orderBy('followUp.onDay')
     .orderBy('followUp.id')

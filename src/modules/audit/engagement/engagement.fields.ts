@@ -30,3 +30,25 @@ export const agreementFields = {
   scope: field.textarea(8000, {label: 'engagement.plan.scope', rows: 5}),
 }
 export type Agreement = Versioned<typeof agreementFields>
+
+const stepDay = (name: string) => field.omissible(field.actDay({label: `engagement.fact.${name}`}))
+const letter = (label: string) => field.omissible(field.text(120, {label, width: 'medium'}))
+
+/** The form has only those that were typed for this engagement. */
+export const correctableFields = {
+  title: specialFields.title,
+  personDays: field.omissible(specialFields.personDays),
+  specialReason: field.omissible(specialFields.specialReason),
+  specialLetter: specialFields.specialLetter,
+  notifiedOn: stepDay('notifiedOn'),
+  noticeLetter: letter('auditPaper.field.noticeLetter'),
+  programmeApprovedOn: stepDay('programmeApprovedOn'),
+  signer: field.omissible(field.text(200, {label: 'auditPaper.field.signer'})),
+  startedOn: stepDay('startedOn'),
+  fieldworkEndedOn: stepDay('fieldworkEndedOn'),
+  draftIssuedOn: stepDay('draftIssuedOn'),
+  draftLetter: letter('auditSlip.field.draftLetter'),
+  responseDueOn: field.omissible(field.date({label: 'engagement.fact.responseDueOn', usualWithin: 330})),
+  closedOn: stepDay('closedOn'),
+}
+export type Correctable = Input<typeof correctableFields>

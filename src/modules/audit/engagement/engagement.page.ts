@@ -5,6 +5,7 @@ import {formatDay, type Lang} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton, type Panel} from '#web'
 import type {ApprovalRef} from '../paper-refs.ts'
+import {slipMenu} from './correction.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
 import {sectionLinksOf} from './engagement-rooms.page.ts'
@@ -114,6 +115,7 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
     menu: [
       ...prints,
       ...(may('lead') && engagement.state === 'planned' && !isConsulting(engagement) ? [underWay] : []),
+      ...(can(ability, 'lead', 'Engagement', engagement) ? slipMenu(engagement, t) : []),
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],
     panels,

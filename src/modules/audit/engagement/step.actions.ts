@@ -4,14 +4,16 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {archiveIssued} from '#services/documents'
+import {withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agencies} from '../agencies.ts'
 import {issueFindings} from '../finding/draft/draft.actions.ts'
 import {dropEditionsIn} from '../finding/edition/edition.actions.ts'
-import {distributions} from '../report/distribution.store.ts'
+import {distributions, distributionsOf} from '../report/distribution.store.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
+import {clearedFrom, stateByDays} from './correction.ts'
 import {engagementFor, recordStep} from './engagement.actions.ts'
-import {engagements} from './engagement.store.ts'
+import {engagements, engagementsOfItems} from './engagement.store.ts'
 import {type Block, nextState, pathOf, stepDays} from './engagement.ts'
 import {blocksBefore} from './gates.ts'
 import {noticeLetter} from './notice.page.ts'
@@ -19,7 +21,7 @@ import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /** One sentence with the first reason. The page of the engagement lists all of them. */
-const blocked = (blocks: Block[]): Refusal => {
+export const blocked = (blocks: Block[]): Refusal => {
   const [first] = blocks
   return new Refusal('conflict', {
     key: 'engagement.problem.blocked',
@@ -89,6 +91,32 @@ export async function cancelEngagement(
   await recordStep(tx, id, 'cancelled', tx.today, reason)
   const changes = {state: 'cancelled', cancelledOn: tx.today, cancelReason: reason} as const
   await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason})
+}
+
+/**
+ * Withdraws the last step, which was taken by mistake. The work that was done stays.
+ * @throws Refusal conflict: not such a step, work rests on it, or its item of the plan was opened again
+ */
+export async function withdrawLastStep(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
+  const row = await engagements.lockForUpdate(tx, id, 'lead', version)
+  const cleared = clearedFrom[row.state]
+  if (!cleared) throw conflict('auditSlip.problem.noStep')
+  const others = row.planId === null ? [] : await engagementsOfItems(tx.db, row.planId)
+  if (others.some((each) => each.id !== id && each.planItemId === row.planItemId))
+    throw conflict('engagement.problem.openedAlready')
+  const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
+  if ('startedOn' in cleared) {
+    if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
+      throw conflict('auditSlip.problem.worked')
+    await withdrawMarks(tx, {subject: 'Engagement', id}, reason)
+  }
+  if ('notifiedOn' in cleared) {
+    if (small.request.some(({more: withdrawnReason}) => withdrawnReason === null))
+      throw conflict('auditSlip.problem.requested')
+    for (const entry of await distributionsOf(tx.db, id))
+      await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
+  }
+  await engagements.change(tx, row, {...cleared, state: stateByDays({...row, ...cleared})}, 'step-withdrawn', {reason})
 }
 
 type Step = {onDay: Day; version: number}

@@ -152,6 +152,8 @@ export type ImpairmentTable = Recorded & {
   disclosedOn: string | null
   disclosureLetter: string | null
   safeguard: string | null
+  /** Set if it was entered by mistake. The row stays, because it decides who may read its history. */
+  withdrawnReason: string | null
   version: number
 }
 
@@ -175,6 +177,8 @@ export type AuditorKinTable = Recorded & {
   agencyId: string
   post: string | null
   endedOn: string | null
+  /** Set if it was entered by mistake. The row stays, because it decides who may read its history. */
+  withdrawnReason: string | null
   version: number
 }
 
@@ -213,7 +217,7 @@ export type ProcedureTemplateTable = Recorded & {
   version: number
 }
 
-/** Who received which issued paper, by which letter, when and how. Rows are only added. */
+/** Who received which issued paper, by which letter, when and how. */
 export type DistributionTable = Recorded & {
   id: string
   engagementId: string

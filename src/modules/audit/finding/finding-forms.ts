@@ -36,3 +36,7 @@ export const crumbsFromBoard = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t
   boardCrumb(t),
   {label: title, href: findingPath(id)},
 ]
+
+/** A letter's form asks why once it has a number. Sent without that field, it is a stale first entry, which conflicts. */
+export const reasonIfNumbered = (letter: string | null, {method, state}: Ctx) =>
+  letter === null || (method === 'POST' && state.body.reason === undefined) ? {reason: null} : {}

@@ -108,6 +108,7 @@ export function findingPage(read: FindingRead, reader: PageReader) {
     withdraw: drafts && row.state === 'draft' ? `${path}/withdrawal` : null,
     editions: engagement ? editionsOfFinding({finding: row, engagement, rows: read.editions}, reader) : null,
     report: tells ? `${path}/urgent-report` : null,
+    correctReport: drafts && row.seriousReportedOn !== null ? `${path}/urgent-report` : null,
     memo: urgent === null ? null : `${path}/urgent-report/print`,
     print: `${path}/print`,
     /** The follow-up is part of the main column; everything else stands beside it. */

@@ -128,6 +128,7 @@ export type FindingResponseTable = {
 export type FollowUpKind =
   | 'progress'
   | 'progress-withdrawn'
+  | 'step-withdrawn'
   | 'done-confirmed'
   | 'done-returned'
   | 'followed-up'
@@ -141,11 +142,12 @@ export type FollowUpKind =
   | 'amended'
   | 'withdrawn'
 
-/** The history of a finding since its issue. Rows are only added. */
+/** The history of a finding since its issue. Rows are only added: a mistaken one is named by a later `withdrawsId`. */
 export type FollowUpTable = Recorded & {
   id: string
   findingId: string
   kind: FollowUpKind
+  withdrawsId: string | null
   onDay: string
   words: string
   percent: number | null

@@ -9,8 +9,9 @@ import {charterById, charters, chartersOf, reviewsOf} from '../charter/audit-cha
 import {charterMatter} from '../charter/audit-charter.ts'
 import {longTermPlanFor} from '../long-term-plan/long-term-audit-plan.actions.ts'
 import {editionsOf, longTermPlanById, longTermPlans} from '../long-term-plan/long-term-audit-plan.store.ts'
-import {longTermMatter, whyNotProposed} from '../long-term-plan/long-term-audit-plan.ts'
+import {longTermMatter, longTermPlanPath, whyNotProposed} from '../long-term-plan/long-term-audit-plan.ts'
 import {itemsOf} from '../long-term-plan/long-term-item.store.ts'
+import {toItems} from '../set-up.ts'
 import type {Approval, PublishedApproval} from './approval.fields.ts'
 import {undoCharter, undoLongTermPlan} from './undo-decision.actions.ts'
 
@@ -77,7 +78,7 @@ export const charterApproved: PaperAct = {
 export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, input: Approval): Promise<void> {
   const row = await longTermPlanFor(tx, id, 'propose', input.version)
   const why = whyNotProposed(await itemsOf(tx.db, id))
-  if (why) throw new Refusal('conflict', why)
+  if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
   assertInOrder(input.doneOn, id, await editionsOf(tx.db, row))
   await longTermPlans.update(tx, row, {state: 'proposed'})
   await approveFromPaper(tx, deps, longTermMatter, {subjectId: id, unitId: row.unitId}, input)

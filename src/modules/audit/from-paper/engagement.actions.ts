@@ -81,8 +81,8 @@ export const fieldworkBegun: PaperAct = {
   subject: 'Engagement',
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
   async correct(tx, {subjectId}, {doneOn}) {
-    const row = await engagementFor(tx, subjectId, 'lead', null)
-    if (row.reportSubmittedOn !== null) throw conflict('auditPaper.problem.reported')
+    const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)
+    if (row.destroyedOn) throw conflict('engagement.problem.over')
     if (doneOn < (row.notifiedOn ?? doneOn)) throw invalidField('doneOn', 'auditPaper.problem.beforeNotice')
     const ended = row.fieldworkEndedOn ?? doneOn
     if (doneOn > ended) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: ended})

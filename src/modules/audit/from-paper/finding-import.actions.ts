@@ -1,8 +1,10 @@
 // The unit's own open findings of earlier years, from its table. They have no engagement here.
-import type {Caller, Deps, Tx} from '#core'
+import type {Caller, Deps, Reader, Tx} from '#core'
 import {type Column, type Table, vocabularyOf} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
 import type {Intake} from '#services/imports'
+import type {Day} from '#thai'
+import {addDays} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
 import type {AuditUnit} from '../auditor/auditor.store.ts'
@@ -30,13 +32,26 @@ const ownColumns: Column[] = [
   {field: 'words', heading: 'ผลการติดตาม', kind: 'lines'},
 ]
 
+export const exampleFinding = async (db: Reader, today: Day) => ({
+  title: 'ใบสำคัญจ่ายไม่ครบถ้วน (ตัวอย่าง)',
+  sourceLetter: '0017.5/20',
+  issuedOn: {date: addDays(today, -120)},
+  conditionFound: 'ขาดใบเสร็จรับเงิน 3 ฉบับ',
+  recommendation: 'จัดหาหลักฐานการจ่ายให้ครบถ้วน',
+  dueOn: {date: addDays(today, 60)},
+  respondedOn: {date: addDays(today, -100)},
+  followedOn: {date: addDays(today, -30)},
+  words: 'ได้รับแล้ว 2 ฉบับ',
+  severity: (await severitiesOn(db, today)).at(-1) ?? null,
+})
+
 const {source: _source, files: _files, ...parts} = otherFindingFields
 const day = field.date({optional: true})
 const words = field.textarea(8000, {optional: true})
 const findingRow = rowSchema({...parts, respondedOn: day, followedOn: day, words}, (row) => checkDays(row))
 
 /** @throws Refusal forbidden */
-export async function findingsIntake(deps: Deps, {ability}: Caller): Promise<Intake> {
+export async function findingsIntake(deps: Deps, {ability}: Caller) {
   const {db, clock} = deps
   const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
   const severities = (await severitiesOn(db, clock.today())).map((value) => ({value, label: value}))
@@ -52,7 +67,7 @@ export async function findingsIntake(deps: Deps, {ability}: Caller): Promise<Int
       location: findingsPath,
       flash: {key: 'auditPaper.imported', values: await addFindings(tx, deps, unit, table, columns)},
     }),
-  }
+  } satisfies Intake
 }
 
 const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: string}) =>

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {receiving, tableUpload} from '#services/imports'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes, sendWorkbook, translatorFor} from '#web'
 import {checkResponse} from '../auditee/response.fields.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
@@ -19,9 +19,12 @@ import {ownAuditUnit} from '../own-unit.ts'
 import {nameOf} from '../plan/annual-audit-plan.page.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {type LoadedPlan, loadPlan, requireDraft} from '../plan/plan-forms.ts'
+import {requireAuditors} from '../set-up.ts'
 import {recordUnderWay, underWayFields} from './engagement.actions.ts'
+import {exampleFinding, findingsIntake} from './finding-import.actions.ts'
 import {answerFields, progressFields, recordAnswer, recordProgress, withdrawMistaken} from './letter.actions.ts'
-import {mostOpeningRows} from './opening-table.ts'
+import {exampleWorkbook, mostOpeningRows} from './opening-table.ts'
+import {exampleItem, planItemsIntake} from './plan-import.actions.ts'
 
 const group = {messages: 'auditPaper', keyOf: (name: string) => `auditPaper.${name}`}
 const fields = {file: tableUpload('audit.import.file', mostOpeningRows)}
@@ -29,6 +32,7 @@ const fields = {file: tableUpload('audit.import.file', mostOpeningRows)}
 /** Register before the routes of a single finding, whose `:id` would match these addresses too. */
 export function fromPaperRoutes(router: Routes, deps: Deps): void {
   letterRoutes(router, deps)
+  exampleRoutes(router, deps)
   formGroup<LoadedPlan>(router, deps, {
     ...group,
     load: loadPlan(deps, 'draft'),
@@ -37,20 +41,25 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
     path: `${planPath(':id')}/import`,
     requireOpen: requireDraft,
     fields,
+    view: 'audit/universe/upload',
+    model: async ({id}, {page}) => ({...(await page()), example: `${planPath(id)}/import/example.xlsx`}),
     ...receiving(deps, 'plan-items', ({id}: LoadedPlan) => ({plan: id})),
   })
   formGroup(router, deps, {...group, above: (_, t) => [boardCrumb(t)]})('findings', {
     path: `${findingsPath}/import`,
     load: ({state}: Ctx) => ownAuditUnit(deps.db, state.caller.ability, 'draft', 'Finding'),
     fields,
+    view: 'audit/universe/upload',
+    model: async (_, {page}) => ({...(await page()), example: `${findingsPath}/import/example.xlsx`}),
     ...receiving(deps, 'earlier-findings'),
   })
   formGroup<EngagementRow>(router, deps, {...group, load: loadEngagement(deps, 'lead'), above: engagementCrumbs})(
     'underWay',
     {
       path: `${engagementPath(':id')}/from-paper`,
-      requireOpen(row) {
+      requireOpen(row, ctx) {
         if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')
+        return requireAuditors(deps)(row, ctx)
       },
       fields: underWayFields,
       async widgets(_, __, {state}) {
@@ -62,6 +71,23 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
       run: (tx, {id}, input, {version}) => recordUnderWay(tx, deps, id, {...input, version}),
     },
   )
+}
+
+function exampleRoutes(router: Routes, deps: Deps): void {
+  router.get(`${planPath(':id')}/import/example.xlsx`, async (ctx) => {
+    const {form} = await planItemsIntake(deps, ctx.state.caller, {plan: String(ctx.params.id)})
+    const name = translatorFor(ctx)('auditPaper.items.example')
+    sendWorkbook(ctx, name, await exampleWorkbook(name, form.columns, exampleItem))
+  })
+  router.get(`${findingsPath}/import/example.xlsx`, async (ctx) => {
+    const {form} = await findingsIntake(deps, ctx.state.caller)
+    const name = translatorFor(ctx)('auditPaper.findings.example')
+    sendWorkbook(
+      ctx,
+      name,
+      await exampleWorkbook(name, form.columns, await exampleFinding(deps.db, deps.clock.today())),
+    )
+  })
 }
 
 function letterRoutes(router: Routes, deps: Deps): void {

@@ -7,8 +7,8 @@ import {responseFields} from '../auditee/response.fields.ts'
 import {currentOf} from '../auditee/response.ts'
 import {findings} from '../finding/finding.store.ts'
 import {assertFollowedUp, findingToFollow, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
-import {answers, followUpsOf, responsesOf} from '../finding/follow-up/follow-up.store.ts'
-import type {FindingTable, FollowUpTable} from '../finding/tables.ts'
+import {answers, responsesOf, standingSteps} from '../finding/follow-up/follow-up.store.ts'
+import type {FindingTable} from '../finding/tables.ts'
 
 const letter = {...paperFields, scans: requiredScans}
 const {stance, reasons, action, owner, actionDueOn} = responseFields
@@ -20,20 +20,11 @@ export const progressFields = {
   words: field.textarea(8000, {label: 'auditee.progressForm.words'}),
 }
 
-/** Steps are only added, so a withdrawal is a step too. It cancels the last report of progress before it. */
-async function standingSteps(tx: Tx, id: string): Promise<FollowUpTable[]> {
-  const steps: FollowUpTable[] = []
-  for (const step of await followUpsOf(tx.db, id))
-    if (step.kind === 'progress-withdrawn') steps.splice(steps.map(({kind}) => kind).lastIndexOf('progress'), 1)
-    else steps.push(step)
-  return steps
-}
-
 /** A letter comes after the finding, its amendments and the agency's earlier words. */
 async function findingOfLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: string; version: number}) {
   const finding = await findingToFollow(tx, id, 'follow-up', version)
   assertFollowedUp(finding)
-  const steps = (await standingSteps(tx, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
+  const steps = (await standingSteps(tx.db, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
   const days = [...steps.map(({onDay}) => onDay), ...(await responsesOf(tx.db, id)).map((it) => it.confirmedOn ?? '')]
   const day = [finding.issuedOn ?? '', ...days].sort().at(-1) ?? ''
   if (doneOn < day) throw invalidField('doneOn', 'auditPaper.problem.beforeEarlier', {day})
@@ -98,7 +89,9 @@ export const agencyProgressed: PaperAct = {
   label: 'followUp.kind.progress',
   async withdraw(tx, {subjectId, partId}, reason) {
     const finding = await openFinding(tx, subjectId)
-    const [last, ...earlier] = (await standingSteps(tx, subjectId)).filter((it) => it.kind !== 'followed-up').reverse()
+    const [last, ...earlier] = (await standingSteps(tx.db, subjectId))
+      .filter((it) => it.kind !== 'followed-up')
+      .reverse()
     if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
     const before = earlier.find(({kind}) => ['progress', 'reopened', 'amended'].includes(kind))
     const isDone = before?.percent === 100 && before === earlier[0]

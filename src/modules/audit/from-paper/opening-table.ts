@@ -1,6 +1,8 @@
 // What the tables of opening balances share. Like the table of units, each is taken whole or not at all.
 import {type Ability, type Reader, translator} from '#core'
 import {invalid, type Problem} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
+import {writeWorkbook} from '#lib/sheets'
 import {type Column, rowAt, type Table, type TableRow} from '#lib/tables'
 import {directoryFor, unitsFor, unitVocabularies} from '#modules/personnel'
 import {atColumns} from '#services/imports'
@@ -31,3 +33,12 @@ export function wholeTable<T>(
   if (problems.length > 0) throw invalid(problems)
   return all.flatMap(({data}) => data ?? [])
 }
+
+/** The columns with one row to imitate. That row has no agency, so it is refused if somebody leaves it in. */
+export const exampleWorkbook = (sheet: string, columns: readonly Column[], row: Record<string, WrittenCell>) =>
+  writeWorkbook({
+    sheet,
+    headings: columns.map(({heading}) => heading),
+    widths: columns.map(() => 28),
+    rows: [columns.map(({field}) => row[field] ?? null)],
+  })

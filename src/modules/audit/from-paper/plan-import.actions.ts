@@ -1,5 +1,6 @@
 // The items of a plan from its table. Subjects that the year's universe lacks are added to it.
 import type {Caller, Deps, Tx} from '#core'
+import {translator} from '#core'
 import {newId} from '#lib'
 import type {Column, Table} from '#lib/tables'
 import type {About, Intake} from '#services/imports'
@@ -29,12 +30,21 @@ const ownColumns: Column[] = [
   {field: 'budget', heading: 'งบประมาณ (บาท)', also: ['งบประมาณ'], kind: 'money'},
 ]
 
+export const exampleItem = {
+  what: 'การเบิกจ่ายเงิน (ตัวอย่าง)',
+  kind: translator('th')('audit.kind.financial'),
+  months: 'พ.ย. - ธ.ค.',
+  personDays: 30,
+  objective: 'เพื่อให้มั่นใจว่าการเบิกจ่ายถูกต้องตามระเบียบ',
+  budget: 5000,
+}
+
 const {agencyId, what, kind, personDays, objective} = itemFields
 const budget = field.money({zero: true}, {optional: true})
 const itemRow = rowSchema({agencyId, what, kind, personDays, objective, budget})
 
 /** @throws Refusal not-found, forbidden */
-export async function planItemsIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
+export async function planItemsIntake({db}: Deps, {ability}: Caller, about: About) {
   const {id, unitId} = await plans.require(db, ability, String(about.plan), 'draft')
   const columns = [...(await agencyColumn(db, ability)), ...ownColumns]
   return {
@@ -46,7 +56,7 @@ export async function planItemsIntake({db}: Deps, {ability}: Caller, about: Abou
       location: planPath(id),
       flash: {key: 'auditPaper.imported', values: await addItems(tx, id, table, columns)},
     }),
-  }
+  } satisfies Intake
 }
 
 const keyOf = (agency: string, name: string) => `${agency} ${unspaced(name)}`

@@ -9,11 +9,11 @@ import {engagementsOfItems} from '../engagement/engagement.store.ts'
 import {engagementFacts} from '../engagement/engagement-facts.store.ts'
 import {draftOf, publishPlan} from '../plan/annual-audit-plan.actions.ts'
 import {editions, editionsOfPlans, planById, plans} from '../plan/annual-audit-plan.store.ts'
-import {planMatter} from '../plan/annual-audit-plan.ts'
+import {planMatter, planPath} from '../plan/annual-audit-plan.ts'
 import {itemsOf} from '../plan/plan-item.store.ts'
 import {lockedAssessment, riskAssessments} from '../risk/risk-assessment.store.ts'
 import {assessedOnPaper, freezeAssessment, riskAct, thawAssessment} from '../risk/risk-freeze.ts'
-import type {AnnualAuditPlanTable} from '../tables.ts'
+import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {approveFromPaper, assertInOrder} from './approval.actions.ts'
 import type {PlanApproval} from './approval.fields.ts'
 import {approvalOf, undoPlan} from './undo-decision.actions.ts'
@@ -49,11 +49,16 @@ async function recordRisks(tx: Tx, deps: Deps, plan: AnnualAuditPlanTable, partI
   if ((doneOn ?? completedOn) !== null && things > 0 && assessed === things) await freezeAssessment(tx, plan)
 }
 
+export async function requireItems(db: Reader, {id, planId}: PlanEditionTable): Promise<void> {
+  const remedy = {label: 'auditPaper.items.title', href: `${planPath(planId)}/import`}
+  if ((await itemsOf(db, id)).length === 0) throw conflict('auditPaper.problem.noItems', {remedy})
+}
+
 /** @throws Refusal conflict: no draft, changed meanwhile, or empty; invalid */
 export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: PlanApproval): Promise<void> {
   const {plan, edition} = await draftOf(tx, id, 'propose')
+  await requireItems(tx.db, edition)
   assertUnchanged(edition, input.version)
-  if ((await itemsOf(tx.db, edition.id)).length === 0) throw conflict('auditPaper.problem.noItems')
   assertInOrder(input.doneOn, edition.id, await editionsOfPlans(tx.db, [id]))
   if (plan.approvedOn === null) await recordRisks(tx, deps, plan, edition.id, input)
   const changes = {state: 'proposed', earlierOn: null, earlierBy: null, earlierLetter: null} as const

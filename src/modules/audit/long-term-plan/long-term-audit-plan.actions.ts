@@ -3,6 +3,7 @@ import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
+import {toItems} from '../set-up.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import type {LongTermPlanInput} from './long-term-audit-plan.fields.ts'
 import {lockedLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
@@ -10,6 +11,7 @@ import {
   inForceFrom,
   itemYears,
   longTermMatter,
+  longTermPlanPath,
   overlappingPlan,
   type Span,
   whyNotProposed,
@@ -141,7 +143,7 @@ export async function proposeLongTermPlan(
 ): Promise<string> {
   const row = await longTermPlanFor(tx, id, 'propose')
   const why = whyNotProposed(await itemsOf(tx.db, id))
-  if (why) throw new Refusal('conflict', why)
+  if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
   await longTermPlans.update(tx, row, {state: 'proposed'})
   const decisionId = await propose(tx, deps, {matter: longTermMatter, subjectId: id, ...input})
   longTermPlans.tell(tx, row, 'proposed', {after: {edition: row.edition}})

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import type {ReviewParams} from '../programme/review-method.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
-import {officialsOf, peersOn, signersOf} from './signer.store.ts'
+import {officialsOf, peersOn, staffOf} from './signer.store.ts'
 import {handsOf} from './working-paper.ts'
 
 /** Takes a constant number of queries. Auditors whose objectivity is impaired in this engagement are left out. */
@@ -17,7 +17,7 @@ export async function requestedPaperReview(
 ): Promise<ReviewParams> {
   const hands = [...new Set([...handsOf(paper), ...[paper.preparerId, paper.editedById].filter((id) => id !== null)])]
   const preparerIds = [...hands, ...(await officialsOf(db, hands))]
-  const all = await signersOf(db, engagement.unitId, today)
+  const {signers: all, withoutAccount} = await staffOf(db, engagement.unitId, today)
   const others = all.flatMap(({accountId, officialId}) =>
     officialId === null || hands.includes(accountId) ? [] : officialId,
   )
@@ -32,5 +32,6 @@ export async function requestedPaperReview(
     today,
     secondLookDays: await readSetting(db, 'audit.secondLookDays', today),
     barred: all.length - auditors.length,
+    withoutAccount: withoutAccount.length,
   }
 }

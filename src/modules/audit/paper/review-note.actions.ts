@@ -62,3 +62,17 @@ export async function clearNote(
   const cleared = {clearedByName: tx.actor.name, clearedAt: tx.now}
   await notes.change(tx, row, cleared, 'cleared', {after: {answer: row.answer}})
 }
+
+/** @throws Refusal forbidden: somebody else wrote it; conflict: cleared, so a review may rest on it */
+export async function withdrawNote(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  noteId: string,
+  {reason, version}: {reason: string; version: number},
+): Promise<void> {
+  const {paper} = await paperToReview(tx, engagementId, paperId)
+  const row = await openNote(tx, paper, noteId, version)
+  if (row.notedBy !== tx.actor.accountId) throw forbidden()
+  await notes.remove(tx, row, 'note-withdrawn', {reason})
+}

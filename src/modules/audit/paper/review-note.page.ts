@@ -32,6 +32,7 @@ export function noteItems({paper, notes, writes, asked: params}: PaperRead, {acc
         writes && open && note.notedBy !== accountId
           ? {href: `${path}/answer`, label: t(note.answer === null ? 'paper.note.reply' : 'paper.note.replyAnew')}
           : null,
+      mistake: reviews && open && note.notedBy === accountId ? `${path}/mistake` : null,
       clear: clears ? clearButton(note, path, t) : null,
     }
   })

@@ -1,9 +1,11 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import type {Ctx} from '#web'
 import {field, type Routes} from '#web'
+import {mistakeForm} from '../mistake-form.ts'
 import {paperForms, paperRoute} from './paper-route.ts'
 import {paperInFile, requireWrites} from './read-paper.ts'
-import {addNote, answerNote, clearNote} from './review-note.actions.ts'
+import {addNote, answerNote, clearNote, withdrawNote} from './review-note.actions.ts'
 import {notesOf} from './working-paper.store.ts'
 
 const one = `${paperRoute}/notes/:noteId`
@@ -42,6 +44,19 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
     }),
     run: (tx, {engagement, paper, note}, {answer}, {version}) =>
       answerNote(tx, engagement.id, paper.id, note.id, {answer, version}),
+  })
+  form('mistake', {
+    path: `${one}/mistake`,
+    ...mistakeForm({
+      load: (ctx: Ctx) => paperInFile(ctx, deps),
+      param: 'noteId',
+      entries: async ({paper}, {state}) =>
+        (await notesOf(deps.db, paper.id)).filter(({notedBy}) => notedBy === state.caller.actor.accountId),
+      describe: ({note}) => note,
+    }),
+    version: ({entry}) => entry.version,
+    run: (tx, {engagement, paper, entry}, {reason}, {version}) =>
+      withdrawNote(tx, engagement.id, paper.id, entry.id, {reason, version}),
   })
   form('cleared', {
     postTo: `${one}/clearing`,

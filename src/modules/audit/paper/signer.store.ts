@@ -1,35 +1,32 @@
 import type {Reader} from '#core'
-import {leftService} from '#modules/personnel'
+import {holders} from '#services/accounts'
 import type {Day} from '#thai'
+import {postedAuditors} from '../auditor/auditor.store.ts'
 import type {Signer} from '../programme/review-method.ts'
 
 type Role = 'chief-auditor' | 'auditor'
 
-/** The auditors of a unit who can sign on a day: posted there or given the role there, and still in service. */
-export const signersOf = (
-  db: Reader,
-  unitId: string,
-  day: Day,
-  roles: Role[] = ['chief-auditor', 'auditor'],
-): Promise<Signer[]> =>
-  db
-    .selectFrom('roleGrant')
-    .innerJoin('account', 'account.id', 'roleGrant.accountId')
-    .leftJoin('official', 'official.id', 'account.officialId')
-    .select(['account.id as accountId', 'account.officialId'])
-    .distinct()
-    .where('roleGrant.role', 'in', roles)
-    .where((where) => where.or([where('official.unitId', '=', unitId), where('roleGrant.scopeId', '=', unitId)]))
-    .where('roleGrant.fromDay', '<=', day)
-    .where((where) => where.or([where('roleGrant.toDay', 'is', null), where('roleGrant.toDay', '>=', day)]))
-    .where((where) =>
-      where.or([where('roleGrant.awaitsSecond', '=', 0), where('roleGrant.confirmedAt', 'is not', null)]),
+/**
+ * The auditors of a unit are those whom the register posts to it. `signers` are those among them with an account and
+ * the role on that day; `withoutAccount` has the ids of the others.
+ */
+export async function staffOf(db: Reader, unitId: string, day: Day, roles: Role[] = ['chief-auditor', 'auditor']) {
+  const rows = await postedAuditors(db)
+    .leftJoin('account', (join) =>
+      join
+        .onRef('account.officialId', '=', 'official.id')
+        .on('account.closedAt', 'is', null)
+        .on('account.id', 'in', holders(db, roles, day)),
     )
-    .where('roleGrant.revokedAt', 'is', null)
-    .where('account.closedAt', 'is', null)
-    .where((where) => where.or([where('official.id', 'is', null), where('official.status', '<>', leftService)]))
+    .select(['account.id as accountId', 'official.id as officialId'])
+    .where('official.unitId', '=', unitId)
     .orderBy('account.id')
     .execute()
+  return {
+    signers: rows.flatMap(({accountId, officialId}): Signer[] => (accountId ? [{accountId, officialId}] : [])),
+    withoutAccount: rows.flatMap(({accountId, officialId}) => (accountId ? [] : officialId)),
+  }
+}
 
 /** The peer reviewers of an engagement on a day. */
 export const peersOn = (db: Reader, engagementId: string, day: Day): Promise<{accountId: string}[]> =>

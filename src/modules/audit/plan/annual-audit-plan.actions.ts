@@ -5,10 +5,11 @@ import {changesOf} from '../approval.ts'
 import {auditorsToJudge, auditUnits} from '../auditor/auditor.store.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {freezeAssessment, thawAssessment} from '../risk/risk-freeze.ts'
+import {toItems} from '../set-up.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import type {PlanFoundation} from './annual-audit-plan.fields.ts'
 import {editions, editionsOfPlans, plans, supersedeEditions} from './annual-audit-plan.store.ts'
-import {planMatter} from './annual-audit-plan.ts'
+import {planMatter, planPath} from './annual-audit-plan.ts'
 import {insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
 
 /**
@@ -78,7 +79,7 @@ export async function proposePlan(
 ): Promise<string> {
   const {plan, edition} = await draftOf(tx, planId, 'propose')
   const planned = await itemsOf(tx.db, edition.id)
-  if (planned.length === 0) throw conflict('audit.problem.noItems')
+  if (planned.length === 0) throw conflict('audit.problem.noItems', toItems(planPath(planId)))
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
   await freezeAssessment(tx, plan)
   await editions.update(tx, edition, {state: 'proposed'})

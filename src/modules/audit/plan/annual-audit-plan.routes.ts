@@ -1,11 +1,12 @@
-import {can, canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {can, type Deps} from '#core'
+import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
 import {checkPublication, fromPaperPage, planPaperFields} from '../from-paper/approval.fields.ts'
-import {recordPlanApproval} from '../from-paper/plan.actions.ts'
+import {recordPlanApproval, requireItems} from '../from-paper/plan.actions.ts'
+import {loadOwnUnit} from '../load-own-unit.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {auditProposal, returnedNotice} from '../paper-refs.ts'
@@ -44,9 +45,7 @@ function newPlanRoutes(router: Routes, deps: Deps): void {
   })('new', {
     path: `${plansPath}/new`,
     postTo: plansPath,
-    load({state}) {
-      if (!canSome(state.caller.ability, 'draft', 'AnnualAuditPlan')) throw forbidden()
-    },
+    load: loadOwnUnit(deps, 'draft', 'AnnualAuditPlan'),
     fields: {year: field.custom({kind: 'select', label: 'audit.fiscalYear'}, fiscalYear())},
     async widgets(_, t, {state}) {
       const now = fiscalYearOf(deps.clock.today())
@@ -108,7 +107,10 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/from-paper`,
     messages: 'auditPaper',
     load: loadPlan(deps, 'propose'),
-    requireOpen: requireDraft,
+    requireOpen(plan) {
+      requireDraft(plan)
+      return requireItems(deps.db, plan.edition)
+    },
     fields: planPaperFields,
     widgets: ({approvedOn}) => (approvedOn === null ? {} : {riskAssessedOn: null}),
     version: ({edition}) => edition.version,

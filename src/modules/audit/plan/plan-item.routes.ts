@@ -5,6 +5,7 @@ import {fullName} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {requireAuditors} from '../set-up.ts'
 import type {PlanItemTable} from '../tables.ts'
 import {auditablesOfYear, visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems, filledFrom, subjectField} from '../universe/subject-choice.ts'
@@ -21,7 +22,10 @@ const thingOf = async (ctx: Ctx, {db}: Deps, id: unknown) =>
 
 /** What the forms of a new and of an existing item share. */
 const itemForm = (deps: Deps) => ({
-  requireOpen: requireDraft,
+  requireOpen(plan: LoadedPlan, ctx: Ctx) {
+    requireDraft(plan)
+    return requireAuditors(deps)(plan, ctx)
+  },
   fields: itemFields,
   lead: yearOfPlan,
   async adapt(_: LoadedPlan, ctx: Ctx) {

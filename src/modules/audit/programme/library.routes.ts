@@ -1,7 +1,8 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, loadById, type Routes, readerOf} from '#web'
+import {loadOwnUnit} from '../load-own-unit.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {readUniversePlace} from '../universe/auditable.ts'
 import {libraryPage} from './library.page.ts'
@@ -23,9 +24,7 @@ export function libraryRoutes(router: Routes, deps: Deps): void {
   form('newTemplate', {
     path: `${libraryPath}/new`,
     postTo: libraryPath,
-    load(ctx) {
-      if (!canSome(ctx.state.caller.ability, 'edit', 'ProcedureTemplate')) throw forbidden()
-    },
+    load: loadOwnUnit(deps, 'edit', 'ProcedureTemplate'),
     fields: templateFields,
     version: () => 0,
     run: async (tx, _, input) =>

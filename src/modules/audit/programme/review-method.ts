@@ -22,6 +22,8 @@ export type ReviewParams = {
   secondLookDays: number
   /** How many auditors are missing from `auditors` because their objectivity is impaired. */
   barred?: number
+  /** How many are missing because they have no account with the role. */
+  withoutAccount?: number
 }
 
 /** `reason`: who can review if the way is open, otherwise why it is not. */
@@ -42,6 +44,7 @@ const methods: readonly ReviewMethod[] = ['colleague', 'peer', 'second-look']
 function colleague(params: ReviewParams): MethodStatus {
   const count = colleagues(params).length
   if (count > 0) return opened('colleague', 'colleague', {count})
+  if (params.withoutAccount) return closed('colleague', 'withoutAccount', {count: params.withoutAccount})
   if (params.barred) return closed('colleague', 'barred', {count: params.barred})
   return closed('colleague', params.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
 }

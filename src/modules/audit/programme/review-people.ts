@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {officialsOf, peersOn, signersOf} from '../paper/signer.store.ts'
+import {officialsOf, peersOn, staffOf} from '../paper/signer.store.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {preparersOf, submissionOf} from './programme-review.ts'
 import type {ReviewParams} from './review-method.ts'
@@ -12,7 +12,7 @@ import type {ReviewParams} from './review-method.ts'
 export async function requestedProgrammeReview(db: Reader, file: EngagementFile, today: Day): Promise<ReviewParams> {
   const {engagement} = file
   const hands = preparersOf(file)
-  const all = await signersOf(db, engagement.unitId, today)
+  const {signers: all, withoutAccount} = await staffOf(db, engagement.unitId, today)
   const others = all.flatMap(({accountId, officialId}) =>
     officialId === null || hands.includes(accountId) ? [] : officialId,
   )
@@ -28,5 +28,6 @@ export async function requestedProgrammeReview(db: Reader, file: EngagementFile,
     today,
     secondLookDays: await readSetting(db, 'audit.secondLookDays', today),
     barred: all.length - auditors.length,
+    withoutAccount: withoutAccount.length,
   }
 }

@@ -3,8 +3,8 @@ import {conflict, invalid, type Problem} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {requireTeam} from '../team/team.ts'
-import {distributions} from './distribution.store.ts'
-import {allRecipients, type IssuedDocumentKind, issuedSince} from './distribution.ts'
+import {distributions, distributionsOf} from './distribution.store.ts'
+import {allRecipients, type IssuedDocumentKind, issuedSince, sentWithStep} from './distribution.ts'
 import type {NewDistribution} from './report.fields.ts'
 
 const longest = 240
@@ -52,4 +52,14 @@ export async function distribute(
   engagements.tell(tx, engagement, 'distributed', {
     after: {issuedPaper: documentKind, recipients, sentOn, sendingWay: way, letter},
   })
+}
+
+/** @throws Refusal not-found, forbidden; conflict: a step of the engagement made it */
+export async function withdrawDistribution(tx: Tx, id: string, entryId: string, reason: string): Promise<void> {
+  const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
+  await requireTeam(tx, engagement)
+  const entry = await distributions.locked(tx, entryId, null, {engagementId: id})
+  if (sentWithStep(await distributionsOf(tx.db, id), entry.paper)?.id === entryId)
+    throw conflict('auditSlip.problem.ofStep')
+  await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: engagement.unitId, reason})
 }

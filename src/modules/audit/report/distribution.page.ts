@@ -5,7 +5,14 @@ import type {PageReader} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
-import {distributionPath, type IssuedDocumentKind, issuedDocumentKinds, issuedSince, theAgency} from './distribution.ts'
+import {
+  distributionPath,
+  type IssuedDocumentKind,
+  issuedDocumentKinds,
+  issuedSince,
+  sentWithStep,
+  theAgency,
+} from './distribution.ts'
 import {crumbsTo} from './report.page.ts'
 
 type DistributionPageData = {
@@ -42,6 +49,7 @@ export function distributionPage({engagement, rows, usual}: DistributionPageData
       issuedOn: since === null || documentKind === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
       rows: sent.map((row) => ({
         recipient: row.recipient,
+        mistake: works && row !== sentWithStep(rows, documentKind) ? `${path}/${documentKind}/${row.id}/mistake` : null,
         letter: row.letter,
         sentOn: formatDay(row.sentOn, lang, 'short'),
         way: t(`distribution.way.${row.way}`),

@@ -7,8 +7,9 @@ import {readSetting} from '#services/settings'
 import {type Ctx, formGroup, type Routes, readerOf} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
+import {mistakeForm} from '../mistake-form.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
-import {distribute} from './distribution.actions.ts'
+import {distribute, withdrawDistribution} from './distribution.actions.ts'
 import {distributionPage, distributionSheet, namedRecipients, notYetReceived} from './distribution.page.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {
@@ -35,6 +36,16 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       ...crumbsTo(engagement, t),
       {label: t('distribution.title'), href: distributionPath(engagement.id)},
     ],
+  })
+  form('mistake', {
+    path: `${one}/:paper/:entry/mistake`,
+    ...mistakeForm({
+      load: (ctx: Ctx) => documentToSend(ctx, deps),
+      param: 'entry',
+      entries: ({engagement}) => distributionsOf(deps.db, engagement.id),
+      describe: ({recipient, letter}) => `${recipient} · ${letter}`,
+    }),
+    run: (tx, {engagement, entry}, {reason}) => withdrawDistribution(tx, engagement.id, entry.id, reason),
   })
   form('record', {
     path: `${one}/:paper/new`,

@@ -1,7 +1,7 @@
 // Who received which issued paper: the kinds of papers, when each can be sent, and the ways of sending.
 import type {SettingKey} from '#services/settings'
 import {engagementPath} from '../engagement/engagement.ts'
-import type {EngagementTable} from '../engagement/tables.ts'
+import type {DistributionTable, EngagementTable} from '../engagement/tables.ts'
 
 export const distributionPath = (engagementId: string): string => `${engagementPath(engagementId)}/distribution`
 
@@ -35,3 +35,7 @@ export const issuedSince = (engagement: EngagementTable, documentKind: IssuedDoc
 export const allRecipients = ({recipients, others}: {recipients: string[]; others: string | null}): string[] => [
   ...new Set([...recipients, ...(others ?? '').split('\n')].map((name) => name.trim()).filter(Boolean)),
 ]
+
+/** The entry that the step of the notice or of the draft report made. It is put right with that step. */
+export const sentWithStep = (rows: readonly DistributionTable[], paper: string): DistributionTable | undefined =>
+  paper === 'notice' || paper === 'draft-report' ? rows.find((row) => row.paper === paper) : undefined

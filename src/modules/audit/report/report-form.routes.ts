@@ -1,6 +1,7 @@
 // The forms that write a report and its orders, and send it up.
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
@@ -9,7 +10,7 @@ import {wordOptions} from '../finding/finding.fields.ts'
 import {auditProposal} from '../paper-refs.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
-import {proposeReport, putOrder, removeOrder, writeReport} from './report.actions.ts'
+import {dropRevision, proposeReport, putOrder, removeOrder, reviseReport, writeReport} from './report.actions.ts'
 import {orderFields, reportFields} from './report.fields.ts'
 import {crumbsTo} from './report.page.ts'
 import {reportApproval} from './report.paper.ts'
@@ -63,7 +64,8 @@ export function reportFormRoutes(router: Routes, deps: Deps): void {
       load: (ctx) => withOrder(ctx, deps),
       requireOpen(engagement) {
         requireDraft(engagement)
-        if (!engagement.report) throw conflict('report.problem.notWritten')
+        if (!engagement.report)
+          throw conflict('report.problem.notWritten', {remedy: {label: 'report.one', href: reportPath(engagement.id)}})
       },
       fields: orderFields,
       widgets: async ({order}, _, ctx) => ({
@@ -79,6 +81,16 @@ export function reportFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {param}) => removeOrder(tx, id, param('order')),
     flash: 'report.said.orderRemoved',
   })
+  for (const [name, path, action] of [
+    ['revision', 'revision', reviseReport],
+    ['revisionDrop', 'revision/removal', dropRevision],
+  ] as const)
+    form(name, {
+      path: `${one}/${path}`,
+      load: (ctx) => withReport(ctx, deps, 'propose'),
+      fields: {reason: slipReason},
+      run: (tx, {id}, {reason}) => action(tx, id, reason),
+    })
   form('proposal', {
     path: `${one}/proposal`,
     load: (ctx) => withReport(ctx, deps, 'propose'),

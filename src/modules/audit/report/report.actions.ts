@@ -7,8 +7,9 @@ import {atReportOf} from '../engagement/at-report.ts'
 import {engagementFor} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
+import {blocksBefore} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {comeBack, comeInto} from '../engagement/step.actions.ts'
+import {blocked, comeBack, comeInto} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {answersReported} from '../finding/answer/answer.actions.ts'
 import {beginRemedies} from '../finding/follow-up/follow-up.actions.ts'
@@ -16,7 +17,7 @@ import type {EngagementReportTable} from '../tables.ts'
 import {requireTeam} from '../team/team.ts'
 import type {ReportOrder, ReportText} from './report.fields.ts'
 import {orders, ordersOf, reports, reportsOf} from './report.store.ts'
-import {disclosureOf, reportMatter} from './report.ts'
+import {disclosureOf, isDecided, reportMatter} from './report.ts'
 import {reportDocument} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
@@ -95,12 +96,17 @@ export async function proposeReport(
   await answersReported(tx, engagement)
   const document = await reportDocument(tx.db, file, {...report, disclosure, state: 'proposed'})
   await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
-  await comeInto(tx, engagement, 'final-report', tx.today, {
-    reportSubmittedOn: tx.today,
-    atReport: JSON.stringify(
-      atReportOf({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
-    ),
-  })
+  // an amended report passes the same gate, but the days and facts that the rules judge stay those of the first
+  if (engagement.reportDecidedOn !== null) {
+    const blocks = blocksBefore('final-report', file, tx.today)
+    if (blocks.length > 0) throw blocked(blocks)
+  } else
+    await comeInto(tx, engagement, 'final-report', tx.today, {
+      reportSubmittedOn: tx.today,
+      atReport: JSON.stringify(
+        atReportOf({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
+      ),
+    })
   const decisionId = await propose(tx, deps, {matter: reportMatter, subjectId: engagementId, ...input})
   engagements.tell(tx, engagement, 'report-proposed', {after: {edition: report.edition, decisionId}})
   return decisionId
@@ -109,15 +115,17 @@ export async function proposeReport(
 /** Applies what the governor did with the report, or its recall, to the engagement. */
 export async function reportEnded(tx: Tx, engagementId: string, ended: Ended): Promise<void> {
   const engagement = await engagements.locked(tx, engagementId, null)
-  const [latest] = await reportsOf(tx.db, engagementId)
+  const [latest, ...earlier] = await reportsOf(tx.db, engagementId)
+  const amended = earlier.find(isDecided)
   if (latest?.state !== 'proposed') throw notFound()
   const report = await reports.locked(tx, latest.id, null)
   const {state, decisionId} = ended
   if (state === 'noted' || state === 'ordered') {
     await reports.update(tx, report, {state, governorWords: ended.words, decisionId})
-    await decided(tx, engagement, ended)
+    if (amended) await reports.update(tx, amended, {state: 'superseded'})
+    else await decided(tx, engagement, ended)
   } else {
-    await comeBack(tx, engagement, ended.words)
+    if (!amended) await comeBack(tx, engagement, ended.words)
     if (state === 'recalled') await reports.update(tx, report, {...undecided, disclosure: null, document: null})
     else await nextEdition(tx, report, ended)
   }
@@ -135,6 +143,10 @@ async function decided(tx: Tx, engagement: EngagementTable, {on}: Ended): Promis
 /** A report that was sent back is kept as it was. The next edition starts with its text and orders. */
 async function nextEdition(tx: Tx, report: EngagementReportTable, {decisionId}: Ended): Promise<void> {
   await reports.update(tx, report, {state: 'superseded', decisionId})
+  await copyAsDraft(tx, report)
+}
+
+async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void> {
   const {engagementId, unitId, edition, summary, rating} = report
   const next = {engagementId, unitId, edition: edition + 1, summary, rating, state: 'draft'} as const
   const {id: reportId} = await reports.insert(tx, next)
@@ -143,4 +155,26 @@ async function nextEdition(tx: Tx, report: EngagementReportTable, {decisionId}: 
     tx,
     currentOrders.map(({position, agencyId, what, byWhen}) => ({reportId, position, agencyId, what, byWhen})),
   )
+}
+
+/** Drafts the next edition of a decided report, which stays in force until that one is decided. @throws Refusal conflict */
+export async function reviseReport(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  const engagement = await engagementFor(tx, engagementId, 'propose', null)
+  const [latest] = await reportsOf(tx.db, engagementId)
+  if (!latest || !isDecided(latest)) throw conflict('auditSlip.problem.notNoted')
+  await copyAsDraft(tx, latest)
+  engagements.tell(tx, engagement, 'report-revised', {after: {edition: latest.edition + 1}, reason})
+}
+
+/** Gives up an amendment. What the governor sent back of it stays among the decisions. @throws Refusal conflict */
+export async function dropRevision(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  const {engagement} = await draftOf(tx, engagementId, 'propose')
+  const all = await reportsOf(tx.db, engagementId)
+  if (!all.some(isDecided)) throw conflict('auditSlip.problem.notNoted')
+  const event = {subjectId: engagementId, unitId: engagement.unitId, reason}
+  for (const report of all.slice(0, all.findIndex(isDecided))) {
+    for (const {id} of await ordersOf(tx.db, report.id))
+      await orders.remove(tx, await orders.locked(tx, id, null), 'order-removed', event)
+    await reports.remove(tx, report, 'revision-dropped', event)
+  }
 }

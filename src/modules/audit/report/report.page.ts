@@ -1,5 +1,5 @@
 import {type Action, can, type Translate} from '#core'
-import {stateBadge as decisionBadge} from '#services/approvals'
+import {stateBadge as decisionBadge, decisionPath, isIssuedState} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
@@ -14,7 +14,7 @@ import {gapsShown} from '../matrix/matrix-panels.page.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import type {OrderRow} from './report.store.ts'
-import {disclosureOf, reportPath} from './report.ts'
+import {disclosureOf, isDecided, reportPath} from './report.ts'
 
 export type ReportRead = {
   engagement: EngagementRow
@@ -100,11 +100,16 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     write: edits ? `${path}/edit` : null,
     addOrder: edits && report ? `${path}/orders/new` : null,
     propose: proposes ? `${path}/proposal` : null,
+    revise: report && isDecided(report) && may('propose') ? `${path}/revision` : null,
+    dropRevision: draft && reports.some(isDecided) && may('propose') ? `${path}/revision/removal` : null,
     print: report ? `${path}/print` : null,
     letter: engagement.draftIssuedOn === null ? null : `${path}/draft-letter`,
     editions: reports.map((each) => ({
       label: t('report.editionNumber', {number: each.edition}),
-      badge: {tone: reportTones[each.state], label: t(`report.state.${each.state}`)},
+      badge: {
+        tone: reportTones[each.state],
+        label: t(`report.state.${isAmended(each, read.papers) ? 'amended' : each.state}`),
+      },
       href: each.id === report?.id ? path : `${path}/print?edition=${each.edition}`,
       current: each.id === report?.id,
     })),
@@ -118,3 +123,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
 /** What became of the proposed orders. */
 const ordersStand = (report: EngagementReportTable | undefined) =>
   report?.state === 'ordered' ? 'given' : report?.state === 'noted' ? 'notGiven' : 'proposed'
+
+const isAmended = ({state, decisionId}: EngagementReportTable, papers: ApprovalRef[]): boolean =>
+  state === 'superseded' &&
+  papers.some((each) => each.href === decisionPath(decisionId ?? '') && isIssuedState(each.state))

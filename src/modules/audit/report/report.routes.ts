@@ -16,7 +16,7 @@ import {draftReportLetter} from './draft-letter.page.ts'
 import {reportPage} from './report.page.ts'
 import {reportSheet} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
-import {reportPath} from './report.ts'
+import {isDecided, reportPath} from './report.ts'
 import {reportFormRoutes} from './report-form.routes.ts'
 import {sinceReport} from './report-since.page.ts'
 
@@ -53,12 +53,13 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   const wanted = Number(queryOf(ctx).edition)
-  const [, ...sentBack] = await reportsOf(deps.db, engagement.id)
+  const [latest, ...sentBack] = await reportsOf(deps.db, engagement.id)
   const earlier = sentBack.find(({edition}) => edition === wanted)
   const approvalRequests = earlier ? await decisionsOf(deps.db, 'Engagement', engagement.id) : []
   const approvalRequest = approvalRequests.find(({id}) => id === earlier?.decisionId)
   if (!approvalRequest)
     return showIssued(ctx, deps, reportSheet, engagement.id, {
+      drafting: latest !== undefined && !isDecided(latest),
       since: await sinceReport(deps.db, engagement, translatorFor(ctx)),
     })
   const content = {...approvalRequest, document: contentOf(approvalRequest)}

@@ -2,6 +2,7 @@
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
+import type {EngagementReportTable} from '../tables.ts'
 
 export const reportMatter = 'engagement-report'
 
@@ -37,3 +38,5 @@ export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): stri
   })
   return sentences.length > 0 ? `การเปิดเผยวิธีสอบทาน: ${sentences.join(' และ')}` : null
 }
+
+export const isDecided = ({state}: EngagementReportTable): boolean => state === 'noted' || state === 'ordered'

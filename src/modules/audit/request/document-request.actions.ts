@@ -97,3 +97,11 @@ export async function deliver(
   await requests.change(tx, row, changes, first ? 'delivered' : 'added-to', {after: {files: attached.kept}})
   return attached
 }
+
+/** The request waits again, and can be withdrawn itself. Files that the agency sent stay with it. */
+export async function withdrawDelivery(tx: Tx, engagementId: string, id: string, {reason, version}: Withdrawal) {
+  await askingOf(tx, engagementId)
+  const row = await requests.locked(tx, id, version, {engagementId})
+  const waiting = {deliveredOn: null, deliveredByName: null, deliveryNote: null}
+  await requests.change(tx, row, waiting, 'delivery-withdrawn', {reason})
+}

@@ -53,6 +53,7 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
       delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
       line: open && may.ask ? linePath('request', agencyRequestPath(row.id), row.dueOn) : null,
       withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
+      mistake: row.deliveredOn && may.ask ? `${path}/${row.id}/delivery/mistake` : null,
     }
   })
   const rank = {late: 0, due: 1, delivered: 2, withdrawn: 3}

@@ -4,9 +4,10 @@ import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
-import {isOver} from '../engagement/engagement.ts'
+import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import {askForDocuments, recordDelivery, withdrawRequest} from './document-request.actions.ts'
+import {mistakeForm} from '../mistake-form.ts'
+import {askForDocuments, recordDelivery, withdrawDelivery, withdrawRequest} from './document-request.actions.ts'
 import {checkRequests, handDeliveryFields, requestFields} from './document-request.fields.ts'
 import {crumbsOf, requestsPage} from './document-request.page.ts'
 import {requestsOf} from './document-request.store.ts'
@@ -40,7 +41,10 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     postTo: all,
     requireOpen(row) {
       requireRunning(row)
-      if (row.notifiedOn === null) throw conflict('auditee.problem.notNotified')
+      if (row.notifiedOn === null)
+        throw conflict('auditee.problem.notNotified', {
+          remedy: {label: 'engagement.go.notified', href: engagementPath(row.id)},
+        })
     },
     fields: requestFields,
     values(row) {
@@ -80,6 +84,18 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     fields: {reason: field.textarea(2000, {label: 'auditee.withdrawalForm.reason'})},
     run: (tx, {id, request}, {reason}, {version}) => withdrawRequest(tx, id, request.id, {reason, version}),
     flash: 'auditee.said.withdrawn',
+  })
+  form('mistake', {
+    path: `${one}/delivery/mistake`,
+    ...mistakeForm({
+      load,
+      param: 'request',
+      entries: async ({id}, {state}) =>
+        (await requestsOf(deps.db, state.caller.ability, id)).filter(({deliveredOn}) => deliveredOn !== null),
+      describe: ({what}, t) => t('auditSlip.delivery', {what}),
+    }),
+    version: ({entry}) => entry.version,
+    run: (tx, {id, entry}, {reason}, {version}) => withdrawDelivery(tx, id, entry.id, {reason, version}),
   })
   form('hand', {
     path: `${one}/delivery`,

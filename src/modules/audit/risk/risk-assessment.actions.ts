@@ -5,6 +5,7 @@ import {auditUnits} from '../auditor/auditor.store.ts'
 import {planOfYear} from '../plan/annual-audit-plan.store.ts'
 import {bases, basesOf, isAssessedSince} from '../plan/planning-basis.store.ts'
 import {factorKeys, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
+import {toUniverse} from '../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
 import {openYear} from '../universe/auditable.actions.ts'
 import {auditables, remitAnew} from '../universe/auditable.store.ts'
@@ -86,7 +87,7 @@ async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<Risk
 export async function concludeAssessment(tx: Tx, unitId: string, {year, summary}: {year: number; summary: string}) {
   const row = await assessmentFor(tx, unitId, year)
   if (row.completedOn) throw conflict('audit.problem.concluded')
-  if (row.things === 0) throw conflict('risk.problem.empty')
+  if (row.things === 0) throw conflict('risk.problem.empty', toUniverse(year))
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
   // typing the scores of a paper later does not move its day
   const onPaper = await assessedOnPaper(tx.db, row)

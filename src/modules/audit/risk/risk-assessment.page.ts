@@ -6,7 +6,7 @@ import {auditTabs} from '../audit-tabs.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {RiskAssessmentTable} from '../tables.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
-import {auditableKinds, auditablePath, universePath} from '../universe/auditable.ts'
+import {auditableKinds, auditablePath, universeOf, universePath} from '../universe/auditable.ts'
 import {pageSize, type RankedAuditable} from '../universe/auditable-list.store.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import type {Heat} from './risk-assessment.store.ts'
@@ -69,7 +69,11 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     conclude: may && !concluded && things > 0 && assessed === things ? `${riskPath}/conclusion?year=${year}` : null,
     reopen: may && concluded ? reopenButton(year, concluded, reader) : null,
     print: assessed > 0 ? `${riskPath}/print?year=${year}` : null,
-    empty: {why: t('audit.risk.none', {year}), todo: t('audit.risk.noneTodo'), action: null},
+    empty: {
+      why: t('audit.risk.none', {year}),
+      todo: t(things === 0 ? 'risk.problem.empty' : 'audit.risk.noneTodo'),
+      action: things === 0 ? {label: t('audit.universe.title'), href: universeOf(year)} : null,
+    },
   }
 }
 

@@ -5,6 +5,7 @@ import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import type {AuditorLeaveTable} from '../engagement/tables.ts'
+import {requireAuditors} from '../set-up.ts'
 import {changeLeave, recordLeave, removeLeave} from './leave.actions.ts'
 import {leaveById} from './leave.store.ts'
 import {leaveKinds, leavesPath} from './leave.ts'
@@ -32,6 +33,7 @@ export function leaveRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
       return (await visibleAuditors(deps.db, ability)).filter((row) => can(ability, 'leave', 'Auditor', row))
     },
+    requireOpen: requireAuditors(deps),
     fields: {...auditorField, ...leaveFields},
     widgets: auditorChoice,
     values: onlyAuditor,

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound, once} from '#lib'
+import {conflict, forbidden, idPattern, notFound, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, type FormState, field, formGroup, type Input, type Routes, readerOf, show, translatorFor} from '#web'
@@ -8,6 +8,8 @@ import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {unopenedItems} from '../engagement/engagement-list.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
+import {plansPath} from '../plan/annual-audit-plan.ts'
+import {requireAuditors} from '../set-up.ts'
 import {placeablesOf} from './placeable.ts'
 import {engagementsToPlace} from './schedule.store.ts'
 import {aboveSchedule, auditorChoice, auditorField, checkSpan, onlyAuditor, spanFields} from './schedule-forms.ts'
@@ -55,6 +57,11 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
       // Read once when the form is shown, and not at all when it is sent.
       return once(() => readChoices(ctx, deps))
+    },
+    async requireOpen(offer, ctx) {
+      await requireAuditors(deps)(offer, ctx)
+      if ((await offer()).placeables.length === 0)
+        throw conflict('schedule.problem.nothingToPlace', {remedy: {label: 'auditStart.plan.label', href: plansPath}})
     },
     // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
     fields: {what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)), ...slotFields},

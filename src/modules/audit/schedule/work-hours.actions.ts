@@ -2,6 +2,7 @@ import {can, type Tx} from '#core'
 import {conflict, forbidden, invalid, type Problem} from '#lib'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
+import {unlinkedAccount} from '../set-up.ts'
 import {isMember} from '../team/team.store.ts'
 import type {HoursInput} from './work-hours.fields.ts'
 import {minutesOn, workHours} from './work-hours.store.ts'
@@ -18,7 +19,7 @@ export async function recordHours(tx: Tx, engagementId: string, input: HoursInpu
   const engagement = await engagementOfTeam(tx, engagementId)
   const own = tx.actor.officialId
   const officialId = input.officialId ?? own
-  if (officialId === null) throw forbidden('programme.problem.noOfficial')
+  if (officialId === null) throw unlinkedAccount('programme.problem.noOfficial')
   if (officialId !== own && !leads(tx, engagement)) throw forbidden('programme.problem.othersHours')
   const problems = await problemsOf(tx, engagement, officialId, input)
   if (problems.length > 0) throw invalid(problems)

@@ -40,3 +40,9 @@ export async function noteKinViewed(tx: Tx, officialId: string): Promise<void> {
   const row = await auditorFor(tx, officialId, 'read')
   tx.record({type: 'audit.auditor-kin.viewed', subject: 'Auditor', subjectId: officialId, unitId: row.unitId})
 }
+
+export async function withdrawKin(tx: Tx, officialId: string, kinId: string, reason: string): Promise<void> {
+  const {unitId} = await auditorFor(tx, officialId, 'edit')
+  const row = await kin.locked(tx, kinId, null, {officialId})
+  await kin.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {unitId, reason})
+}

@@ -5,7 +5,8 @@ import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
 import {auditorsPath} from '../auditor/auditor.ts'
-import {endKin, noteKinViewed, recordKin} from './auditor-kin.actions.ts'
+import {mistakeForm} from '../mistake-form.ts'
+import {endKin, noteKinViewed, recordKin, withdrawKin} from './auditor-kin.actions.ts'
 import {auditorCrumbs, kinPage} from './auditor-kin.page.ts'
 import {kinOf} from './auditor-kin.store.ts'
 import {kinPath} from './auditor-kin.ts'
@@ -31,6 +32,17 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     version: () => 0,
     run: (tx, {id}, input) => recordKin(tx, id, input),
     flash: 'team.said.kinRecorded',
+  })
+  // The name is left out, since only the list records who has seen it.
+  form('mistake', {
+    path: `${kin}/:kin/mistake`,
+    ...mistakeForm({
+      load: (ctx: Ctx) => auditorOf(ctx, deps, 'edit'),
+      param: 'kin',
+      entries: ({id}) => kinOf(deps.db, id),
+      describe: ({relation}, t) => t(`team.relation.${relation}`),
+    }),
+    run: (tx, {id, entry}, {reason}) => withdrawKin(tx, id, entry.id, reason),
   })
   form('kinEnd', {
     path: `${kin}/:kin/end`,

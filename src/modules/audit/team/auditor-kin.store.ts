@@ -7,8 +7,8 @@ export const kin = withEvents('auditorKin', {
   subject: 'AuditorKin',
   event: 'audit.auditor-kin',
   as: {endedOn: 'toDay'},
-  // by whom the record is named
-  unlogged: ['officialId'],
+  // by whom the record is named; the event's reason
+  unlogged: ['officialId', 'withdrawnReason'],
 })
 
 /** The relatives of one auditor, those who still work at the agency first. */
@@ -20,6 +20,7 @@ export async function kinOf(db: Reader, officialId: string) {
     .selectAll('auditorKin')
     .select(agencyColumns)
     .where('auditorKin.officialId', '=', officialId)
+    .where('auditorKin.withdrawnReason', 'is', null)
     .orderBy('auditorKin.id')
     .execute()
   return rows.map(withAgency).sort((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null))
@@ -59,6 +60,7 @@ export async function kinOfUnit(db: Reader, unitId: string, day: Day): Promise<{
     .select(['auditorKin.officialId', 'auditorKin.name'])
     .where('official.unitId', '=', unitId)
     .where((where) => where.or([where('auditorKin.endedOn', 'is', null), where('auditorKin.endedOn', '>=', day)]))
+    .where('auditorKin.withdrawnReason', 'is', null)
     .orderBy('auditorKin.id')
     .execute()
 }

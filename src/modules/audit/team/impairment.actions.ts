@@ -85,3 +85,13 @@ async function saveDisclosure(
   const stated = {engagementId, officialId, kind, reference, what, declaredOn: input.disclosedOn}
   return impairments.add(tx, {...stated, ...input}, 'disclosed', {unitId})
 }
+
+/** Withdraws the auditor's own declaration or disclosure. What the records show bars him again. */
+export async function withdrawImpairment(tx: Tx, id: string, impairmentId: string, reason: string): Promise<void> {
+  const row = await engagementFor(tx, id, 'work', null)
+  const {unitId} = row
+  const impairment = await impairments.locked(tx, impairmentId, null, {engagementId: id})
+  tx.require('declare', 'Impairment', {officialId: impairment.officialId, unitId})
+  await impairments.change(tx, impairment, {withdrawnReason: reason}, 'withdrawn', {unitId, reason})
+  engagements.tell(tx, row, 'impairment-withdrawn', {after: {auditor: tx.actor.name}})
+}

@@ -51,6 +51,7 @@ function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}:
       isOwn && kind !== 'look-back' && !disclosed && may('disclose')
         ? `${path}/impairments/${keyOf(impairment)}/disclosure`
         : null,
+    mistake: isOwn && row && may('declare') ? `${path}/impairments/${row.id}/mistake` : null,
     print: disclosed && row && may('read') ? `${path}/impairments/${row.id}/print` : null,
   }
 }
@@ -60,7 +61,7 @@ export const privateTieRow = (t: PageReader['t']) => ({
   kind: t('team.kind.personal'),
   text: t('interest.tied.declare'),
   state: {label: t('team.warns'), tone: 'info'},
-  ...{safeguard: null, kin: null, end: null, disclose: null, print: null},
+  ...{safeguard: null, kin: null, end: null, disclose: null, mistake: null, print: null},
 })
 
 /** The memorandum to the governor; an official paper is Thai, whoever reads it. */

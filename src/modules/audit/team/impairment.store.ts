@@ -18,7 +18,7 @@ export const impairments = withEvents('impairment', {
   as: {declaredOn: 'day', endedOn: 'toDay', disclosedOn: 'day', disclosureLetter: 'letter'},
   known: ['what'],
   // where it stands and by whom it is named; the record it was found in; the event's reason
-  unlogged: ['engagementId', 'officialId', 'kind', 'reference', 'endReason'],
+  unlogged: ['engagementId', 'officialId', 'kind', 'reference', 'endReason', 'withdrawnReason'],
 })
 
 /** The impairments of these officials on a day, found or declared. */
@@ -136,6 +136,7 @@ const impairmentIn = (row: Found, engagementId: string): ImpairmentTable => ({
   disclosedOn: row.disclosedOn,
   disclosureLetter: row.disclosureLetter,
   safeguard: row.safeguard,
+  withdrawnReason: null,
   version: row.version ?? 0,
   recordedAt: row.recordedAt ?? '',
   recordedByName: row.recordedByName ?? '',
@@ -161,6 +162,7 @@ async function foundOf(
     select 'impairment' as kind, it.official_id as official_id, it.reference as reference, it.what as what,
       it.kind as note, it.id as other, it.declared_on as from_day, it.ended_on as to_day, ${own}
     from impairment it where it.engagement_id in (${all('id')}) and it.official_id in (${officials})
+      and it.withdrawn_reason is null
     union all
     select 'posting', it.official_id, it.unit_id, it.position_title, unit.name, null, it.valid_from, null, ${noneOfThem}
     from official_posting it join unit on unit.id = it.unit_id
@@ -173,7 +175,7 @@ async function foundOf(
     from auditor_duty it where it.official_id in (${officials})
     union all
     select 'kin', it.official_id, it.id, null, it.agency_id, null, null, it.ended_on, ${noneOfThem}
-    from auditor_kin it where it.official_id in (${officials})
+    from auditor_kin it where it.official_id in (${officials}) and it.withdrawn_reason is null
     union all
     select 'advised', it.official_id, given.id, given.title, given.agency_id, null, it.from_day,
       coalesce(it.to_day, given.closed_on), ${noneOfThem}
@@ -195,4 +197,5 @@ export const impairmentById = (db: Reader, engagementId: string, id: string): Pr
     .selectAll()
     .where('id', '=', id)
     .where('engagementId', '=', engagementId)
+    .where('withdrawnReason', 'is', null)
     .executeTakeFirst()

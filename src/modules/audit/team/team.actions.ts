@@ -7,10 +7,11 @@ import {addDays, type Day, fullName} from '#thai'
 import {auditorNames, visibleAuditor} from '../auditor/auditor.store.ts'
 import {engagementFor} from '../engagement/engagement.actions.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementMemberTable} from '../engagement/tables.ts'
 import {impairmentsOf} from './impairment.store.ts'
 import type {NewMember, NewPeer} from './team.fields.ts'
-import {members, membersOf, officialOfAccount, peers, peersOf} from './team.store.ts'
+import {members, membersOf, officialOfAccount, peers, peersOf, preparersOf} from './team.store.ts'
 import {isOn, isOnFrom, type memberRoles, overlaps} from './team.ts'
 
 type MemberRole = (typeof memberRoles)[number]
@@ -78,6 +79,36 @@ export async function removeMember(
   if (toDay < member.fromDay) throw invalidField('toDay', 'audit.problem.endsBeforeItBegins')
   const after = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
   await members.change(tx, member, {toDay, reason}, 'member-removed', {unitId: row.unitId, after, reason})
+}
+
+type MemberDays = {fromDay: Day; toDay: Day | null; reason: string; version: number}
+
+/** @throws Refusal invalid at `fromDay`: he would be on the team twice, or it would have two leads */
+export async function correctMember(tx: Tx, id: string, memberId: string, {reason, version, ...days}: MemberDays) {
+  const {unitId} = await engagementFor(tx, id, 'lead', null)
+  const member = await members.locked(tx, memberId, version, {engagementId: id})
+  const others = (await membersOf(tx.db, id)).filter((each) => each.id !== memberId && overlaps(each, days))
+  if (others.some(({officialId}) => officialId === member.officialId))
+    throw invalidField('fromDay', 'team.problem.memberAlready')
+  if (member.role === 'lead' && others.some(({role}) => role === 'lead'))
+    throw invalidField('fromDay', 'team.problem.leadAlready')
+  const after = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
+  await members.change(tx, member, days, 'member-corrected', {unitId, after, reason})
+}
+
+/** @throws Refusal conflict: he has worked on it, so the checks of independence must go on seeing him */
+export async function withdrawMember(tx: Tx, id: string, memberId: string, reason: string): Promise<void> {
+  const row = await engagementFor(tx, id, 'lead', null)
+  const member = await members.locked(tx, memberId, null, {engagementId: id})
+  const {signOffs, procedures, small} = await readEngagementFile(tx.db, row, tx.today)
+  const workers = [
+    ...[...signOffs, ...procedures].map(({officialId}) => officialId),
+    ...[...small.hours, ...small.slot].map(({who}) => who),
+    ...(await preparersOf(tx.db, id)).values(),
+  ]
+  if (workers.includes(member.officialId)) throw conflict('auditSlip.problem.memberWorked')
+  const before = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
+  await members.remove(tx, member, 'member-withdrawn', {unitId: row.unitId, before, reason})
 }
 
 const namesOf = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>

@@ -111,6 +111,8 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
             )
           : null,
       removal: leads && at < 2 && toDay === null ? `${path}/members/${id}/removal` : null,
+      correct: leads ? `${path}/members/${id}/correction` : null,
+      mistake: leads ? `${path}/members/${id}/mistake` : null,
     }
   })
 }

@@ -9,6 +9,7 @@ import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, engagementOf, loadEngagement} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
+import {requireAuditors, unlinkedAccount} from '../set-up.ts'
 import {declareImpairment, discloseImpairment, endImpairment} from './impairment.actions.ts'
 import {disclosureSheet} from './impairment.page.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
@@ -34,6 +35,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('member', {
     path: `${team}/members/new`,
     postTo: `${team}/members`,
+    requireOpen: requireAuditors(deps),
     fields: memberFields,
     widgets: async (row, t, ctx) => ({officialId: {options: await auditorOptions(ctx, deps, row, t)}}),
     values: () => ({role: 'member', fromDay: clock.today()}),
@@ -144,6 +146,8 @@ export function teamRoutes(router: Routes, deps: Deps): void {
 async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment'>): Promise<EngagementRow> {
   const {ability, actor} = ctx.state.caller
   const engagement = await engagementOf(ctx, deps)
+  if (actor.officialId === null && can(ability, 'work', 'Engagement', engagement))
+    throw unlinkedAccount('followUp.problem.unknownOfficial')
   if (!can(ability, action, 'Impairment', {officialId: actor.officialId, unitId: engagement.unitId})) throw forbidden()
   return engagement
 }

@@ -7,6 +7,7 @@ import {auditUnits} from '../auditor/auditor.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
 import type {PlanningBasis} from '../plan/planning-basis.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
+import {toUniverse} from '../set-up.ts'
 import type {AuditableTable} from '../tables.ts'
 import type {AuditableInput} from './auditable.fields.ts'
 import {auditables, forgetOpinions, isPlanned} from './auditable.store.ts'
@@ -101,7 +102,7 @@ export async function removeAuditable(tx: Tx, id: string): Promise<void> {
 export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
   const basis = await openYear(tx, unitId, year)
   const before = await leftToCopy(tx.db, tx.ability, unitId, year)
-  if (before.length === 0) throw conflict('audit.problem.nothingToCopy')
+  if (before.length === 0) throw conflict('audit.problem.nothingToCopy', toUniverse(year))
   const rows = before.map(({id: copiedFrom, ...row}) => ({
     ...row,
     fiscalYear: year,

@@ -3,6 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
 import {type Ctx, confirmButton, formGroup, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {ownAuditUnit} from '../own-unit.ts'
 import type {UniverseImportTable} from '../tables.ts'
 import {hiddenYear, yearField} from './auditable.fields.ts'
 import {universeOf, universePath} from './auditable.ts'
@@ -31,6 +32,7 @@ export function universeImportRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ctx.state.caller.ability, 'draft', 'Auditable')) throw forbidden()
       return {fiscalYear: yearIn(ctx, deps)}
     },
+    requireOpen: (_, {state}) => ownAuditUnit(deps.db, state.caller.ability, 'draft', 'Auditable'),
     fields: {file: tableUpload('audit.import.file', mostRows), ...yearField},
     lead: ({fiscalYear}) => ({year: fiscalYear, columns: universeColumns.map(({heading}) => heading).join(', ')}),
     page: ({fiscalYear}) => ({hidden: hiddenYear(fiscalYear)}),

@@ -5,8 +5,8 @@ import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#service
 import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
 import {matters, planSubject} from '../control.ts'
 import {type Approval, signedAs} from '../from-paper.ts'
-import {planIn} from './plan.actions.ts'
-import {planById, plans, risksOf} from './plan.store.ts'
+import {planIn, requireRisks} from './plan.actions.ts'
+import {planById, plans} from './plan.store.ts'
 import {unapproved} from './plan.ts'
 
 /** Only its first approval: a revision is made here, and goes up from here. @throws Refusal conflict */
@@ -14,7 +14,7 @@ export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: 
   const plan = await planIn(tx, id, 'draft')
   assertUnchanged(plan, version)
   if (plan.approvedOn !== null) throw conflict('control.problem.approvedBefore')
-  if ((await risksOf(tx.db, id)).length === 0) throw conflict('control.problem.noRisks')
+  await requireRisks(tx.db, id)
   await markFromPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
   await plans.change(tx, plan, {state: 'proposed'}, 'proposed')
   await propose(tx, deps, {matter: matters.plan, subjectId: id, route: null, note: null, earlier: input})

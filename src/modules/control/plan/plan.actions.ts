@@ -1,9 +1,10 @@
+import type {Reader} from '#core'
 import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {propose} from '#services/approvals'
 import {addMonths} from '#thai'
 import type {Input} from '#web'
-import {matters, mostRows} from '../control.ts'
+import {matters, mostRows, planPath} from '../control.ts'
 import type {PlanTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import {plans, risks, risksOf} from './plan.store.ts'
@@ -75,11 +76,16 @@ export async function revisePlan(tx: Tx, id: string, reason: string, version: nu
   await plans.change(tx, plan, {state: 'draft'}, 'revised', {reason})
 }
 
+export async function requireRisks(db: Reader, id: string): Promise<void> {
+  const remedy = {label: 'control.step.addRisk.title', href: `${planPath(id)}/risks/new`}
+  if ((await risksOf(db, id)).length === 0) throw conflict('control.problem.noRisks', {remedy})
+}
+
 /** @returns the id of the paper */
 export async function proposePlan(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
   const plan = await planIn(tx, id, 'draft')
   assertUnchanged(plan, version)
-  if ((await risksOf(tx.db, id)).length === 0) throw conflict('control.problem.noRisks')
+  await requireRisks(tx.db, id)
   await plans.change(tx, plan, {state: 'proposed'}, 'proposed')
   return propose(tx, deps, {matter: matters.plan, subjectId: id, ...input})
 }

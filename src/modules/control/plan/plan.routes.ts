@@ -64,6 +64,7 @@ export const planRoutes: DefinePages = (router, deps) => {
   form('planFromPaper', {
     path: `${one}/from-paper`,
     load: editable,
+    requireOpen: ({id}) => act.requireRisks(deps.db, id),
     fields: approvalFields,
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => recordApprovedPlan(tx, deps, id, input, version),

@@ -7,7 +7,7 @@ import {deleteStepsOf, steps} from '../cycle/cycle-step.store.ts'
 import {edition, standardsOn} from '../standard/standard.ts'
 import type {GivenUp, NewExternalAssessment} from './assessment.fields.ts'
 import {assessments, latestSelfAssessment} from './assessment.store.ts'
-import {isBeforeReport, isCompleted, isOpen, selfKind} from './assessment.ts'
+import {assessmentsPath, isBeforeReport, isCompleted, isOpen, selfKind} from './assessment.ts'
 import {externalKind} from './external-kind.ts'
 import {deleteScores, scores, scoresOfAssessments} from './practice-score.store.ts'
 import {practicesOf} from './practice-score.ts'
@@ -110,7 +110,8 @@ export async function startAssessment(tx: Tx, id: string): Promise<void> {
 
 async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
   const latest = await latestSelfAssessment(tx.db, unitId, by)
-  if (!latest) throw conflict('assessment.problem.nothingToValidate')
+  if (!latest)
+    throw conflict('assessment.problem.nothingToValidate', {remedy: {label: 'assessment.many', href: assessmentsPath}})
   return new Map((await scoresOfAssessments(tx.db, [latest.id])).map((each) => [each.practice, each]))
 }
 

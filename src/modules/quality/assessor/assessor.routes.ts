@@ -1,5 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
+import {ownAuditUnit} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -33,6 +34,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ability, 'edit', assessorSubject))
         throw canSome(ability, 'read', assessorSubject) ? forbidden() : notFound()
     },
+    requireOpen: (_, {state}) => ownAuditUnit(deps.db, state.caller.ability, 'edit', assessorSubject),
     fields: assessorFields,
     run: (tx, _, input, {version}) => registerAssessor(tx, {...input, version}),
     redirect: assessorPath,

@@ -5,7 +5,7 @@ import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {selectionFields} from './assessor.fields.ts'
 import {visibleAssessors} from './assessor.store.ts'
-import {assessorSubject, stateOf, teamPath} from './assessor.ts'
+import {assessorSubject, assessorsPath, stateOf, teamPath} from './assessor.ts'
 import {externalAssessmentOf, requireUncompleted} from './external-assessment-of.ts'
 import {readTeam} from './read-team.ts'
 import {endSelection, selectAssessor} from './selection.actions.ts'
@@ -29,7 +29,11 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
   form('select', {
     path: `${team}/new`,
     postTo: team,
-    requireOpen: requireUncompleted,
+    async requireOpen(row, ctx) {
+      requireUncompleted(row)
+      const remedy = {label: 'assessor.many', href: assessorsPath}
+      if ((await registered(ctx, row.unitId)).length === 0) throw conflict('assessor.form.select.nobody', {remedy})
+    },
     fields: selectionFields,
     // Shows what prevents each assessor in the register from assessing, before one is chosen.
     async widgets({unitId, kind, onPaper}, t, ctx) {
@@ -46,8 +50,6 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       return {assessorId: {options}, accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {}}
     },
     values: () => ({role: 'member', fromDay: clock.today()}),
-    page: async ({unitId}, t, ctx) =>
-      (await registered(ctx, unitId)).length > 0 ? {} : {lead: t('assessor.form.select.nobody')},
     run: (tx, {id}, input) => selectAssessor(tx, id, input),
     flash: 'assessor.said.selected',
   })

@@ -5,7 +5,7 @@ import type {Upload} from '#web'
 import {assessmentById, assessments} from '../assessment/assessment.store.ts'
 import {colleaguesOf, isHisOwn} from '../colleagues.ts'
 import type {FollowUpText, PlanText, VerificationText} from './improvement.fields.ts'
-import {actionsOfAssessment, followUps, improvements} from './improvement.store.ts'
+import {actionsOfAssessment, followUps, followUpsOf, improvements} from './improvement.store.ts'
 import {isPlanned, isStanding} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
@@ -78,8 +78,35 @@ export async function verifyAction(
 ): Promise<void> {
   const row = await standing(tx, id, 'verify', version)
   if (row.state !== 'done') throw conflict('improvement.problem.notDone')
-  if (await isHisOwn(tx.db, row, tx.actor.officialId)) throw forbidden('improvement.problem.own')
+  if (await isHisOwn(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
   const changes =
     outcome === 'closed' ? {state: 'closed' as const, closedOn: onDay} : {state: 'open' as const, doneOn: null}
   await follow(tx, row, {kind: outcome, onDay, words: text}, changes)
+}
+
+/**
+ * Removes a follow-up that was entered by mistake; the others then say where the improvement stands.
+ * @throws Refusal conflict: carried into a later plan, or its verification rests on it; forbidden: a verdict on his own work
+ */
+export async function withdrawFollowUp(
+  tx: Tx,
+  id: string,
+  stepId: string,
+  {reason, version}: {reason: string; version: number},
+) {
+  const row = await improvements.lockForUpdate(tx, id, 'improve', version)
+  if (row.state === 'carried') throw conflict('improvement.problem.over')
+  const step = await followUps.locked(tx, stepId, null, {actionId: id})
+  if (step.kind === 'closed' || step.kind === 'not-done') {
+    tx.require('verify', 'ImprovementAction', row)
+    if (await isHisOwn(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
+  }
+  const others = (await followUpsOf(tx.db, id)).filter((each) => each.id !== stepId)
+  const last = others.find(({kind}) => kind !== 'closed')
+  const inherited = row.carriedFromId && !last ? (await improvements.locked(tx, row.carriedFromId, null)).doneOn : null
+  const doneOn = last?.kind === 'done' ? last.onDay : inherited
+  const closedOn = step.kind === 'closed' ? null : row.closedOn
+  if (closedOn && !doneOn) throw conflict('auditPaper.problem.notLast')
+  await improvements.update(tx, row, {doneOn, closedOn, state: closedOn ? 'closed' : doneOn ? 'done' : 'open'})
+  await followUps.remove(tx, step, 'follow-up-withdrawn', {reason})
 }

@@ -98,6 +98,10 @@ export function improvementPage(
       day: formatDay(each.onDay, lang, 'short'),
       words: each.kind === 'carried' ? t('improvement.carriedTo', {year: each.words}) : each.words,
       who: each.recordedByName,
+      mistake:
+        row.state !== 'carried' && can(ability, 'improve', 'ImprovementAction', row)
+          ? `${path}/follow-ups/${each.id}/mistake`
+          : null,
     })),
     files,
     history: history.events,

@@ -1,15 +1,16 @@
 import {canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
+import {mistakeForm, requireAuditors} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {colleagueOptions, isHisOwn} from '../colleagues.ts'
-import {followUpAction, planAction, verifyAction} from './improvement.actions.ts'
+import {followUpAction, planAction, verifyAction, withdrawFollowUp} from './improvement.actions.ts'
 import {followUpFields, planFields, verificationFields} from './improvement.fields.ts'
 import {improvementPage, improvementsPage, type ShownList} from './improvement.page.ts'
-import {followUpsOf, improvements, lineageOf, visibleActions} from './improvement.store.ts'
+import {actionsOfAssessment, followUpsOf, improvements, lineageOf, visibleActions} from './improvement.store.ts'
 import {improvementPath, improvementsPath, isStanding} from './improvement.ts'
 import type {ImprovementActionTable} from './tables.ts'
 
@@ -33,7 +34,10 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   form('planForm', {
     path: `${one}/plan`,
     load: loadById(deps, improvements, 'plan'),
-    requireOpen: requireStanding,
+    requireOpen(row, ctx) {
+      requireStanding(row)
+      return requireAuditors(deps)(row, ctx)
+    },
     fields: planFields,
     widgets: async ({unitId}) => ({ownerId: {options: await colleagueOptions(deps.db, unitId)}}),
     values: (row) => row,
@@ -56,6 +60,25 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     ...ofOutcome,
     run: (tx, {id}, {files, ...input}, {version}) => followUpAction(tx, id, {...input, version}, files),
     flash: 'improvement.said.followed',
+  })
+  const improvable = loadById(deps, improvements, 'improve')
+  form('mistake', {
+    path: `${one}/follow-ups/:step/mistake`,
+    ...mistakeForm({
+      load: improvable,
+      param: 'step',
+      entries: ({id}) => followUpsOf(deps.db, id),
+      describe: ({kind, onDay}, t) => t('auditSlip.dated', {what: t(`improvement.followed.${kind}`), day: onDay}),
+    }),
+    version: (row) => row.version,
+    async follows(db, {id, assessmentId}, t) {
+      const row = (await actionsOfAssessment(db, assessmentId)).find((each) => each.id === id)
+      return (['doneOn', 'closedOn'] as const).map((name) => ({
+        label: t(`improvement.fact.${name}`),
+        value: row?.[name] ? t('auditSlip.day', {day: row[name]}) : null,
+      }))
+    },
+    run: (tx, {id, entry}, {reason}, {version}) => withdrawFollowUp(tx, id, entry.id, {reason, version}),
   })
   form('verificationForm', {
     path: `${one}/verification`,
@@ -97,7 +120,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const details = {
     row,
     assessment,
-    own: row.state === 'done' && (await isHisOwn(deps.db, row, actor.officialId)),
+    own: row.state === 'done' && (await isHisOwn(deps.db, row, actor.officialId, deps.clock.today())),
     followUps: await followUpsOf(deps.db, row.id),
     files: [...files.values()].flat(),
     history: await timelineFor(deps, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),

@@ -30,7 +30,7 @@ export type ImprovementActionTable = Recorded & {
 }
 
 /**
- * Rows are added, never changed. When an improvement is carried into a later plan, `words` is that plan's fiscal year.
+ * When an improvement is carried into a later plan, `words` is that plan's fiscal year.
  */
 export type ImprovementFollowUpTable = Recorded & {
   id: string

@@ -1,9 +1,9 @@
 import type {Deps} from '#core'
-import {forbidden} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import {type Ctx, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {agencies, agenciesById} from '../../agencies.ts'
+import {loadOwnUnit} from '../../load-own-unit.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
 import {findingsPath} from '../finding.ts'
 import {countReplies} from '../others/others.store.ts'
@@ -38,9 +38,8 @@ export function boardRoutes(router: Routes, deps: Deps): void {
 
 /** @throws Refusal forbidden for everybody but the audit unit and the governor */
 async function unitsOf(ctx: Ctx, deps: Deps): Promise<string[]> {
-  const units = await unitsInspected(deps.db, ctx.state.caller.ability)
-  if (units.length === 0) throw forbidden()
-  return units
+  await loadOwnUnit(deps, 'inspect', 'Finding')(ctx)
+  return unitsInspected(deps.db, ctx.state.caller.ability)
 }
 
 async function loadPage(ctx: Ctx, deps: Deps) {

@@ -25,6 +25,7 @@ import {
   contentOf,
   editionMatter,
   editionSubject,
+  isInForce,
   isProposed,
   isWaiting,
   lacksLetter,
@@ -128,12 +129,18 @@ export async function issueEdition(
   await archiveIssued(tx, deps, editionLetter, id, {on: tx.today})
 }
 
-/** Puts the number that the registry gave on the letter. @throws Refusal conflict: it has one, or is not out */
-export async function numberLetter(tx: Tx, deps: Deps, id: string, {letter}: {letter: string}): Promise<void> {
+/** Puts the number that the registry gave on the letter, or with a reason corrects it. @throws Refusal conflict */
+export async function numberLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {letter, reason, version}: {letter: string; reason: string | null; version: number},
+) {
   const {finding, edition} = await lockEdition(tx, id, 'work')
-  if (!lacksLetter(edition, finding)) throw conflict('edition.problem.numbered')
-  await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId})
-  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today, reason: 'ลงเลขที่หนังสือ'})
+  if (!(reason ? isInForce : lacksLetter)(edition, finding)) throw conflict('edition.problem.numbered')
+  if (reason) assertUnchanged(edition, version)
+  await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId, ...(reason && {reason})})
+  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today, reason: reason ?? 'ลงเลขที่หนังสือ'})
 }
 
 /** Gives the edition up. The agency never learns of it. */

@@ -9,7 +9,16 @@ import type {EngagementTable} from '../../tables.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {describeChanges, describePart} from './edition.text.ts'
-import {amendable, contentOf, editionPath, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
+import {
+  amendable,
+  contentOf,
+  editionPath,
+  isInForce,
+  isWaiting,
+  lacksLetter,
+  needsGovernor,
+  whyNoEdition,
+} from './edition.ts'
 
 type Locale = Pick<PageReader, 'lang' | 't'>
 
@@ -109,6 +118,7 @@ export function editionPage(read: EditionRead, {form, state}: ShownForm, reader:
       again && whyNoEdition(finding, engagement) === null
         ? `${findingPath(finding.id)}/editions/amendment?from=${edition.id}`
         : null,
+    correctLetter: drafts && edition.letter && isInForce(edition, finding) ? `${path}/letter` : null,
     numbering: drafts && lacksLetter(edition, finding) ? `${path}/letter` : null,
     print: edition.state === 'issued' ? `${path}/print` : null,
     papers: read.papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),

@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {officialsOf, signersOf} from '../../paper/signer.store.ts'
+import {officialsOf, staffOf} from '../../paper/signer.store.ts'
 import {isReviewer, type ReviewParams} from '../../programme/review-method.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {impairmentsOf} from '../../team/impairment.store.ts'
@@ -19,7 +19,7 @@ export async function requestedEditionReview(
   today: Day,
 ): Promise<ReviewParams & {byHead: boolean}> {
   const hands = proposedBy === null ? [] : [proposedBy]
-  const all = await signersOf(db, engagement.unitId, today)
+  const {signers: all} = await staffOf(db, engagement.unitId, today)
   const officials = all.flatMap(({officialId}) => officialId ?? [])
   const found = await impairmentsOf(db, engagement, officials, today)
   const auditors = all.filter(({officialId}) => !found.some((each) => each.bars && each.officialId === officialId))
@@ -31,7 +31,7 @@ export async function requestedEditionReview(
     today,
     secondLookDays: await readSetting(db, 'audit.secondLookDays', today),
   }
-  const chiefs = await signersOf(db, engagement.unitId, today, ['chief-auditor'])
+  const {signers: chiefs} = await staffOf(db, engagement.unitId, today, ['chief-auditor'])
   const heads = auditors.filter(({accountId}) => chiefs.some((chief) => chief.accountId === accountId))
   const byHead = heads.length > 0 && heads.every(({accountId}) => isReviewer(params, accountId))
   return {...params, ...(byHead && {auditors: heads}), byHead}

@@ -1,6 +1,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {engagementById} from '../../engagement/engagement.store.ts'
@@ -9,7 +10,7 @@ import {wordOptions} from '../finding.fields.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import {inspectedFinding} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {findingForms, loadFinding} from '../finding-forms.ts'
+import {findingForms, loadFinding, reasonIfNumbered} from '../finding-forms.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import * as act from './edition.actions.ts'
@@ -23,9 +24,9 @@ import {
   contentOf,
   editionPath,
   editionSubject,
+  isInForce,
   isProposed,
   isWaiting,
-  lacksLetter,
   needsGovernor,
   whyNoEdition,
 } from './edition.ts'
@@ -47,7 +48,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
       {label: editionName(edition, t), href: editionPath(edition.id)},
     ],
   })
-  const openTo = (action: Action<'Engagement'>, fits: typeof lacksLetter) => ({
+  const openTo = (action: Action<'Engagement'>, fits: typeof isInForce) => ({
     async load(ctx: Ctx) {
       const found = await editionOf(ctx, deps)
       if (!can(ctx.state.caller.ability, action, 'Engagement', found.engagement)) throw forbidden()
@@ -94,11 +95,13 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   })
   form('numbering', {
     path: `${one}/letter`,
-    ...openTo('work', lacksLetter),
-    fields: {letter: field.text(120, {label: 'edition.letter'})},
+    ...openTo('work', isInForce),
+    fields: {letter: field.text(120, {label: 'edition.letter'}), reason: field.omissible(slipReason)},
+    adapt: ({edition}, ctx) => reasonIfNumbered(edition.letter, ctx),
+    values: ({edition}) => ({letter: edition.letter}),
     version: ({edition}) => edition.version,
     page: (_, t) => ({verb: t('edition.numbering.title')}),
-    run: (tx, {edition}, input) => act.numberLetter(tx, deps, edition.id, input),
+    run: (tx, {edition}, input, {version}) => act.numberLetter(tx, deps, edition.id, {...input, version}),
     flash: 'edition.said.numbered',
   })
   router.get(`${one}/print`, async (ctx) =>

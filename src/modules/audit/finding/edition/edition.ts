@@ -52,4 +52,7 @@ export function whyNoEdition(
 
 /** Its letter went out with the number left open, as it does when the governor approves, and is still the latest. */
 export const lacksLetter = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
-  edition.state === 'issued' && edition.letter === null && edition.edition === finding.edition
+  isInForce(edition, finding) && edition.letter === null
+
+export const isInForce = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
+  edition.state === 'issued' && edition.edition === finding.edition

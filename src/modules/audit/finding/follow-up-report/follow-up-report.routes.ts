@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {forbidden, idPattern, notFound, Refusal} from '#lib'
+import {idPattern, notFound, Refusal} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
@@ -9,6 +9,7 @@ import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath} from '../../engagement/engagement.ts'
+import {ownAuditUnit} from '../../own-unit.ts'
 import {unitsInspected} from '../board/board.store.ts'
 import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
@@ -66,8 +67,7 @@ function readPeriod(query: Record<string, unknown>) {
 /** Shows a form for the period, or the report itself once the period is given. */
 async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, lang, t, today} = readerOf(ctx, deps)
-  const [unitId] = await unitsInspected(deps.db, ability)
-  if (unitId === undefined) throw forbidden()
+  const {unitId} = await ownAuditUnit(deps.db, ability, 'inspect', 'Finding')
   const input = queryOf(ctx)
   const isSubmitted = input.from !== undefined || input.to !== undefined
   const {period, problems} = isSubmitted ? readPeriod(input) : {period: undefined, problems: []}

@@ -3,6 +3,7 @@ import type {Reader} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {paidInTort} from '../../tort/tort.store.ts'
+import {notWithdrawn} from '../follow-up/follow-up.store.ts'
 import {openStates} from '../follow-up/follow-up.ts'
 
 /** The most findings a report lists. It says so if there are more. */
@@ -26,7 +27,8 @@ export async function findingsReported(db: Reader, of: {engagementId: string} | 
         .selectFrom('followUp')
         .select('followUp.words')
         .whereRef('followUp.findingId', '=', 'finding.id')
-        .where('followUp.kind', 'not in', ['done-confirmed', 'done-returned'])
+        .where('followUp.kind', 'not in', ['done-confirmed', 'done-returned', 'step-withdrawn'])
+        .where(notWithdrawn)
         .orderBy('followUp.id', 'desc')
         .limit(sql.lit(1))
         .as('lastWords'),

@@ -4,6 +4,7 @@ import {type Attached, attachAll} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {engagements} from '../../engagement/engagement.store.ts'
+import {unlinkedAccount} from '../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
 import {barsOf, requireUnbarred} from '../bars.ts'
 import {editionsOf} from '../edition/edition.store.ts'
@@ -120,9 +121,9 @@ export async function decideExtension(tx: Tx, id: string, input: ExtensionDecisi
  * An auditor who worked at the agency within a year, or is impaired otherwise, may not judge.
  * @throws Refusal forbidden
  */
-async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
+export async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
   const {kind, officialId} = tx.actor
-  if (kind === 'account' && officialId === null) throw forbidden('followUp.problem.unknownOfficial')
+  if (kind === 'account' && officialId === null) throw unlinkedAccount('followUp.problem.unknownOfficial')
   if (officialId === null) return
   const [bar] = await barsOf(tx.db, finding, officialId, tx.today)
   if (bar) throw forbidden('followUp.problem.barred', {what: bar.what})

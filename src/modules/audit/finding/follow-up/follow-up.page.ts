@@ -9,7 +9,7 @@ import {describeDue, standingBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
-import {agencyFiles, auditorFiles, isFollowedUp, isUnderWay, notHeard} from './follow-up.ts'
+import {agencyFiles, auditorFiles, isFollowedUp, isUnderWay, notHeard, withdrawnBy} from './follow-up.ts'
 
 type FollowUpPageData = {
   finding: FindingRow
@@ -24,6 +24,10 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   const open = isFollowedUp(finding)
   const linkTo = (action: Action<'Finding'>, end: string, holds: boolean) =>
     holds && can(ability, action, 'Finding', finding) ? `${path}/${end}` : null
+  function mistakeOf({id, kind}: FollowUpTable) {
+    const action = withdrawnBy[kind]
+    return action ? linkTo(action, `follow-ups/${id}/mistake`, open || action === 'follow-up') : null
+  }
   const waiting = notHeard(finding, today)
   const due = describeDue(finding, today, t)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
@@ -76,6 +80,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
         percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
         newDueOn: row.newDueOn,
         files: files.get(row.id) ?? [],
+        mistake: mistakeOf(row),
       })),
     ways: {
       followUp: linkTo('follow-up', 'follow-ups', open),

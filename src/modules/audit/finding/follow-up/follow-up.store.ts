@@ -1,3 +1,4 @@
+import {sql} from 'kysely'
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
@@ -12,8 +13,8 @@ export const followUps = withEvents('followUp', {
   event: 'audit.finding',
   own: ['recordedAt', 'recordedByName'],
   as: {returned: 'returnedAmount'},
-  // the event's type, its reason and its actor
-  unlogged: ['kind', 'words', 'accountId', 'officialId'],
+  // the event's type, its reason and its actor; a withdrawn step is told by its day and words
+  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId'],
 })
 
 export const answers = withEvents('findingResponse', {
@@ -63,9 +64,22 @@ export async function findingFor(
   return row && withAgency(row)
 }
 
+/** The condition on `followUp` that leaves out steps which were withdrawn as mistakes. */
+export const notWithdrawn = sql<boolean>`not exists (select 1 from follow_up later
+  where later.finding_id = follow_up.finding_id and later.withdraws_id = follow_up.id)`
+
 /** The history of a finding, the oldest step first. */
 export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
-  db.selectFrom('followUp').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
+  db.selectFrom('followUp').selectAll().where(notWithdrawn).where('findingId', '=', findingId).orderBy('id').execute()
+
+/** The same without the withdrawals themselves. That of a letter cancels the last report of progress before it. */
+export async function standingSteps(db: Reader, id: string): Promise<FollowUpTable[]> {
+  const steps: FollowUpTable[] = []
+  for (const step of await followUpsOf(db, id))
+    if (step.kind === 'progress-withdrawn') steps.splice(steps.map(({kind}) => kind).lastIndexOf('progress'), 1)
+    else if (step.kind !== 'step-withdrawn') steps.push(step)
+  return steps
+}
 
 /** Whether the agency has sent files with its answers or progress reports since the finding was last reopened. */
 export async function hasEvidence(db: Reader, findingId: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 // The follow-up of an issued finding: its states and what can happen next.
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import type {FindingState, FindingTable} from '../tables.ts'
+import type {FindingState, FindingTable, FollowUpKind} from '../tables.ts'
 
 /** Issued and not yet closed. These are on the board. */
 export const openStates = ['issued', 'responded', 'in-progress'] as const satisfies readonly FindingState[]
@@ -45,3 +45,12 @@ export const auditorFiles = 'FollowUp'
 
 /** A finding within its agency: events that do not concern the auditors. */
 export const agencyFinding = 'AgencyFinding'
+
+/** The auditors' own steps, with the permission that takes and withdraws each. A closure is undone by reopening. */
+export const withdrawnBy: Partial<Record<FollowUpKind, 'follow-up' | 'verify' | 'extend'>> = {
+  'followed-up': 'follow-up',
+  verified: 'verify',
+  'not-verified': 'verify',
+  'extension-granted': 'extend',
+  'extension-refused': 'extend',
+}

@@ -2,6 +2,7 @@
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Database, inBatches, type Reader} from '#core'
 import type {Day} from '#thai'
+import {notWithdrawn} from '../follow-up/follow-up.store.ts'
 import type {FollowUpTable} from '../tables.ts'
 
 /** Each part is 1 if it has text. */
@@ -45,7 +46,7 @@ type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDu
 export async function followUpsOf(db: Reader, ids: readonly string[]): Promise<Map<string, FollowUpFacts[]>> {
   const rows: FollowUpFacts[] = []
   await inBatches([...ids], async (some) => {
-    const found = db.selectFrom('followUp').select(['findingId', 'kind', 'onDay', 'newDueOn'])
+    const found = db.selectFrom('followUp').select(['findingId', 'kind', 'onDay', 'newDueOn']).where(notWithdrawn)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('onDay').orderBy('id').execute()))
   })
   return Map.groupBy(rows, ({findingId}) => findingId)

@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, type Routes, readerOf, translatorFor} from '#web'
 import {unitsInspected} from '../board/board.store.ts'
@@ -9,7 +10,7 @@ import {editionNote} from '../edition/edition.text.ts'
 import {findingOf} from '../finding.routes.ts'
 import {urgentFindings} from '../finding.store.ts'
 import {findingsPath} from '../finding.ts'
-import {aboutFinding, findingForms} from '../finding-forms.ts'
+import {aboutFinding, findingForms, reasonIfNumbered} from '../finding-forms.ts'
 import {severitiesOn} from '../severity.ts'
 import {reportUrgently} from './urgent.actions.ts'
 import {urgentPage} from './urgent.page.ts'
@@ -33,8 +34,10 @@ export function urgentRoutes(router: Routes, deps: Deps): void {
     fields: {
       reportedOn: field.actDay({label: 'finding.urgent.reportedOn'}),
       letter: field.text(120, {label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp'}),
+      reason: field.omissible(slipReason),
     },
-    values: () => ({reportedOn: deps.clock.today()}),
+    adapt: ({seriousLetter}, ctx) => reasonIfNumbered(seriousLetter, ctx),
+    values: (row) => ({reportedOn: row.seriousReportedOn ?? deps.clock.today(), letter: row.seriousLetter}),
     ...aboutFinding,
     run: (tx, {id}, input, {version}) => reportUrgently(tx, deps, id, {...input, version}),
     flash: 'finding.said.told',

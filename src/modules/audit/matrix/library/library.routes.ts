@@ -38,6 +38,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
       const {like, subject = ''} = queryOf(ctx)
       return startingRows().find(({id}) => id === like) ?? {subject}
     },
+    requireOpen: (_, {state}) => ownAuditUnit(deps.db, state.caller.ability, 'edit', 'MatrixTemplate'),
     ...templateForm,
     values: (start) => start,
     page: (start, t) => ({

@@ -1,0 +1,58 @@
+import type {Deps} from '#core'
+import {conflict} from '#lib'
+import {deadlines} from '#modules/compliance'
+import {slipReason} from '#services/from-paper'
+import type {Routes} from '#web'
+import {formGroup} from '#web'
+import {correctEngagement, typedOf} from './correction.actions.ts'
+import {clearedFrom, stateByDays} from './correction.ts'
+import {correctableFields} from './engagement.fields.ts'
+import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
+import type {EngagementRow} from './engagement.store.ts'
+import {engagementById} from './engagement.store.ts'
+import {engagementPath} from './engagement.ts'
+import {withdrawLastStep} from './step.actions.ts'
+export function correctionRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'auditSlip',
+    keyOf: (name) => `auditSlip.engagement.${name}`,
+    load: loadEngagement(deps, 'lead'),
+    above: engagementCrumbs,
+  })
+  const typed = (row: EngagementRow) => typedOf(deps.db, row, deps.clock.today())
+  form('correction', {
+    path: `${engagementPath(':id')}/correction`,
+    fields: {...correctableFields, reason: slipReason},
+    async adapt(row) {
+      const names: string[] = (await typed(row)).names
+      return Object.fromEntries(
+        Object.keys(correctableFields).flatMap((name) => (names.includes(name) ? [] : [[name, null]])),
+      )
+    },
+    values: async (row) => (await typed(row)).values,
+    version: (row) => row.version,
+    async follows(db, {id}, t) {
+      const {fieldworkEndedOn = null, draftIssuedOn = null} = (await engagementById(db, id)) ?? {}
+      const law = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
+      const days = {reportDueOn: fieldworkEndedOn && law.dueOn('report', {fieldworkEndedOn}), issuedOn: draftIssuedOn}
+      return Object.entries(days).map(([name, day]) => ({
+        label: t(`auditSlip.follows.${name}`),
+        value: day && t('auditSlip.day', {day}),
+      }))
+    },
+    run: (tx, {id}, input, {version}) => correctEngagement(tx, deps, id, {...input, version}),
+  })
+  form('mistake', {
+    path: `${engagementPath(':id')}/mistake`,
+    requireOpen({state}) {
+      if (!(state in clearedFrom)) throw conflict('auditSlip.problem.noStep')
+    },
+    fields: {reason: slipReason},
+    version: (row) => row.version,
+    lead: (row, t) => ({
+      from: t(`engagement.state.${row.state}`),
+      to: t(`engagement.state.${stateByDays({...row, ...clearedFrom[row.state]})}`),
+    }),
+    run: (tx, {id}, input, {version}) => withdrawLastStep(tx, id, {...input, version}),
+  })
+}

@@ -1,0 +1,77 @@
+// Withdraws an auditor's step of a follow-up, and works out from the other steps where the finding stands.
+
+import type {Tx} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import type {Day} from '#thai'
+import {findings} from '../finding.store.ts'
+import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
+import {assertUnbiased, findingToFollow} from './follow-up.actions.ts'
+import {followUps, standingSteps} from './follow-up.store.ts'
+import {isFollowedUp, withdrawnBy} from './follow-up.ts'
+
+type Steps = readonly FollowUpTable[]
+
+const lastOf = (steps: Steps, ...kinds: FollowUpKind[]) => steps.findLast(({kind}) => kinds.includes(kind))
+
+/** The steps that gave the finding its repaid amount and its due day. What stood before the first is not stored. */
+export const settersOf = (steps: Steps) => ({
+  returned: steps.findLast(({returned}) => returned !== null),
+  dueOn: steps.findLast(({kind, newDueOn}) => newDueOn !== null && kind !== 'extension-asked'),
+})
+
+function lastLook(steps: Steps) {
+  const looks = steps.filter(({kind}) => ['followed-up', 'verified', 'not-verified'].includes(kind))
+  return {
+    lastFollowedUpOn:
+      looks
+        .map(({onDay}) => onDay)
+        .sort()
+        .at(-1) ?? null,
+  }
+}
+
+function verdictOf(steps: Steps, {percent}: FindingTable) {
+  const resets = ['not-verified', 'reopened', 'amended'] as const
+  const verdict = lastOf(steps, 'verified', ...resets)
+  const verifiedOn = verdict?.kind === 'verified' ? verdict.onDay : null
+  const report = lastOf(steps, 'progress', 'done-confirmed', 'done-returned', ...resets)
+  const doneOn = report?.kind === 'done-confirmed' || report?.percent === 100 ? report.onDay : null
+  // a completion that waits for the agency's head is not yet in the finding's percent
+  if (percent === 100) return {verifiedOn, doneReportedOn: doneOn}
+  return {verifiedOn, doneAwaitsHeadOn: verifiedOn === null ? doneOn : null}
+}
+
+function waitingRequest(steps: Steps) {
+  const last = lastOf(steps, 'extension-asked', 'extension-granted', 'extension-refused', 'closed')
+  return {extensionAskedOn: last?.kind === 'extension-asked' ? last.onDay : null}
+}
+
+type Withdrawal = {reason: string; returned: number | null; dueOn: Day | null; version: number}
+
+/** @throws Refusal not-found, forbidden; conflict: the finding's closure may rest on it; invalid at `dueOn` */
+export async function withdrawFollowUp(tx: Tx, id: string, stepId: string, input: Withdrawal): Promise<void> {
+  const finding = await findingToFollow(tx, id, 'follow-up', input.version)
+  const steps = await standingSteps(tx.db, id)
+  const step = steps.find((each) => each.id === stepId)
+  const action = step && withdrawnBy[step.kind]
+  if (!step || !action) throw notFound()
+  tx.require(action, 'Finding', finding)
+  if (action !== 'follow-up' && !isFollowedUp(finding)) throw conflict('auditSlip.problem.reopenFirst')
+  if (action === 'verify') await assertUnbiased(tx, finding)
+  const {reason, returned, dueOn} = input
+  if (dueOn && (dueOn < (finding.issuedOn ?? '') || dueOn >= (step.newDueOn ?? '')))
+    throw invalidField('dueOn', 'auditSlip.problem.earlierDue')
+  const others = steps.filter((each) => each !== step)
+  const setters = settersOf(steps)
+  const changes = {
+    ...(action === 'extend' ? waitingRequest(others) : lastLook(others)),
+    ...(action === 'verify' && verdictOf(others, finding)),
+    ...(setters.returned === step && {returned}),
+    ...(setters.dueOn === step && {dueOn}),
+  }
+  const {accountId, officialId} = tx.actor
+  const kind = 'step-withdrawn'
+  const withdrawal = {findingId: id, withdrawsId: stepId, onDay: tx.today, words: reason, accountId, officialId}
+  await followUps.insert(tx, {...withdrawal, kind})
+  await findings.change(tx, finding, changes, kind, {before: {onDay: step.onDay, words: step.words}, reason})
+}

@@ -1,0 +1,71 @@
+import test from 'ava'
+import {writeWorkbook} from '#lib/sheets'
+import {unitWithPast} from '../../support/audit-paper.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {newOffice} from '../../support/new-office.ts'
+import {officialIn} from '../../support/officials.ts'
+import {parseSheet} from '../../support/sheet.ts'
+import {fieldwork} from '../../support/working-papers.ts'
+
+test('a new office is led to what it lacks before it types anything', async (t) => {
+  const {deps, as, addUnits} = await newOffice(t)
+  await addUnits()
+  const units = await deps.db.selectFrom('unit').selectAll().execute()
+  const agency = units.find(({name}) => name.startsWith('สำนักงานคลัง'))!
+  const client = await as('chief-auditor', agency.provinceId)
+  const outsider = await as('chief-auditor', agency.id)
+  async function leads(path: string, href: string, who = client) {
+    const {status, text} = await who.get(path)
+    t.true(status === 403 || status === 409, `${path}: ${status}`)
+    t.regex(text.slice(text.indexOf('<main')), new RegExp(`href="${href}"`), path)
+  }
+  for (const page of [
+    'plans/new',
+    'charter/new',
+    'engagements/new',
+    'procedures/new',
+    'matrix-library/new',
+    'universe/import',
+    'findings',
+    'findings/report',
+    'quality/assessors/new',
+  ])
+    await leads(`/audit/${page}`, '/personnel/units', outsider)
+  const plan = await send(t, {client}, '/audit/plans', {year: '2570'})
+  await leads(`${plan}/from-paper`, `${plan}/import`)
+  for (const path of [`${plan}/items/new`, '/audit/schedule/leaves/new', '/audit/schedule/slots/new'])
+    await leads(path, '/audit/auditors')
+  await officialIn(deps, units.find(({kind}) => kind === 'audit-unit')!.id)
+  await leads('/audit/schedule/slots/new', '/audit/plans')
+  t.like(await read({client}, '/audit/auditors'), {isUnlisted: true, items: [{withoutAccount: true}]})
+  const concluded = await client.post('/audit/risk/conclusion', {year: '2570', summary: 'ก'})
+  t.regex(concluded.text, /<li><a href="\/audit\/universe/)
+})
+
+test('reviews count the auditors of the register, with or without an account', async (t) => {
+  const {deps, unit, staff, chief, auditor, paper, sign, review} = await fieldwork(t)
+  const page = await paper(chief)
+  await sign(chief, page)
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', auditor.accountId).execute()
+  t.is((await review(await staff('auditor', 'ไม่มีในทะเบียน', {unitId: unit}), page)).status, 403)
+  t.regex((await chief.client.get(page)).text, /ผู้ตรวจสอบภายในอีก 1 คนยังไม่มีบัญชี/)
+})
+
+test('an example workbook is imported once its row has an agency, and not before', async (t) => {
+  const {chief, plan, deps} = await unitWithPast(t)
+  for (const [path, table, count] of [
+    [`${plan}/import`, 'planItem', 1],
+    ['/audit/findings/import', 'finding', 0],
+  ] as const) {
+    const url = chief.client.url + (await read(chief, path)).example
+    const bytes = await (await fetch(url, {headers: {cookie: chief.cookie}})).bytes()
+    async function rowsAfter(content: Uint8Array) {
+      await chief.client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: Buffer.from(content)})
+      return (await deps.db.selectFrom(table).select('id').execute()).length
+    }
+    t.is(await rowsAfter(bytes), count)
+    const [headings = [], row = []] = (await parseSheet(bytes)).rows.map(({cells}) => cells)
+    const rows = [['สำนักงานคลังจังหวัดมุกดาหาร', ...row.slice(1)]] as string[][]
+    t.is(await rowsAfter(await writeWorkbook({sheet: 'ก', headings: headings.map(String), rows})), count + 1)
+  }
+})

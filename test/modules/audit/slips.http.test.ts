@@ -1,0 +1,274 @@
+import test from 'ava'
+import {auditOffice} from '../../support/audit-office.ts'
+import {approvedOnPaper, fill, marksOf, scan, unitWithPast} from '../../support/audit-paper.ts'
+import {idIn, ordered, problemsOf, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
+import {mistakeLinks, resend} from '../../support/audit-slips.ts'
+import {onceOf} from '../../support/database.ts'
+import {engagementOffice, stages, stateOf} from '../../support/engagement-walk.ts'
+import {audited} from '../../support/findings.ts'
+import {auditedAgency} from '../../support/follow-up.ts'
+import {auditMovesIn} from '../../support/moving-in/audit.ts'
+import {fieldwork} from '../../support/working-papers.ts'
+import {watchWrites} from '../../support/written.ts'
+
+test('a follow-up is withdrawn from among later ones, and what changes is shown first', async (t) => {
+  const {auditor, contact, issued, rowOf} = await auditedAgency(t)
+  const page = `/audit/findings/${await issued()}`
+  for (const [onDay, returned] of [
+    ['11/1/2570', '100'],
+    ['14/1/2570', '900'],
+    ['12/1/2570', ''],
+  ] as const)
+    await resend(t, auditor, `${page}/follow-ups`, {onDay, returned, words: 'โทรถาม'})
+  const [, wrong] = await mistakeLinks(auditor, page)
+  await resend(t, contact, wrong, {}, 404)
+  await resend(t, auditor, wrong, {reason: ''}, 422)
+  t.regex(await resend(t, auditor, wrong, {confirmed: 'none'}, 409), /วันที่ติดตามล่าสุด.*14.*12/)
+  await resend(t, auditor, wrong)
+  t.like(await rowOf(page), {lastFollowedUpOn: '2027-01-12', returned: 10_000})
+  t.regex((await contact.client.get(`/audits/findings/${idIn(page)}`)).text, /ถอนรายการที่บันทึกผิด/)
+  await resend(t, auditor, wrong, {}, 404)
+})
+
+test('a withdrawn extension or verdict leaves the agency’s request and completion waiting again', async (t) => {
+  const {chief, auditor, head, issued, answered: answer, rowOf} = await auditedAgency(t)
+  const id = await issued()
+  const page = `/audit/findings/${id}`
+  const last = async () => (await mistakeLinks(chief, page))[0]
+  await answer(id)
+  await resend(t, head, `/audits/findings/${id}/extension`, {newDueOn: '30/4/2570', words: 'รองบ'})
+  await resend(t, chief, `${page}/extension`, {outcome: 'grant', newDueOn: '30/4/2571', words: 'ให้'})
+  await resend(t, auditor, await last(), {dueOn: '31/3/2570'}, 403)
+  await resend(t, chief, await last(), {dueOn: '31/3/2572'}, 422)
+  await resend(t, chief, await last(), {dueOn: '31/3/2570'})
+  t.like(await rowOf(page), {dueOn: '2027-03-31', extensionAskedOn: '2027-01-15'})
+  await resend(t, head, `/audits/findings/${id}/progress`, {percent: '100', words: 'ครบ'})
+  await resend(t, auditor, `${page}/verification`, {outcome: 'not-verified', words: 'ไม่ครบ'})
+  await resend(t, auditor, await last())
+  t.like(await rowOf(page), {doneReportedOn: '2027-01-15', lastFollowedUpOn: null})
+  const verify = () =>
+    fill(auditor.client, `${page}/verification`, {outcome: 'verified', onDay: '15/1/2570', words: 'ครบ'}, [
+      {...scan, field: 'files'},
+    ])
+  await verify()
+  await resend(t, auditor, await last())
+  t.like(await rowOf(page), {verifiedOn: null})
+  await verify()
+  const verdict = await last()
+  await resend(t, chief, `${page}/closure`, {words: 'ครบ'})
+  await resend(t, auditor, verdict, {}, 409)
+})
+
+test('an audit from paper gets its true notice and programme, or goes back to the plan', async (t) => {
+  const {chief, auditor, deps} = await auditOffice(t, {today: '2027-01-25'})
+  const {engagement} = await auditMovesIn(chief.client, 'สำนักงานคลังจังหวัดมุกดาหาร')
+  const form = `${engagement}/correction`
+  const sent = () => deps.db.selectFrom('distribution').select(['letter', 'sentOn']).execute()
+  await resend(t, auditor, form, {}, 403)
+  await resend(t, chief, form, {}, 409)
+  const refused = await resend(t, chief, form, {notifiedOn: '26/11/2569', programmeApprovedOn: '2/11/2570'}, 422)
+  t.is(
+    problemsOf(refused)
+      .split('; ')
+      .filter((text) => /ยังไม่ถึง|2569/.test(text)).length,
+    2,
+  )
+  await resend(t, chief, form, {
+    notifiedOn: '20/10/2569',
+    noticeLetter: 'ยส 5',
+    programmeApprovedOn: '3/11/2569',
+    signer: 'นางถูกต้อง',
+  })
+  t.like((await read(chief, engagement)).path, {1: {on: '20 ต.ค. 2569'}, 2: {on: '3 พ.ย. 2569'}})
+  t.like((await read(chief, `${engagement}/team`)).members, [{fromDay: '2026-10-20'}])
+  t.deepEqual(await sent(), [{letter: 'ยส 5', sentOn: '2026-10-20'}])
+  t.regex((await chief.client.get(`${engagement}/programme`)).text, /นางถูกต้อง/)
+  await resend(t, chief, `${engagement}/requests/new`, {what: 'สัญญา', dueOn: '1/2/2570'})
+  await resend(t, chief, `${engagement}/mistake`)
+  t.deepEqual(await marksOf(chief.client, engagement), [])
+  await resend(t, chief, `${engagement}/mistake`, {}, 409)
+  await resend(t, chief, (await read(chief, `${engagement}/requests`)).items[0].withdrawal)
+  await resend(t, chief, `${engagement}/mistake`)
+  t.deepEqual(await sent(), [])
+  await resend(t, chief, `${engagement}/cancellation`)
+  await resend(t, chief, `${engagement}/mistake`)
+  const row = await deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
+  t.like(row, {state: 'planned', notifiedOn: null, cancelReason: null})
+  await resend(t, chief, `${engagement}/cancellation`)
+  await send(t, chief, `/audit/engagements/planned/${row.planItemId}`)
+  await resend(t, chief, `${engagement}/mistake`, {}, 409)
+})
+
+test('the day of the draft moves its findings, and a correction does not cut the agency’s time off', async (t) => {
+  const {chief, address, issued, rowOf, bring} = await auditedAgency(t)
+  const id = await issued()
+  await bring({fieldworkEndedOn: '2026-12-20'})
+  const form = `${address}/correction`
+  await resend(t, chief, form, {responseDueOn: '14/1/2570'}, 422)
+  await resend(t, chief, form, {draftIssuedOn: '8/1/2569'}, 422)
+  t.regex(await resend(t, chief, form, {fieldworkEndedOn: '22/12/2569', confirmed: 'none'}, 409), /ต้องเสนอรายงาน.*22 ก/)
+  await resend(t, chief, form, {draftIssuedOn: '8/1/2570'})
+  t.like(await rowOf(id), {issuedOn: '2027-01-08'})
+  await resend(t, chief, `/audit/findings/${id}/follow-ups`, {onDay: '9/1/2570', words: 'โทรถาม'})
+  await resend(t, chief, form, {draftIssuedOn: '10/1/2570'}, 422)
+  await resend(t, chief, `${address}/mistake`, {}, 409)
+})
+
+onceOf(test)('slips are put right at each stage of an audit, and the history has words for them', async (t) => {
+  const office = await engagementOffice(t)
+  const {chief, auditor, engagement, deps} = office
+  const found = await watchWrites(deps)
+  const form = `${engagement}/correction`
+  for (const {state, come} of stages) {
+    await come(t, office)
+    if (state === 'notified') await resend(t, chief, form, {noticeLetter: 'ฉบับถูก', notifiedOn: '4/1/2570'})
+    if (state === 'response') await resend(t, chief, form, {draftLetter: 'ฉบับถูก', responseDueOn: '15/2/2570'})
+    if (state !== 'draft-report') continue
+    await resend(t, chief, `${engagement}/mistake`)
+    await resend(t, chief, `${engagement}/mistake`, {}, 409)
+    await resend(t, chief, `${engagement}/fieldwork-end`)
+  }
+  for (const letter of ['notice/print', 'report/draft-letter']) {
+    t.regex((await chief.client.get(`${engagement}/${letter}`)).text, /ฉบับถูก/)
+    t.notRegex((await chief.client.get(`${engagement}/${letter}?edition=1`)).text, /ฉบับถูก/)
+  }
+  await resend(t, chief, form, {
+    title: 'ชื่อใหม่',
+    startedOn: '6/1/2570',
+    fieldworkEndedOn: '7/1/2570',
+    draftIssuedOn: '8/1/2570',
+  })
+  await resend(t, chief, `${engagement}/mistake`)
+  t.like(await stateOf(office), {state: 'follow-up'})
+  for (const page of [`${engagement}/distribution`, `${engagement}/requests`]) {
+    const [first, ...others] = await mistakeLinks(auditor, page)
+    await resend(t, auditor, first)
+    t.deepEqual(await mistakeLinks(auditor, page), others)
+  }
+  const notice = await deps.db.selectFrom('distribution').select('id').where('paper', '=', 'notice').executeTakeFirst()
+  await resend(t, auditor, `${engagement}/distribution/notice/${notice?.id}/mistake`, {}, 409)
+  for (const link of await mistakeLinks(chief, `${engagement}/team`)) await resend(t, chief, link, {}, 409)
+  const finding = `/audit/findings/${office.made.finding}`
+  await resend(t, chief, `${finding}/reopening`, {words: 'ปิดผิด'})
+  await resend(t, chief, (await mistakeLinks(chief, finding))[0])
+  for (const end of ['revision', 'revision/removal']) await resend(t, chief, `${engagement}/report/${end}`)
+  t.deepEqual(found().unread, [])
+})
+
+test('the governor’s orders hold until he decides on the amended report, and both stay', async (t) => {
+  const office = await engagementOffice(t)
+  const {engagement, people} = office
+  const {chief, auditor, governor, contact} = people
+  for (const {come} of stages.slice(0, -1)) await come(t, office)
+  const report = `${engagement}/report`
+  const orders = async () => (await contact.client.get(`/audits/${idIn(engagement)}`)).text
+  const decide = async (outcome: typeof ordered) =>
+    send(t, governor, `${await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`, outcome)
+  await resend(t, auditor, `${report}/revision`, {}, 403)
+  await resend(t, chief, `${report}/revision/removal`, {}, 409)
+  await resend(t, chief, (await read(chief, report)).revise)
+  await resend(t, chief, `${report}/revision`, {}, 409)
+  await resend(t, chief, (await read(chief, report)).orders[0].edit, {agencyId: office.agency, what: 'ให้ทบทวนสัญญา'})
+  await decide(sendBack)
+  t.notRegex(await orders(), /ให้ทบทวนสัญญา/)
+  t.regex(await orders(), /ให้เรียกเงินคืน/)
+  await decide(ordered)
+  t.regex((await chief.client.get(report)).text, /มีฉบับแก้ไขแทนแล้ว/)
+  t.regex(await orders(), /ให้ทบทวนสัญญา/)
+  t.notRegex(await orders(), /ให้เรียกเงินคืน/)
+  t.regex((await chief.client.get(`${report}/print`)).text, /ให้ทบทวนสัญญา/)
+  t.regex((await chief.client.get(`${report}/print?edition=2`)).text, /ให้เรียกเงินคืน/)
+  t.like(await stateOf(office), {state: 'follow-up'})
+})
+
+test('an annual report is amended by a second one, and both stay', async (t) => {
+  const {chief, governor} = await auditOffice(t)
+  const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  const parts = {significantRisks: 'ก', fraudRisk: 'ก', complaintSystem: 'ก', financialControl: 'ก', lawsuits: 'ก'}
+  async function note(overview: string) {
+    await resend(t, chief, `${report}/edit`, {...parts, overview})
+    await send(
+      t,
+      governor,
+      `${await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`,
+      takenNote,
+    )
+  }
+  await resend(t, chief, `${report}/revision`, {}, 409)
+  await note('ข้อความแรก')
+  await resend(t, chief, (await read(chief, report)).revise)
+  await note('ข้อความหลัง')
+  t.regex((await chief.client.get(`${report}/print`)).text, /ข้อความหลัง/)
+  t.regex((await chief.client.get(`${report}/print?edition=1`)).text, /ข้อความแรก/)
+})
+
+test('a duty, a relative or a declaration that was a mistake bars nobody', async (t) => {
+  const {chief, auditor, address, agency} = await audited(t)
+  const own = `/audit/auditors/${auditor.caller.actor.officialId}`
+  const team = `${address}/team`
+  for (const [who, page, part, fields, refused] of [
+    [chief, own, 'duties', {kind: 'finance', what: 'การเงิน', fromDay: '1/1/2570'}, [auditor, 403]],
+    [auditor, own, 'kin', {relation: 'spouse', name: 'นางญาติ', agencyId: agency}, null],
+    [auditor, team, 'impairments', {what: 'เพื่อนสนิท'}, [chief, 404]],
+  ] as const) {
+    await resend(t, who, `${page}/${part}/new`, fields)
+    t.is((await read(chief, team)).notices.length, 1, part)
+    const [link] = await mistakeLinks(who, part === 'kin' ? `${own}/kin` : page, part)
+    if (refused) await resend(t, refused[0], link, {}, refused[1])
+    await resend(t, who, link)
+    t.deepEqual((await read(chief, team)).notices, [], part)
+    await resend(t, who, link, {}, 404)
+  }
+})
+
+test('a member’s days are corrected, and one who was never on the team is withdrawn', async (t) => {
+  const {chief, auditor, address} = await audited(t)
+  const members = async () => (await read(chief, `${address}/team`)).members
+  const [, {correct, mistake, removal}] = await members()
+  await resend(t, chief, correct, {fromDay: '5/11/2569'})
+  t.like((await members())[1], {fromDay: '2026-11-05', toDay: null})
+  await resend(t, chief, removal, {toDay: '1/12/2569'})
+  await resend(t, chief, `${address}/team/members/new`, {
+    officialId: auditor.caller.actor.officialId ?? '',
+    role: 'member',
+  })
+  await resend(t, chief, correct, {toDay: '20/1/2570'}, 422)
+  await resend(t, auditor, mistake, {}, 403)
+  await resend(t, chief, mistake)
+  t.is((await members()).length, 2)
+})
+
+test('a charter was last reviewed on the day of the review that is left', async (t) => {
+  const {chief, record, deps} = await unitWithPast(t)
+  const charter = await send(t, chief, '/audit/charter', {text: 'กฎบัตร'})
+  await record(`${charter}/from-paper`, approvedOnPaper)
+  for (const reviewedOn of ['1/12/2569', '5/1/2570'])
+    await resend(t, chief, `${charter}/review`, {reviewedOn, result: 'fit'})
+  await resend(t, chief, (await mistakeLinks(chief, charter))[0])
+  t.deepEqual(await deps.db.selectFrom('auditCharter').select('reviewedOn').execute(), [{reviewedOn: '2026-12-01'}])
+})
+
+test('only its writer withdraws a review note', async (t) => {
+  const {chief, auditor, paper} = await fieldwork(t)
+  const page = await paper()
+  await send(t, chief, `${page}/notes`, {note: 'ผิดฉบับ'})
+  const [link] = await mistakeLinks(chief, page)
+  await resend(t, auditor, link, {}, 404)
+  await resend(t, chief, link)
+  t.deepEqual((await read(chief, page)).notes, [])
+})
+
+test('the letters on a serious finding and on a withdrawn one are corrected with a reason', async (t) => {
+  const {chief, auditor, issued, rowOf} = await auditedAgency(t)
+  const page = `/audit/findings/${await issued({severity: 'ร้ายแรง', seriousNotedOn: '5/1/2570'})}`
+  await resend(t, chief, `${page}/urgent-report`, {letter: 'ผิด'})
+  await resend(t, chief, (await read(chief, page)).correctReport, {letter: 'ถูก', reportedOn: '6/1/2570'})
+  t.like(await rowOf(page), {seriousLetter: 'ถูก', seriousReportedOn: '2027-01-06'})
+  const edition = await send(t, auditor, `${page}/editions/withdrawal`, {
+    reason: 'ซ้ำ',
+    version: String((await rowOf(page)).version),
+  })
+  await send(t, chief, `${edition}/issue`, {letter: 'ผิด', version: '1'})
+  await resend(t, chief, (await read(chief, edition)).correctLetter, {letter: 'ฉบับถูก'})
+  t.regex((await chief.client.get(`${edition}/print`)).text, /ฉบับถูก/)
+})
