@@ -10,6 +10,7 @@ import {postsHeldOn} from '#modules/personnel'
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
 import {type Answer, type Client, serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
+import {scan, signer} from './moving-in/case.ts'
 import {officialIn} from './officials.ts'
 import {person} from './people.ts'
 import {seededUnits} from './units.ts'
@@ -105,7 +106,11 @@ export async function docketOffice(t: ExecutionContext) {
       const signed = await sign()
       t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
     }
-    return {id, reference, address: path, accusedIds, page, write, put, send, sign, take}
+
+    /** Sends the form of a step that was signed on paper, with its scan. */
+    const fromPaper = (kind: StepName, fields: Fields, who: Client = officer) =>
+      who.upload(`${newStepPath(id, kind)}?paper=1`, {signer, ...fields}, scan)
+    return {id, reference, address: path, accusedIds, page, write, put, send, sign, take, fromPaper}
   }
   return {
     deps,

@@ -7,7 +7,7 @@ import {tilesOf} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {unsealingTiles} from './complainant/complainant.store.ts'
 import {docketRecords} from './docket/docket.store.ts'
-import {complaintsPath, disciplineMatter} from './docket/docket.ts'
+import {complaintsPath, disciplineMatter, docketSubject, stepSubject} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {gifts} from './gift/gift.store.ts'
@@ -133,6 +133,10 @@ export const integrity: Module = {
   approvalKinds: {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyApproval,
+  },
+  paperActs: {
+    'docket-received': async () => ({label: 'docket.state.received', subject: docketSubject}),
+    'docket-step': async () => ({label: 'docket.stepRecord', subject: stepSubject}),
   },
   disposables: {
     docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets,

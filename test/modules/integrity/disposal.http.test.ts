@@ -201,7 +201,7 @@ test('a docket is not offered while something in it waits, or in one that was jo
   const suspended = await closed()
   const first = await closed()
   const reopened = await closed()
-  await write(waiting.id, {...bucketed, typed: {}})
+  await write(waiting.id, {...bucketed, isProposed: true})
   await suspended.put('suspended', {orderId: null}, undefined, suspended.accusedIds[0])
   const later = await office.docket()
   onDay(office.deps, '2027-03-01')

@@ -1,5 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {attachAll, type CleanedUpload} from '#services/files'
+import {noteLateEntry} from '#services/from-paper'
 import {addComplainant, sealUnclean} from '../complainant/complainant.actions.ts'
 import {docketOfLetter} from '../complainant/complainant.store.ts'
 import {beginDocket, type NewAccused} from '../docket/docket.actions.ts'
@@ -46,6 +47,7 @@ async function begin(tx: Tx, deps: Deps, {unitId, input, accused}: Entered): Pro
   const anonymous = Number(input.signed === 'no' && !bodies.includes(channel))
   const entry = {...textsOf(input), unitId, channel, sender, letter, receivedOn, anonymous}
   let dossier = await beginDocket(tx, entry, {accused, named})
+  await noteLateEntry(tx, deps, 'docket-received', {subjectId: dossier.docket.id, unitId}, receivedOn)
   if (centreOn && handedBy) {
     const record = handOver(dossier.docket, {centreOn, handedBy, takenBy: tx.actor.name})
     dossier = (await writeStep(tx, stepContext(tx, deps, dossier), record)).dossier

@@ -6,6 +6,7 @@ import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {channels, complaintsPath} from '../docket/docket.ts'
+import {usualDays} from '../step/ask.ts'
 import {matterFields, signatureProblems, writerFields} from './letter.ts'
 
 export const entryPath = `${complaintsPath}/new`
@@ -23,10 +24,10 @@ const {title, category, ...account} = matterFields
 export const entryGroups = {
   arrival: {
     channel: field.radios(entered, 'docket.channel', {label: 'docket.field.channel'}),
-    receivedOn: field.date({label: 'docket.field.receivedOn'}),
+    receivedOn: field.date({label: 'docket.field.receivedOn', ...usualDays}),
     sender: field.text(240, helped),
     letter: field.text(120, {...helped, width: 'medium'}),
-    centreOn: field.date(helped),
+    centreOn: field.date({...helped, ...usualDays}),
     handedBy: field.text(240, helped),
   },
   matter: {

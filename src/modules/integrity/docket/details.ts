@@ -129,7 +129,8 @@ export type Details = {
   /** The same committee is to inquire further and report again. */
   'inquiry-resumed': {accusedIds: string[]}
 
-  'sent-to-committee': {to: Subcommittee}
+  /** `decidedOutside`: the province's อ.ก.พ. has dealt with it on paper, so it goes on no agenda. */
+  'sent-to-committee': {to: Subcommittee; decidedOutside?: true}
   /** `late`: the docket had gone on, and is not moved by it. */
   'committee-answered': {
     sentStepId: string

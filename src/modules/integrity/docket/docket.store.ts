@@ -37,6 +37,7 @@ export const docketRecords: Record<string, RecordKind> = {
     confidential: true,
     routine: [`${eventOptions.event}.viewed`],
     href: docketPath,
+    isSecret: async () => true,
     readable: (db, ability) => (maySome(ability) ? docketsFor(db, ability).select('docket.id') : null),
     async names(db, ids) {
       const rows = await db.selectFrom('docket').select(['id', 'reference']).where('id', 'in', ids).execute()
@@ -45,6 +46,8 @@ export const docketRecords: Record<string, RecordKind> = {
   },
   [stepSubject]: {
     label: 'docket.stepRecord',
+    href: (id) => `/integrity/steps/${id}`,
+    isSecret: async () => true,
     confidential: true,
     readable: (db, ability) =>
       maySome(ability)

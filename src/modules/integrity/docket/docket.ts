@@ -15,6 +15,9 @@ export const stepPath = (docketId: string, stepId: string): string => `${docketP
 export const newStepPath = (docketId: string, kind: string, accusedId: string | null = null): string =>
   `${docketPath(docketId)}/steps/new/${kind}${accusedId === null ? '' : `?accused=${accusedId}`}`
 
+/** Adds to the address of a new step, which may name its accused already. */
+export const withParam = (path: string, param: string): string => `${path}${path.includes('?') ? '&' : '?'}${param}`
+
 export const channels = ['letter', 'telephone', 'in-person', 'web', 'damrongtham', 'nacc', 'pacc', 'commander'] as const
 export type Channel = (typeof channels)[number]
 

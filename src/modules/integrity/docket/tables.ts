@@ -102,9 +102,9 @@ export type StepTable = Recorded & {
   details: string
   /** JSON: the same for people, as `Said`. */
   said: string
-  /** JSON: the form of a proposal, to begin from if it is returned. */
+  /** JSON: its form, to begin from if it is returned or corrected. */
   typed: string | null
-  /** JSON: its `StepDocument`, and the lines under the signature. */
+  /** JSON: its `StepDocument`, and the lines under the signature. One recorded from paper has only the signer. */
   paper: string | null
   signature: string | null
   decisionId: string | null

@@ -2,6 +2,7 @@ import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {invalid, notFound} from '#lib'
 import {deadlines, provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
+import {noteLateEntry} from '#services/from-paper'
 import {type Day, formatDay} from '#thai'
 import type {State, Upload} from '#web'
 import {describeInTime, inTime} from '../appeal/appeal.ts'
@@ -75,6 +76,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     {...entry, unitId: where.provinceId, against},
     {named: cause === 'governor' ? ['governor'] : []},
   )
+  await noteLateEntry(tx, deps, 'docket-received', {subjectId: docket.id, unitId: docket.unitId}, receivedOn)
   await addBar(tx, docket, superior, 'named')
   await addBar(tx, docket, somebody(aggrieved), 'recused')
   const dossier = await guard(tx, docket.id)

@@ -18,7 +18,7 @@ export const describeOut = ({name}: Member, why: Out['why']): StepSummary => [
   {label: 'inquiry.member-out.why', value: {key: `inquiry.why.${why}`}},
 ]
 
-const writeOut = async (tx: Tx, at: At, member: Member, out: Omit<Out, 'memberKey'>, onDay = tx.today) => {
+const writeOut = async (tx: Tx, at: At, member: Member, out: Omit<Out, 'memberKey'>, onDay = at.today) => {
   const step = {
     kind: 'member-out',
     onDay,

@@ -50,7 +50,7 @@ export const discharged = stepKind({
   }),
   async details(at, input, refuse) {
     const {way, letter} = input
-    if (letter !== null && suspensionOf(at)) refuse('letter', 'penalty.problem.numbersItself')
+    if (letter !== null && !at.fromPaper && suspensionOf(at)) refuse('letter', 'penalty.problem.numbersItself')
     const effect = suspensionOf(at) && (await filing.releaseOf(at, input))
     return {outcome: way === 'no-guilt' ? way : 'remitted', way, ...(effect && {effect})}
   },

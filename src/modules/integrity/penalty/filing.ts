@@ -35,13 +35,14 @@ export function reductionOf(now: Now): number {
   return details?.penalty === 'ลดเงินเดือน' ? (details.cutAMonth ?? 0) : 0
 }
 
-function disciplineOf(now: Now, orderedOn: Day, {effect, ...order}: Order): Discipline | null {
-  const officialId = now.who?.officialId
+function disciplineOf(now: At, orderedOn: Day, {effect, ...order}: Order): Discipline | null {
+  const {who, fromPaper = false} = now
+  const officialId = who?.officialId
   if (!officialId || !effect) return null
   const {becomes, from, positionNumber = null, salaryBy = 0} = effect
   const earlier = ever(now, 'suspended', 'penalty-ordered').flatMap(({details}) => details.orderId ?? [])
   const effectiveOn = from === 'month' ? firstOfMonth(orderedOn) : (from ?? orderedOn)
-  return {...order, officialId, orderedOn, effectiveOn, becomes, earlier, positionNumber, salaryBy}
+  return {...order, officialId, orderedOn, effectiveOn, becomes, earlier, positionNumber, salaryBy, fromPaper}
 }
 
 /** Null for somebody who is not in the register. */
@@ -136,7 +137,7 @@ type Entered = Order & Pick<Parameters<typeof orderDiscipline>[2], 'subject' | '
 
 /**
  * Enters a signed order in the register and gives its paper that number. For somebody who has no file here it only
- * takes the number. @returns the order's id in the register
+ * takes the number. One from paper keeps its own. @returns the order's id in the register
  */
 export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered): Promise<string | null> {
   const {kind, cut = null, effect, ...said} = entered
@@ -144,7 +145,10 @@ export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered)
   const row = await steps.locked(tx, id, null)
   const discipline = disciplineOf(at, onDay, {kind, cut, effect})
   const signature = JSON.parse(row.signature ?? '[]') as string[]
-  const order = discipline && (await orderDiscipline(tx, at.deps, {...discipline, ...said, provinceId, signature}))
+  const paperNumber = at.fromPaper ? row.letter : null
+  const order =
+    discipline && (await orderDiscipline(tx, at.deps, {...discipline, ...said, provinceId, signature, paperNumber}))
+  if (at.fromPaper) return order?.id ?? null
   const holder = {subject: stepSubject, subjectId: id, label: said.subject, on: onDay}
   const letter =
     order?.written ??

@@ -1,6 +1,5 @@
 // Those who have the power, by their titles.
-import type {Reader, Translate} from '#core'
-import type {Day} from '#thai'
+import type {Deps, Reader, Translate} from '#core'
 import type {Dossier} from '../docket/dossier.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {isBarred} from '../docket/guard.ts'
@@ -25,9 +24,10 @@ export const commanderOf = (who: Serving, t: Translate): string =>
   titleOf(who) ?? t(`power.holder.${powerOver(who).holder ?? 'unknown'}`)
 
 /** Who signs in the governor's place where the docket concerns him; null where it does not. */
-export async function pastGovernor({db, today, bars}: {db: Reader; today: Day} & Pick<Dossier, 'bars'>) {
+export async function pastGovernor({db, deps, bars}: {db: Reader; deps: Deps} & Pick<Dossier, 'bars'>) {
   if (bars.length === 0) return null
-  const watchers = await watchersOn(db, today)
+  // also for a step of an earlier day, on which nobody may have had an account
+  const watchers = await watchersOn(db, deps.clock.today())
   const barred = watchers.filter((one) => isBarred({bars}, one))
   const free = watchers.filter((one) => !barred.includes(one))
   if (!barred.some(({holds}) => holds.includes('governor'))) return null

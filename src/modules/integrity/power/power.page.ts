@@ -60,7 +60,7 @@ export const powerSection: Section = async ({opened, t}) =>
 
 export const governorSection: Section = async ({deps, opened, t}) => {
   if (opened.docket.kind !== 'complaint' || isEnd(opened.docket.state)) return null
-  const signer = await pastGovernor({...opened, db: deps.db, today: deps.clock.today()})
+  const signer = await pastGovernor({...opened, db: deps.db, deps})
   if (!signer) return null
   const text = t('power.governor.text', {to: aboveGovernor, signer: t(`docket.desk.${signer}`)})
   return {view: 'partials/callout', model: {tone: 'attention', title: t('power.governor.title'), text, items: []}}

@@ -9,6 +9,9 @@ export const subcommitteeKind = 'ocsc-subcommittee'
 /** The file of an accused, for those who decide on an item. */
 export const itemFilePath = (itemId: string): string => `/integrity/items/${itemId}`
 
+export const goesOnAgenda = ({details}: Pick<Step<'sent-to-committee'>, 'details'>): boolean =>
+  details.to === 'province' && !details.decidedOutside
+
 /** What the committee last answered to the matter that this step sent. */
 export const answerTo = (whose: Whose, sent: Step): Step<'committee-answered'> | undefined =>
   ever(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)

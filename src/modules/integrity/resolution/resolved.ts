@@ -6,7 +6,7 @@ import {last, stateOf} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {longDay} from '../step/paper.ts'
 import {next, stepKind} from '../step/step.ts'
-import {carriedFor} from './resolution.ts'
+import {carriedFor, goesOnAgenda} from './resolution.ts'
 import {penaltiesResolved} from './resolved-penalty.ts'
 
 /** A minor offence may be remitted (s.96); a serious one never (s.97). */
@@ -21,11 +21,10 @@ export const resolved = stepKind({
   area: 'verdict',
   about: 'accused',
   by: 'edit',
-  when: (now) =>
-    next(
-      stateOf(now) === 'before-committee' &&
-        (last(now, 'sent-to-committee')?.details.to !== 'province' || carriedFor(now)),
-    ),
+  when(now) {
+    const sent = last(now, 'sent-to-committee')
+    return next(stateOf(now) === 'before-committee' && (!sent || !goesOnAgenda(sent) || carriedFor(now)))
+  },
   letter: 'required',
   words: 'optional',
   files: 'required',

@@ -11,7 +11,7 @@ import {powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, matterAsk, matterOf, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, possible, stepKind} from '../step/step.ts'
-import {subcommitteeKind} from './resolution.ts'
+import {goesOnAgenda, subcommitteeKind} from './resolution.ts'
 
 const subcommittees = ['province', 'department', 'ministry'] as const
 
@@ -60,13 +60,14 @@ export const sentToCommittee = stepKind({
   asks: (at) => ({
     to: ask.one(ask.worded('verdict.by', subcommittees), {first: subcommitteeOf(at) ?? ''}),
     matter: matterAsk(at),
+    ...(at.fromPaper && {decidedOutside: ask.flag()}),
   }),
-  details: (_at, {to}) => ({to}),
-  async problems(at, {details: {to}}) {
+  details: (_at, {to, decidedOutside}) => ({to, ...(decidedOutside && {decidedOutside})}),
+  async problems(at, draft) {
     const own = subcommitteeOf(at)
     const refused = (key: string, values = {}) => [{field: 'to', message: {key: `verdict.problem.${key}`, values}}]
-    if (own && own !== to) return refused('notHis', {by: own})
-    return to === 'province' && !(await committeeAt(at)) ? refused('noCommittee') : []
+    if (own && own !== draft.details.to) return refused('notHis', {by: own})
+    return goesOnAgenda(draft) && !(await committeeAt(at)) ? refused('noCommittee') : []
   },
   async paper(at, {details, words: wording}, input) {
     const {who} = at
@@ -97,7 +98,7 @@ export const sentToCommittee = stepKind({
     }
   },
   async done(tx, at, {id, details}) {
-    const committee = details.to === 'province' && (await committeeAt(at))
+    const committee = goesOnAgenda({details}) && (await committeeAt(at))
     if (committee) await offerSecret(tx, committee, {...matter, subjectId: id})
   },
 })

@@ -50,7 +50,8 @@ export const groundsDecided = stepKind({
   async details(at, {grounds, corruption, ...input}, refuse) {
     if (corruption && grounds === 'minor') refuse('grounds', 'triage.problem.corruptionIsSerious')
     const effect = grounds === 'none' && suspensionOf(at) ? await filing.releaseOf(at, input) : undefined
-    if (effect && input.letter !== null) refuse('letter', 'penalty.problem.numbersItself')
+    if (effect && at.fromPaper && input.letter === null) refuse('letter', 'form.required')
+    if (effect && !at.fromPaper && input.letter !== null) refuse('letter', 'penalty.problem.numbersItself')
     return {grounds, corruption: corruption && grounds === 'serious', ...(effect && {effect})}
   },
   async problems(at, {details: {grounds, effect}, onDay}) {

@@ -35,12 +35,15 @@ const asTyped = (text: string | null) => text
 const asDay = (day: Day | null): Message | null => (day === null ? null : {key: 'docket.day', values: {day}})
 const optional = {optional: true} as const
 
+/** A day further from today is asked back, since its year is likely mistyped. */
+export const usualDays = {usualWithin: 330} as const
+
 export const text = (max: number, more?: More) => ask<string>(field.text(max), asTyped, more)
 export const optionalText = (max: number, more?: More) => ask(field.text(max, optional), asTyped, more)
 export const lines = (max: number, more?: More) => ask<string>(field.textarea(max), asTyped, more)
 export const optionalLines = (max: number, more?: More) => ask(field.textarea(max, optional), asTyped, more)
-export const day = (more?: More) => ask<Day>(field.date(), asDay, more)
-export const optionalDay = (more?: More) => ask(field.date(optional), asDay, more)
+export const day = (more?: More) => ask<Day>(field.date(usualDays), asDay, more)
+export const optionalDay = (more?: More) => ask(field.date({...optional, ...usualDays}), asDay, more)
 export const number = (min: number, max: number, more?: More) => ask<number>(field.integer(min, max), String, more)
 export const flag = (more?: More) => ask(field.checkbox(optional), (is) => (is ? {key: 'layout.yes'} : null), more)
 

@@ -2,13 +2,27 @@
 
 import type {Tx} from '#core'
 import type {Problem} from '#lib'
-import {orderRegister, recordTypedOrderNumber, typedNumberProblem} from '#services/registers'
+import {
+  orderRegister,
+  readPaperNumber,
+  recordTypedOrderNumber,
+  registerYear,
+  typedNumberProblem,
+} from '#services/registers'
 import {stepSubject} from '../docket/docket.ts'
-import type {At} from './step.ts'
+import type {At, Draft, StepKind} from './step.ts'
 
-type Where = Pick<At, 'db' | 'deps' | 'docket' | 'today'>
+type Where = Pick<At, 'db' | 'deps' | 'docket' | 'today' | 'fromPaper'>
 
-export async function orderNumberProblems({db, docket, today}: Where, text: string): Promise<Problem[]> {
+/** Signed in the program, an order that changes the personnel file takes the register's next number. */
+export const changesFile = ({details}: Pick<Draft, 'details'>): boolean => 'effect' in details
+
+export const isOrder = (kind: StepKind, step: Pick<Draft, 'details'>): boolean => kind.isOrder ?? changesFile(step)
+
+export async function orderNumberProblems({db, docket, today, fromPaper}: Where, text: string): Promise<Problem[]> {
+  const {number, year} = readPaperNumber(text)
+  if (fromPaper && /^\d+$/.test(number) && year !== null && year !== registerYear(today))
+    return [{field: 'letter', message: {key: 'docket.problem.otherYear', values: {day: today}}}]
   const message = await typedNumberProblem(db, {provinceId: docket.unitId, code: orderRegister}, {text, on: today})
   return message ? [{field: 'letter', message}] : []
 }

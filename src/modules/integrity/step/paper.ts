@@ -40,15 +40,21 @@ export type ArchivedDocument = StepDocument & {office: string}
 
 const dots = (count: number) => '.'.repeat(count)
 
-type Signed = Pick<StepTable, 'typed' | 'signature' | 'recordedByName'>
+type Signed = Pick<StepTable, 'signature' | 'recordedByName'> & Partial<StepTable>
 type Signer = {above: string; lines: string[]}
+
+const isDraft = ({state}: Signed) => state === 'proposed' || state === 'returned'
+
+/** Who signed a step that was recorded from paper; null for any other. */
+export const paperSigner = ({signature, decisionId}: StepTable): string | null =>
+  signature !== null && decisionId === null ? JSON.parse(signature)[0].slice(1, -1) : null
 
 /** A memorandum to somebody who decides is signed by its writer, and by him beneath. */
 const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
 
 /** Who signs, in rows: those of a committee two beside each other. */
 function signaturesOf(step: Signed, {form, to = '', signers = [], office}: ArchivedDocument) {
-  const isSubmitted = step.typed !== null
+  const isSubmitted = step.signature !== null || isDraft(step)
   const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
   const lines = step.signature === null ? unsigned : (JSON.parse(step.signature) as string[])
   const alone = (above: string, lines: string[]) => ({beside: false, signers: [{above, lines}]})
@@ -64,9 +70,9 @@ function signaturesOf(step: Signed, {form, to = '', signers = [], office}: Archi
 
 const provinceOf = (office: string) => office.replace(/^สำนักงาน/, '')
 
-function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed & Partial<StepTable>) {
+function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed) {
   const {form, title, to = '', refers = null, enclosed = null, office, opening, blocks, closing} = document
-  const draft = step.state === 'proposed' || step.state === 'returned'
+  const draft = isDraft(step)
   return {
     title,
     crumbs: [],
@@ -88,7 +94,7 @@ function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed &
 
 /** A paper to be filled in with a pen, before there is a step. */
 export const blankSheet = (docket: DocketTable, document: ArchivedDocument) =>
-  sheetOf(docket, document, {typed: null, signature: null, recordedByName: ''})
+  sheetOf(docket, document, {signature: null, recordedByName: ''})
 
 async function draw(db: Reader, stepId: string) {
   const step = await stepById(db, stepId)
@@ -101,8 +107,8 @@ export async function stepToSign(db: Reader, stepId: string, lines: string[]): P
   const step = await stepById(db, stepId)
   const document = step?.paper && (JSON.parse(step.paper) as ArchivedDocument)
   if (!step || !document || (document.form !== 'order' && document.form !== 'letter')) return null
-  const {typed, recordedByName, letter} = step
-  const unsigned = {typed, recordedByName, letter, signature: JSON.stringify(lines)}
+  const {recordedByName, letter} = step
+  const unsigned = {recordedByName, letter, signature: JSON.stringify(lines)}
   return {view: stepTemplate.view, model: sheetOf(await docketById(db, step.docketId), document, unsigned)}
 }
 

@@ -76,5 +76,5 @@ async function ended(tx: Tx, id: string, {state, on, words: text, signature}: En
   if (problem) throw new Refusal('conflict', problem.message)
   const signed = {state: 'done', place: nextPlace(dossier), onDay: on, signature: JSON.stringify(signature)} as const
   await steps.change(tx, row, signed, 'step-signed', {unitId})
-  await follow(tx, deps, await restand(tx, docketId), id)
+  await follow(tx, {...at, ...(await restand(tx, docketId))}, id)
 }

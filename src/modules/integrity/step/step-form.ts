@@ -4,16 +4,19 @@ import {z} from 'zod'
 import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
+import {uploadsOf} from '#services/files'
+import {requiredScans} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {type Fields, field, type State, type Upload, widgetsOf} from '#web'
 import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import {unnamedProblems} from '../inquiry/unnamed.ts'
 import * as ask from './ask.ts'
-import {orderNumberProblems} from './order-number.ts'
+import {isOrder, orderNumberProblems} from './order-number.ts'
 import type {At, Draft, Refuse, Shared, StepKind} from './step.ts'
+import {earliestDay} from './true-day.ts'
 
-const sharedNames = ['onDay', 'letter', 'words', 'files']
+const sharedNames = ['onDay', 'letter', 'words', 'files', 'signer']
 
 function labelOf({area, kind, own = []}: StepKind, name: string, {widget}: field.Field): string {
   const isShared = sharedNames.includes(name) && !(own as readonly string[]).includes(name)
@@ -22,10 +25,18 @@ function labelOf({area, kind, own = []}: StepKind, name: string, {widget}: field
 
 const longest = 20_000
 
+/** An order always has a number; kinds without `letter` are orders that otherwise take theirs from the register. */
+const paperAsks = ({isOrder, letter}: StepKind) => ({
+  onDay: ask.day({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),
+  letter: (isOrder || !letter ? ask.text : ask.optionalText)(60, {width: 'medium'}),
+  signer: ask.text(200, {label: 'paperRecord.field.signer'}),
+})
+
 async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
   const {signed, letter, words: text} = kind
-  const isTyped = !kind.takenFrom?.(at)
+  const isTyped = !at.fromPaper && !kind.takenFrom?.(at)
   return {
+    ...(at.fromPaper && paperAsks(kind)),
     ...(isTyped && !signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
     ...(isTyped && letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
     ...(await kind.asks?.(at)),
@@ -33,14 +44,22 @@ async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
   }
 }
 
-/** Questions as fields that are only shown: `readAsks` reads them under the docket's lock, as some ask the database. */
+/**
+ * Questions as fields that refuse nothing: `readAsks` reads them under the docket's lock, as some ask the database.
+ * Only days are read beforehand, so that a far one is asked back.
+ */
 export const fieldsOf = (asks: ask.Asks, labels: string): Fields =>
   Object.fromEntries(
-    Object.entries(asks).map(([name, {widget}]) => [
+    Object.entries(asks).map(([name, {widget, schema}]) => [
       name,
-      field.custom({label: `${labels}.${name}`, ...widget}, z.unknown()),
+      field.custom({label: `${labels}.${name}`, ...widget}, widget.kind === 'date' ? schema.catch(null) : z.unknown()),
     ]),
   )
+
+const anyDay = ask.day({label: 'docket.field.onDay'})
+
+/** For `adapt` of a step's form: the days that are asked back when they are far. */
+export const stepDays = fieldsOf({onDay: anyDay, effectiveOn: anyDay, absentFrom: anyDay}, 'docket.field')
 
 export const firstOf = (asks: ask.Asks) =>
   Object.fromEntries(Object.entries(asks).flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
@@ -48,8 +67,11 @@ export const firstOf = (asks: ask.Asks) =>
 /** Its fields, and what they hold at first. */
 export async function formOf(kind: StepKind, at: At, t: Translate) {
   const asks = await asksOf(kind, at)
-  const files = field.files({accept: acceptedFiles(), optional: kind.files === 'optional'})
-  const all: Fields = {...asks, ...(kind.files && !kind.takenFrom?.(at) && {files})}
+  const files = field.files({accept: acceptedFiles(), optional: at.isCorrection || kind.files === 'optional'})
+  const scans = at.isCorrection
+    ? field.files({...requiredScans.widget, optional: true, help: 'docket.help.otherScan'})
+    : requiredScans
+  const all: Fields = {...asks, ...(kind.files && !kind.takenFrom?.(at) && {files}), ...(at.fromPaper && {scans})}
   const labels = Object.entries(all).map(([name, each]) => [name, {label: labelOf(kind, name, each)}])
   return {fields: widgetsOf(all, kind.area, t, Object.fromEntries(labels)).visible, first: firstOf(asks)}
 }
@@ -67,7 +89,10 @@ export async function readAsks(asks: ask.Asks, body: State['body']) {
 }
 
 /** Reads a submitted step. @throws Refusal invalid, with all its problems */
-export async function readStep(kind: StepKind, at: At, body: State['body'], uploads: readonly Upload[]) {
+export async function readStep(kind: StepKind, at: At, body: State['body'], sent: readonly Upload[]) {
+  const uploads = kind.files ? uploadsOf(sent) : []
+  const scans = uploadsOf(sent, 'scans')
+  const today = at.deps.clock.today()
   const asks = await asksOf(kind, at)
   const {answers, problems} = await readAsks(asks, body)
   const isReadable = problems.every(({field}) => sharedNames.includes(field))
@@ -82,20 +107,37 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], uplo
   } as ask.Answers<ask.Asks> & Shared
   const {onDay, letter, words: text} = input
   // what came after office hours counts as received on a day that is still to come
-  const earliest = kind.earliest?.(at) ?? (at.docket.receivedOn < at.today ? at.docket.receivedOn : at.today)
-  if (onDay > at.today) refuse('onDay', 'docket.problem.notYet')
-  if (onDay < earliest && !kind.signed && !from) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
+  const receivedOn = at.docket.receivedOn < today ? at.docket.receivedOn : today
+  const earliest = 'onDay' in answers && (earliestDay(kind, at) ?? receivedOn)
+  if (onDay > today) refuse('onDay', 'docket.problem.notYet')
+  if (earliest && onDay < earliest) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
+  if (at.fromPaper && scans.length === 0) refuse('scans', 'paperRecord.problem.scan')
   if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
   if (kind.handed) problems.push(...unnamedProblems(at, {words: text}, true))
-  if (kind.isOrder && letter) problems.push(...(await orderNumberProblems(at, letter)))
-  if (!isReadable) throw invalid(problems)
+  const isDated = !problems.some(({field}) => field === 'onDay')
+  const numberProblems = async () => (letter && isDated ? orderNumberProblems(at, letter) : [])
+  if (!isReadable) throw invalid([...problems, ...(kind.isOrder || !kind.letter ? await numberProblems() : [])])
   const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as Draft
+  if (isOrder(kind, draft)) problems.push(...(await numberProblems()))
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
   if (problems.length > 0) throw invalid(problems)
   const summary: StepSummary = Object.entries(asks).flatMap(([name, each]) => {
     const value = sharedNames.includes(name) ? null : each.say(answers[name])
     return value === null ? [] : [{label: labelOf(kind, name, each), value}]
   })
-  const typed = Object.fromEntries(Object.keys(asks).map((name) => [name, body[name]]))
-  return {draft, given: input, typed, said: kind.says?.(at, draft, summary) ?? summary}
+  const isProposed = Boolean(kind.signed && !at.fromPaper)
+  // words that are masked later must not live on in a copy of the form
+  const names = Object.keys(asks).filter((name) => isProposed || name !== 'words')
+  const signer = at.fromPaper ? String(answers.signer) : null
+  const step = {
+    ...draft,
+    said: kind.says?.(at, draft, summary) ?? summary,
+    // only the scan says what was signed on paper
+    paper: at.fromPaper ? undefined : await kind.paper?.(at, draft, input),
+    typed: Object.fromEntries(names.map((name) => [name, body[name]])),
+    uploads,
+    isProposed,
+    signer,
+  }
+  return {step, mark: {doneOn: onDay, paperNumber: letter, signer, scans}}
 }

@@ -30,36 +30,46 @@ export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'de
     said?: StepSummary
     paper?: StepDocument | undefined
     uploads?: readonly Upload[]
-    /** The form of a step that waits for a signature. */
     typed?: object
+    /** It waits for a signature. */
+    isProposed?: boolean
+    /** Who signed it outside the program. */
+    signer?: string | null
   }
 
-/** Writes a step into a locked docket and moves the docket on. @returns its id, and the docket afterwards */
-export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewStep<K>) {
-  const {kind, onDay = tx.today, letter = null, words: text = null, said = [], paper, uploads = [], typed} = step
-  const {deps, docket, who} = at
-  const {unitId} = docket
+export async function columnsOf<K extends StepName>(tx: Tx, {deps, docket}: At, step: NewStep<K>) {
+  const {onDay = tx.today, letter = null, words: text = null, said = [], paper, typed, signer} = step
   const archived: ArchivedDocument | undefined = paper && {
     ...paper,
-    office: (await officeNames(deps, tx.db, unitId)).office,
+    office: (await officeNames(deps, tx.db, docket.unitId)).office,
   }
-  const row = {
-    docketId: docket.id,
-    accusedId: who?.id ?? null,
-    kind,
+  return {
     onDay,
     letter,
     words: text,
     details: JSON.stringify(step.details),
     said: JSON.stringify(said),
     paper: archived ? JSON.stringify(archived) : null,
-    ...(typed
-      ? {state: 'proposed' as const, typed: JSON.stringify(typed)}
-      : {state: 'done' as const, place: nextPlace(at)}),
+    typed: typed ? JSON.stringify(typed) : null,
+    signature: signer ? JSON.stringify([`(${signer})`]) : null,
   }
-  const id = await steps.add(tx, row, typed ? 'step-proposed' : 'step-recorded', {unitId})
+}
+
+/** Writes a step into a locked docket and moves the docket on. @returns its id, and the docket afterwards */
+export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewStep<K>) {
+  const {kind, paper, uploads = [], isProposed} = step
+  const {deps, docket, who} = at
+  const {unitId} = docket
+  const row = {
+    docketId: docket.id,
+    accusedId: who?.id ?? null,
+    kind,
+    ...(await columnsOf(tx, at, step)),
+    ...(isProposed ? {state: 'proposed' as const} : {state: 'done' as const, place: nextPlace(at)}),
+  }
+  const id = await steps.add(tx, row, isProposed ? 'step-proposed' : 'step-recorded', {unitId})
   await attachAll(tx, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: deps.keys})
-  if (paper && !typed) await archiveIssued(tx, deps, stepTemplate, id, {on: onDay})
+  if (paper && !isProposed) await archiveIssued(tx, deps, stepTemplate, id, {on: row.onDay})
   if (kind === 'added') await guard(tx, docket.id)
   return {id, dossier: await restand(tx, docket.id)}
 }

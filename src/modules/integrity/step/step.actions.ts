@@ -3,6 +3,7 @@ import {conflict, invalid, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
+import {markFromPaper, noteLateEntry} from '#services/from-paper'
 import type {State, Upload} from '#web'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
 import {disciplineMatter, stepSubject} from '../docket/docket.ts'
@@ -12,17 +13,23 @@ import {guard, isBarred} from '../docket/guard.ts'
 import {lockDocketFor, restand} from '../docket/lock.ts'
 import {ever} from '../docket/standing.ts'
 import {kindOf} from '../kinds.ts'
-import {orderNumberProblems, registerOrderNumber} from './order-number.ts'
+import {pastGovernor} from '../power/commander.ts'
+import {isOrder, orderNumberProblems, registerOrderNumber} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
 import {stepContext, writeStep} from './step-write.ts'
+import {recordedUntil, typedDay} from './true-day.ts'
 
 /** Whether the step can be taken now. One that waits for a signature is not proposed a second time. */
 export const whenOf = (kind: StepKind, now: Now) =>
   now.proposed.some((step) => step.kind === kind.kind && step.accusedId === (now.who?.id ?? null))
     ? false
     : kind.when(now)
+
+/** Today or, for a step that bears its own day, the earlier day on which it was still possible. */
+export const openOn = (kind: StepKind, now: Now, isDated: boolean) =>
+  [now.today, ...(isDated ? [recordedUntil(now)] : [])].find((today) => whenOf(kind, {...now, today}))
 
 /** How often it was taken. A form tells what this was when it was opened, as a step that can recur stays possible. */
 export const timesTaken = (kind: StepKind, now: Now): number => ever(now, kind.kind).length
@@ -41,6 +48,7 @@ type Taken = {
   accusedId?: string | null
   body: State['body']
   uploads?: readonly Upload[]
+  fromPaper?: boolean
 }
 
 /**
@@ -52,21 +60,25 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
   const dossier = await lockDocketFor(tx, docketId, kind.by)
-  const at = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
-  if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
+  const now = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
+  const fromPaper = Boolean(kind.signed && taken.fromPaper)
+  const isDated = fromPaper || !kind.signed
+  const day = isDated ? typedDay(now, body.onDay) : undefined
+  const today = day && whenOf(kind, {...now, today: day}) ? day : openOn(kind, now, isDated && !day)
+  if (!today) throw conflict('docket.problem.notNow')
+  if (fromPaper && kind.signed === true && (await pastGovernor(now))) throw conflict('docket.problem.governorConcerned')
+  const at = {...now, today, fromPaper}
   const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
-  const {draft, given: input, said, typed} = await readStep(kind, at, body, uploads)
-  const document = await kind.paper?.(at, draft, input)
-  const step = {...draft, said, paper: document, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
-  const {id, dossier: after} = await writeStep(
-    tx,
-    stepContext(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id),
-    step,
-  )
-  if (kind.isOrder && draft.letter) await registerOrderNumber(tx, at, id, draft.letter)
-  if (kind.signed) await submit(tx, deps, kind, id, at)
-  else await follow(tx, deps, after, id)
+  const {step, mark} = await readStep(kind, at, body, uploads)
+  const about = stepContext(tx, deps, dossier, kind.whose?.(step) ?? at.who?.id)
+  const {id, dossier: after} = await writeStep(tx, about, step)
+  if (isOrder(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
+  const record = {subjectId: id, unitId: dossier.docket.unitId}
+  if (fromPaper) await markFromPaper(tx, deps, 'docket-step', record, mark)
+  else if (!kind.takenFrom?.(at)) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
+  if (step.isProposed) await submit(tx, deps, kind, id, at)
+  else await follow(tx, {...at, ...after}, id)
   return id
 }
 
@@ -94,13 +106,16 @@ async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<s
 }
 
 /** Does what follows from a step that now counts. */
-export async function follow(tx: Tx, deps: Deps, dossier: Dossier, id: string): Promise<void> {
-  const step = dossier.steps.find((each) => each.id === id) as Step
-  const more = await kindOf(step.kind)?.done?.(tx, stepContext(tx, deps, dossier, step.accusedId), step)
+export async function follow(tx: Tx, at: At, id: string): Promise<void> {
+  const step = at.steps.find((each) => each.id === id) as Step
+  const done = kindOf(step.kind)?.done
+  const more = await done?.(tx, {...at, who: at.accused.find((who) => who.id === step.accusedId) ?? null}, step)
+  // somebody who could sit on that day may be concerned by now
+  if (done && at.today < tx.today) await guard(tx, at.docket.id)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})
   await steps.change(tx, await steps.locked(tx, id, null), {details}, 'step-carried-out', {
-    unitId: dossier.docket.unitId,
+    unitId: at.docket.unitId,
   })
 }
 

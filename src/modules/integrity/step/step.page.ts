@@ -5,13 +5,13 @@ import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import type {Day} from '#thai'
 import type {StepLink} from '../docket/docket.page.ts'
-import {newStepPath, stepPath} from '../docket/docket.ts'
+import {newStepPath, stepPath, withParam} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {Opened} from '../docket/lock.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {kindOf, kinds} from '../kinds.ts'
-import {describeSummary} from './paper.ts'
-import {mayWithdraw, whenOf} from './step.actions.ts'
+import {describeSummary, paperSigner} from './paper.ts'
+import {mayWithdraw, openOn, whenOf} from './step.actions.ts'
 
 /** The name of a step, with that of the accused where there are several. */
 export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
@@ -25,7 +25,7 @@ export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[
     .flatMap((kind) =>
       (kind.about === 'docket' ? [null] : opened.accused).flatMap((who) => {
         const when = whenOf(kind, {...opened, who, today})
-        if (!when) return []
+        if (!when && !openOn(kind, {...opened, who, today}, true)) return []
         const accusedId = who?.id ?? null
         // what the governor is asked about somebody is answered before he is asked something else
         const waits = kind.signed && who !== null && opened.proposed.some((step) => step.accusedId === accusedId)
@@ -34,7 +34,7 @@ export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[
           kind: kind.kind,
           accusedId,
           label: stepName(opened, kind.kind, accusedId, t),
-          href,
+          href: kind.signed && !when ? withParam(href, 'paper=1') : href,
           next: when === 'next' && !waits,
         }
       }),
@@ -45,7 +45,8 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
   const {docket, allowed} = opened
   const path = stepPath(docket.id, id)
   const mayTake = allowed[kindOf(kind)?.by ?? 'edit']
-  const again = `${newStepPath(docket.id, kind, accusedId)}${accusedId === null ? '?' : '&'}from=${id}`
+  const again = withParam(newStepPath(docket.id, kind, accusedId), `from=${id}`)
+  const signer = paperSigner(row)
   return {
     id,
     kind,
@@ -58,6 +59,7 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     words: text,
     withdrawnReason,
     by: row.recordedByName,
+    fromPaper: signer === null ? null : {signer, recordedAt: row.recordedAt},
     facts: describeSummary(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
     files,
     paper: row.paper === null ? null : `${path}/paper`,

@@ -1,21 +1,19 @@
 import {type Deps, recordSeen} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {uploadsOf} from '#services/files'
 import {type Ctx, field, formModel, queryOf, type Routes, translatorFor} from '#web'
 import {showOrderLeft} from '../disposal/destroyed.routes.ts'
 import {knownDocket} from '../docket/access.store.ts'
 import {stepById, steps} from '../docket/docket.store.ts'
-import {docketPath, newStepPath, stepPath} from '../docket/docket.ts'
+import {docketPath, newStepPath, stepPath, withParam} from '../docket/docket.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {type Opened, openDocket} from '../docket/lock.ts'
+import {openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
 import {stepTemplate} from './paper.ts'
-import {numberStep, takeStep, timesTaken, whenOf, whoOf, withdrawStep} from './step.actions.ts'
+import {numberStep, openOn, takeStep, timesTaken, whenOf, whoOf, withdrawStep} from './step.actions.ts'
 import {stepName} from './step.page.ts'
-import type {StepKind} from './step.ts'
-import {formOf} from './step-form.ts'
+import {formOf, stepDays} from './step-form.ts'
 
 const one = stepPath(':id', ':step')
 
@@ -24,23 +22,18 @@ export function stepRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'docket')
   form('step', {
     path: newStepPath(':id', ':kind'),
-    async load(ctx: Ctx) {
-      const kind = kindOf(String(ctx.params.kind))
-      if (!kind?.by) throw notFound()
-      const opened = await openDocket(ctx, deps, kind.by)
-      const who = whoOf(kind, opened, queryOf(ctx).accused ?? null)
-      return {...opened, who, today: deps.clock.today(), deps, db: deps.db, ability: ctx.state.caller.ability, kind}
-    },
+    load: (ctx: Ctx) => loadNewStep(ctx, deps),
     requireOpen(at) {
       if (!whenOf(at.kind, at)) throw conflict('docket.problem.notNow')
     },
+    adapt: () => stepDays,
     page: ({kind, ...at}, t) => ({
       title: stepName(at, kind.kind, at.who?.id ?? null, t),
-      lead: t(`${kind.area}.${kind.kind}.lead`),
-      verb: t(kind.signed ? 'docket.propose' : 'docket.record'),
-      action: newStepPath(at.docket.id, kind.kind, at.who?.id),
-      hidden: [{name: 'taken', value: String(timesTaken(kind, at))}],
+      lead: t(at.fromPaper ? 'docket.fromPaper.lead' : `${kind.area}.${kind.kind}.lead`),
+      verb: t(at.isProposed ? 'docket.propose' : 'docket.record'),
+      action: at.fromPaper ? withParam(at.path, 'paper=1') : at.path,
     }),
+    view: 'integrity/step/form',
     // the questions are the step's own, and `takeStep` reads them once it knows that the step is possible
     async model({kind, ...at}, {page, state}, ctx) {
       const t = translatorFor(ctx)
@@ -48,20 +41,27 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       const {fields, first} = await formOf(kind, at, t)
       const earlier = from === undefined ? null : (await stepIn(deps, at, from)).typed
       const values = state.values ?? (earlier ? JSON.parse(earlier) : first)
-      return {...(await page()), form: formModel({fields, submission: newId()}, values, state.problems, t)}
+      const shown = await page()
+      return {
+        ...shown,
+        hidden: [{name: 'taken', value: String(timesTaken(kind, at))}, ...shown.hidden],
+        otherForm: at.isProposed ? {label: t('docket.fromPaper.link'), href: withParam(ctx.url, 'paper=1')} : null,
+        form: formModel({fields, submission: newId()}, values, state.problems, t),
+      }
     },
-    async run(tx, {docket: {id}, kind}, _, {ctx}) {
+    async run(tx, {docket: {id}, kind, fromPaper}, _, {ctx}) {
       const {body, uploads} = ctx.state
       await takeStep(tx, deps, {
         docketId: id,
         kind: kind.kind,
         accusedId: queryOf(ctx).accused ?? null,
         body,
-        uploads: uploadsOf(uploads),
+        uploads,
+        fromPaper,
       })
       return staysOpen(tx, id)
     },
-    ...unlessShutOut(({kind}: Opened & {kind: StepKind}) => `docket.said.${kind.signed ? 'proposed' : 'recorded'}`),
+    ...unlessShutOut(({isProposed}: NewStepForm) => `docket.said.${isProposed ? 'proposed' : 'recorded'}`),
   })
   router.get(`${one}/paper`, (ctx) => showDocument(ctx, deps))
   for (const [name, fieldName, textField, act] of [
@@ -87,6 +87,21 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       ...unlessShutOut(() => `docket.said.${name}`),
     })
 }
+
+async function loadNewStep(ctx: Ctx, deps: Deps) {
+  const kind = kindOf(String(ctx.params.kind))
+  if (!kind?.by) throw notFound()
+  const opened = await openDocket(ctx, deps, kind.by)
+  const {accused = null, paper} = queryOf(ctx)
+  const now = {...opened, who: whoOf(kind, opened, accused), today: deps.clock.today()}
+  const fromPaper = Boolean(kind.signed && paper)
+  const isProposed = Boolean(kind.signed && !paper)
+  const today = openOn(kind, now, !isProposed) ?? now.today
+  const path = newStepPath(opened.docket.id, kind.kind, now.who?.id)
+  return {...now, today, deps, db: deps.db, ability: ctx.state.caller.ability, kind, fromPaper, isProposed, path}
+}
+
+type NewStepForm = Awaited<ReturnType<typeof loadNewStep>>
 
 /** @throws Refusal not-found */
 async function stepIn({db}: Deps, {docket}: Dossier, id: string | undefined) {

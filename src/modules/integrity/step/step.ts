@@ -12,7 +12,8 @@ import type {Answers, Asks} from './ask.ts'
 
 /** A docket on a day, for one accused or as a whole. */
 export type Now = Dossier & {who: AccusedTable | null; today: Day}
-export type At = Now & {deps: Deps; db: Reader; ability: Ability}
+/** `today` is the true day of a step that is recorded later. `fromPaper`: it was signed outside the program. */
+export type At = Now & {deps: Deps; db: Reader; ability: Ability; fromPaper?: boolean; isCorrection?: boolean}
 
 /** A step that is being taken. The day of one that needs a signature is today until it is signed. */
 export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>

@@ -1,6 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {Refusal} from '#lib'
-import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
+import {orderRegister, readPaperNumber, registerYear, takeNumber, writtenNumber} from '#services/registers'
 import {entryHolding, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
@@ -22,6 +22,8 @@ type Signed = Discipline & {
   cites: string
   /** The lines under the signature, the name in brackets first. */
   signature: readonly string[]
+  /** The number that it was given on paper, which the caller has entered in the register. */
+  paperNumber?: string | null
   /** The order that it cancels. */
   cancels?: string | null
   /** What the personnel file notes. */
@@ -43,7 +45,10 @@ export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input
   const {effectiveOn} = plan
   const [signer = '', ...post] = input.signature
   const holder = {subject: 'Order', subjectId: id, label: subject, on: orderedOn}
-  const taken = await takeNumber(tx, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
+  const typed = input.paperNumber && readPaperNumber(input.paperNumber)
+  const taken = typed
+    ? {number: typed.number, year: typed.year ?? registerYear(orderedOn)}
+    : await takeNumber(tx, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
   const issuer = (await unitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''
   const head = {kind: input.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}

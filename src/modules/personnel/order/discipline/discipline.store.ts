@@ -13,13 +13,14 @@ import {type DisciplineAction, kindsWritten, statusAfter} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 import type {Discipline, DisciplinePlan} from './discipline.ts'
 
-async function standingOf(db: Reader, row: OfficialRow, {orderedOn, earlier}: Discipline) {
+async function standingOf(db: Reader, row: OfficialRow, {orderedOn, earlier, fromPaper, becomes}: Discipline) {
   const status = (await holdingOn(db, 'officialStatus', [row.id], '9999-12-31')).get(row.id)
   const line = status && (await lineById(db, String(status.id)))
   const isOut = row.status === leftService
   const isOwn = earlier.includes(line?.orderId ?? '')
   const hasLeft = (isOut && !isOwn) || (row.retiresOn !== null && row.retiresOn <= orderedOn)
-  return {isOut, hasLeft, isAway: isOut || row.status === suspended}
+  const isThisSuspension = fromPaper && becomes === 'suspended' && !line
+  return {isOut, hasLeft, isAway: isOut || (row.status === suspended && !isThisSuspension)}
 }
 
 type Standing = Awaited<ReturnType<typeof standingOf>>

@@ -23,6 +23,8 @@ export type Discipline = {
   /** What is added to his salary, in satang. */
   salaryBy?: number
   cut?: Cut | null
+  /** It was signed outside the program, so the file may show the suspension already. */
+  fromPaper?: boolean
 }
 
 /** What it would do to the file as it is now. */

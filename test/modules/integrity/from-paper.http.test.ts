@@ -1,0 +1,142 @@
+import test from 'ava'
+import {runJobs} from '#services/jobs'
+import {act, cut, decidingOffice, suspension} from '../../support/decided.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {inquiryOffice} from '../../support/inquiries.ts'
+import {caseUnderWay, scan, signer} from '../../support/moving-in/case.ts'
+import {newOffice} from '../../support/new-office.ts'
+import {officialIn} from '../../support/officials.ts'
+
+const dated = {onDay: '5/11/2569', letter: '2101/2569'}
+
+test('a lone head of HR enters a case of September in January, without a breach', async (t) => {
+  const {deps, as, start, addUnits} = await newOffice(t, {today: '2027-01-25'})
+  await start()
+  const {named} = await addUnits()
+  const official = async (firstName: string) => {
+    await officialIn(deps, named('สำนักงานคลังจังหวัดยโสธร').id, {firstName})
+    return `${firstName} ใจดี`
+  }
+  const hr = await as('hr-head', named('จังหวัดยโสธร').id)
+  const {path, statuses} = await caseUnderWay(hr, {
+    accused: await official('ก้อง'),
+    chair: await official('ขจร'),
+    member: await official('คมสัน'),
+    secretary: await official('จรัญ'),
+  })
+  t.deepEqual(statuses, [303, 303, 303, 303, 303])
+  await runJobs(deps)
+  const page = (await hr.getJson(path)).json()
+  t.like(page, {state: 'inquiry', steps: [{onDay: '2026-09-12', paper: null, fromPaper: {signer}}]})
+  t.notRegex(JSON.stringify([page.panels[0].model.lines, page.sections]), /"(breached|overdue|late)"/)
+  t.regex((await hr.get(path)).text, /บันทึกจากกระดาษเมื่อ/)
+})
+
+test('clocks and the register count from the day on the paper, whose scan is sealed', async (t) => {
+  const {caseOf, order, deps, accused, officer, colleague} = await inquiryOffice(t)
+  const {fromPaper, accusedIds, page, latest, take, reference} = await caseOf()
+  t.is((await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})).status, 303)
+  const clock = async (list: string) =>
+    (await page()).sections.main[0].model[list].find(({name}: {name: string}) => name === 'tellNacc')
+  t.like(await clock('open'), {lastDay: '2026-12-05', state: 'overdue'})
+  await take('order-served', {way: 'hand', onDay: '10/12/2569'})
+  await fromPaper('nacc-told', {onDay: '20/11/2569', to: 'ป.ป.ช.'})
+  t.like(await clock('past'), {state: 'met'})
+  t.like(await deps.db.selectFrom('registerOutside').selectAll().execute(), [{year: 2569, takenOn: '2026-11-05'}])
+  const [file] = (await latest('inquiry-ordered')).files
+  t.truthy(file.sealed)
+  t.deepEqual([(await officer.get(file.href)).status, (await accused.get(file.href)).status], [200, 404])
+  t.like((await accused.getJson('/integrity/own')).json().matters[0].items, [{letter: '2101/2569', href: null}])
+  const entries = await deps.db.selectFrom('paperRecord').select('doneOn').orderBy('doneOn').execute()
+  t.deepEqual(
+    entries.map(({doneOn}) => doneOn),
+    ['2026-11-05', '2026-11-20', '2026-12-10'],
+  )
+  const list = await (await colleague('ตรวจ ภายใน', ['auditor'])).get('/recorded-later')
+  t.notRegex(list.text, new RegExp(`${reference}|2101/|/integrity/steps`))
+})
+
+test('a paper needs its day, number, signer and scan, and they must fit', async (t) => {
+  const {caseOf, order, officer} = await inquiryOffice(t)
+  const {address, accusedIds} = await caseOf()
+  const form = `${address}/steps/new/inquiry-ordered`
+  const {href} = (await officer.getJson(form)).json().otherForm
+  const refused = async (fields: object) =>
+    refusedAt(await officer.postJson(href, {...order, accused: accusedIds, ...fields})).sort()
+  t.deepEqual(await refused({}), ['letter', 'onDay', 'scans', 'signer'])
+  for (const onDay of ['1/11/2569', '1/1/2500', '1/1/2571'])
+    t.deepEqual(await refused({...dated, signer, onDay}), ['onDay', 'scans'], onDay)
+  t.deepEqual(await refused({...dated, signer, letter: '2101/2570'}), ['letter', 'scans'])
+})
+
+test('what concerns the governor is not decided on paper either', async (t) => {
+  const {caseOf, governor} = await inquiryOffice(t)
+  const {fromPaper} = await caseOf(null, {against: governor.name})
+  t.is((await fromPaper('grounds-decided', {...dated, grounds: 'none', words: 'ไม่มีมูล'})).status, 409)
+})
+
+test('an objection that was decided in time on paper puts no member out', async (t) => {
+  const {caseOf, order, lawyer, night} = await inquiryOffice(t)
+  const {fromPaper, accusedIds, take, keysOf, latest, opens, possible} = await caseOf()
+  await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
+  await take('order-served', {way: 'hand', onDay: '6/11/2569'})
+  const [member = ''] = await keysOf(lawyer)
+  await take('objection', {onDay: '9/11/2569', member, ground: 'quarrel', words: 'เคยวิวาท'})
+  t.true((await possible()).includes('objection-decided'))
+  const decision = {objection: (await latest('objection')).id, outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '2200/2569'}
+  t.is((await fromPaper('objection-decided', {...decision, onDay: '30/11/2569'})).status, 409)
+  t.is((await fromPaper('objection-decided', {...decision, onDay: '16/11/2569'})).status, 303)
+  await night()
+  t.deepEqual(await opens(lawyer), [true])
+})
+
+test('a penalty from paper enters the personnel file with its own number, day and signer', async (t) => {
+  const {minor, orders, notes, deps} = await decidingOffice(t)
+  await (await minor()).fromPaper('penalty-ordered', {...cut, ...dated, onDay: '15/12/2569'})
+  t.like(await orders(), [
+    {number: '2101', numberYear: 2569, orderedOn: '2026-12-15', effectiveOn: '2026-12-01', signedByName: signer},
+  ])
+  t.is((await notes()).length, 1)
+  t.deepEqual(await deps.db.selectFrom('registerNumber').select('id').execute(), [])
+})
+
+test('somebody who came into the register suspended is dismissed on a resolution from paper', async (t) => {
+  const {begun, colleague, officer, file} = await decidingOffice(t)
+  const accused = await colleague('พัก อยู่ก่อน', [], {status: 'พักราชการ'})
+  const {fromPaper, address} = await begun('serious', accused)
+  const resolution = {onDay: '1/12/2569', letter: 'ครั้งที่ 4/2569', guilt: 'serious', penalty: 'ปลดออก'}
+  const answers = [
+    await fromPaper('suspended', {...suspension, ...dated}),
+    await fromPaper('manifest', {onDay: '9/11/2569', ground: 'confession', proof: 'หนังสือ', words: 'รับสารภาพ'}),
+    await fromPaper('sent-to-committee', {onDay: '12/11/2569', to: 'province', decidedOutside: 'yes', words: 'ส่ง'}),
+    await officer.upload(`${address}/steps/new/resolved`, resolution, {...scan, field: 'files'}),
+    await fromPaper('penalty-ordered', {...act, penalty: 'ปลดออก', onDay: '8/12/2569', letter: '2300/2569'}),
+  ]
+  t.deepEqual(
+    answers.map(({status}) => status),
+    [303, 303, 303, 303, 303],
+  )
+  t.not((await file(accused)).status, 'พักราชการ')
+})
+
+test('a receipt or a step a year ago is asked back', async (t) => {
+  const {docket, officer} = await docketOffice(t)
+  const {address} = await docket({receivedOn: '2025-12-01'})
+  const forms = {
+    '/integrity/complaints/new': {
+      channel: 'letter',
+      receivedOn: '12/1/2569',
+      title: 'ก',
+      category: 'duty',
+      what: 'ข',
+      signed: 'no',
+    },
+    [`${address}/steps/new/note`]: {onDay: '12/1/2569', words: 'โทรนัด'},
+  }
+  for (const [path, fields] of Object.entries(forms)) {
+    const send = ({text}: {text: string}) =>
+      officer.post(path, {...fields, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})
+    const first = await send(await officer.get(path))
+    t.deepEqual([first.status, (await send(first)).status], [409, 303], path)
+  }
+})
