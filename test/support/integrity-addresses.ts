@@ -17,8 +17,10 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/dockets/:id/steps/new/:kind'),
   ...form('/integrity/dockets/:id/steps/:step/withdrawal'),
   ...form('/integrity/dockets/:id/steps/:step/number'),
+  ...form('/integrity/dockets/:id/steps/:step/correction'),
 
   // taking in
+  ...form('/integrity/dockets/:id/complainant/:complainant/correction'),
   ...form('/integrity/complaints/new', ['hr-head', 'hr-officer', 'head-of-office']),
   ...form('/integrity/dockets/:id/complainant/custodian'),
   ...form('/integrity/dockets/:id/complainant/opening'),

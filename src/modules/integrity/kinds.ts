@@ -23,6 +23,7 @@ import {groundsDecided} from './screening/grounds.ts'
 import {joined} from './screening/joined.ts'
 import {screened} from './screening/screened.ts'
 import {handOverReceived, sentOn} from './screening/sent-on.ts'
+import {mendingKinds} from './slip/mending.ts'
 import type {StepKind} from './step/step.ts'
 
 export const kinds: readonly StepKind[] = [
@@ -76,6 +77,7 @@ export const kinds: readonly StepKind[] = [
   closed,
 
   note,
+  ...mendingKinds((name) => kindOf(name)),
 ]
 
 export const kindOf = (name: string): StepKind | undefined => kinds.find(({kind}) => kind === name)

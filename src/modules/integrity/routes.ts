@@ -13,6 +13,7 @@ import {interestRoutes} from './interest/interest.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
 import {ruleSubjectRoutes} from './rule-subject/rule-subject.routes.ts'
+import {slipRoutes} from './slip/slip.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
@@ -22,6 +23,7 @@ export const routes: DefinePages = (router, deps) => {
   peopleRoutes(router, deps)
   ownRoutes(router, deps)
   stepRoutes(router, deps)
+  slipRoutes(router, deps)
   clockRoutes(router, deps)
   ruleSubjectRoutes(router, deps)
   complaintRoutes(router, deps)

@@ -90,6 +90,7 @@ export const citeResolution = lazy(async () => (await import('./order/draft/draf
 export const payerOf = lazy(async () => (await import('./order/discipline/index.ts')).payerOf)
 export const planDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).planDiscipline)
 export const unansweredAbsences = lazy(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
+export const undoDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).undoDiscipline)
 export const orderDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
 
 export const importOfficials = lazy(async () => (await import('./import/import-officials.ts')).importOfficials)

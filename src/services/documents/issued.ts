@@ -80,6 +80,8 @@ type IssuedQuery = {
   since?: Note[]
   /** Where this reader came from, if not from the page of its record. */
   back?: string
+  /** This reader may not see what stood in it before a correction. */
+  latestOnly?: boolean
 }
 
 /**
@@ -91,9 +93,9 @@ export async function showIssued(
   deps: Deps,
   form: DocumentTemplate,
   subjectId: string,
-  {may = () => true, fill = {}, drafting = false, since = [], back}: IssuedQuery = {},
+  {may = () => true, fill = {}, drafting = false, since = [], back, latestOnly}: IssuedQuery = {},
 ): Promise<void> {
-  const editions = await editionsOf(deps.db, form.name, subjectId)
+  const editions = (await editionsOf(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
   const shown = (model: DocumentPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
   const requested = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))

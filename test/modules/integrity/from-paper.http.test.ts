@@ -18,16 +18,17 @@ test('a lone head of HR enters a case of September in January, without a breach'
     return `${firstName} ใจดี`
   }
   const hr = await as('hr-head', named('จังหวัดยโสธร').id)
-  const {path, statuses} = await caseUnderWay(hr, {
+  const {path, statuses, mend} = await caseUnderWay(hr, {
     accused: await official('ก้อง'),
     chair: await official('ขจร'),
     member: await official('คมสัน'),
     secretary: await official('จรัญ'),
   })
   t.deepEqual(statuses, [303, 303, 303, 303, 303])
+  t.is((await mend()).status, 303)
   await runJobs(deps)
   const page = (await hr.getJson(path)).json()
-  t.like(page, {state: 'inquiry', steps: [{onDay: '2026-09-12', paper: null, fromPaper: {signer}}]})
+  t.like(page, {state: 'inquiry', steps: [{onDay: '2026-09-21', paper: null, fromPaper: {signer}}]})
   t.notRegex(JSON.stringify([page.panels[0].model.lines, page.sections]), /"(breached|overdue|late)"/)
   t.regex((await hr.get(path)).text, /บันทึกจากกระดาษเมื่อ/)
 })
@@ -122,7 +123,7 @@ test('somebody who came into the register suspended is dismissed on a resolution
 test('a receipt or a step a year ago is asked back', async (t) => {
   const {docket, officer} = await docketOffice(t)
   const {address} = await docket({receivedOn: '2025-12-01'})
-  const forms = {
+  const forms: Record<string, Record<string, string>> = {
     '/integrity/complaints/new': {
       channel: 'letter',
       receivedOn: '12/1/2569',
@@ -139,4 +140,14 @@ test('a receipt or a step a year ago is asked back', async (t) => {
     const first = await send(await officer.get(path))
     t.deepEqual([first.status, (await send(first)).status], [409, 303], path)
   }
+})
+
+test('a case from before the oldest rule is entered and shown', async (t) => {
+  const {docket, order, officer} = await inquiryOffice(t)
+  const {fromPaper, accusedIds, address} = await docket({receivedOn: '1977-01-03'})
+  const paper = {onDay: '4/1/2520', letter: '1/2520', words: 'ตามเอกสาร'}
+  await fromPaper('screened', {...paper, marks: ['signed', 'identified', 'enough'], end: 'ours'})
+  await fromPaper('grounds-decided', {...paper, grounds: 'serious'})
+  t.is((await fromPaper('inquiry-ordered', {...order, ...paper, accused: accusedIds})).status, 303)
+  t.is((await officer.get(address)).status, 200)
 })

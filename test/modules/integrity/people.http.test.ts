@@ -40,8 +40,8 @@ test('every form of the panel opens in both languages, and only for who may use 
 
 test('who was accused by mistake is removed, and stays barred until the keeper lifts it', async (t) => {
   const {docket, head, chief, officer, accused} = await docketOffice(t)
-  const {address: path, page, put, accusedIds} = await docket({}, [head, accused])
-  await put('accused-left', {how: 'resigned'}, undefined, accusedIds[1])
+  const {address: path, page, write, accusedIds} = await docket({}, [head, accused])
+  await write({kind: 'manifest', details: {ground: 'confession'}, isProposed: true}, accusedIds[1])
   const remove = (at: number) => officer.postJson(`${path}/accused/${accusedIds[at]}/removal`, reason)
   t.deepEqual([(await remove(1)).status, (await remove(0)).status, await statusOf(head, path)], [409, 200, 404])
   const lifted = await chief.post(wayTo(await page(chief), 'lifting'), reason)

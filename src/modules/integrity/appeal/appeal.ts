@@ -33,6 +33,7 @@ const wasAppealed = (now: Now) =>
 export const appealed = stepKind({
   ...own,
   kind: 'appealed',
+  recounted: true,
   when: (now) => possible(isContestable(now) && !appealOf(now) && !wasAppealed(now)),
   earliest: (now) => penaltyOf(now)?.onDay,
   letter: 'optional',

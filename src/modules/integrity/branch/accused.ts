@@ -4,7 +4,7 @@ import {formatDay} from '#thai'
 import {isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {commanderOf} from '../power/commander.ts'
-import {postAsks, postFromInput, postOf, writePost} from '../power/post.ts'
+import {followPost, postAsks, postFromInput, postOf} from '../power/post.ts'
 import {powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {thai, withPost} from '../step/paper.ts'
@@ -61,8 +61,8 @@ export const accusedMoved = stepKind({
     ...answers.filter(({label}) => !label.endsWith('.commander')),
     {label: 'power.commander', value: details.commander},
   ],
-  done: (tx, at, {details}) => writePost(tx, at, details.post),
-  withdrawn: (tx, at, {details}) => writePost(tx, at, details.before),
+  done: (tx, at) => followPost(tx, at),
+  undo: (tx, at, {details}) => followPost(tx, at, details.before),
 })
 
 export const accusedLeft = stepKind({

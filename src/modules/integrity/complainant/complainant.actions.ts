@@ -13,6 +13,7 @@ import {
   identityOf,
   openMinutes,
   sealIdentity,
+  withoutWriter,
 } from './complainant.ts'
 
 type Sending = {
@@ -118,4 +119,24 @@ export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: stri
     await complainants.change(tx, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
   }
   return code
+}
+
+/** A part that is null stays as it is. The trail learns only that the sealed side has changed, and why. */
+export async function correctIdentity(
+  tx: Tx,
+  keys: Keys,
+  docketId: string,
+  id: string,
+  input: Identity & {reason: string},
+) {
+  const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
+  await assertUnsealed(tx, docketId)
+  const row = await complainants.locked(tx, id, null, {docketId})
+  const old = identityOf(keys, row)
+  if (!old) throw notFound()
+  const typed = Object.entries(input).filter(([part, text]) => part in old && text !== null)
+  if (typed.length === 0) throw invalidField('name', 'complainant.problem.nothingTyped')
+  const identity = {...old, ...Object.fromEntries(typed)}
+  const reason = [old, identity].reduce(withoutWriter, input.reason)
+  await complainants.change(tx, row, {identitySealed: sealIdentity(keys, id, identity)}, 'corrected', {unitId, reason})
 }

@@ -82,6 +82,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
       files: own
         .flatMap((row) => files.get(row.id) ?? [])
         .map((file) => ({...file, href: sealedPath(docket.id, `files/${file.id}`)})),
+      correct: identity && sealedPath(docket.id, `${id}/correction`),
       replace: identity && confirmButton(replace, t),
     }
   })

@@ -3,8 +3,10 @@ import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {fileById, sendFile} from '#services/files'
+import {slipReason} from '#services/from-paper'
 import {linesOf, longestPhrases, phraseProblems} from '#thai'
 import {type Ctx, field, type Routes, show, translatorFor} from '#web'
+import {writerFields} from '../complaint/letter.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketForms} from '../docket/docket-form.ts'
 import {type Opened, openDocket} from '../docket/lock.ts'
@@ -48,6 +50,19 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       const page = await unsealedPage(deps, await openDocket(ctx, deps), translatorFor(ctx))
       show(ctx, deps, 'integrity/complainant/unsealed', page)
     },
+  })
+  const {signed: _signed, wantsSecrecy: _secrecy, ...identityFields} = writerFields('intake')
+  form('correction', {
+    path: at(':complainant/correction'),
+    async load(ctx) {
+      const opened = await openDocket(ctx, deps)
+      await act.assertUnsealed({db: deps.db, actor: ctx.state.caller.actor, now: deps.clock.now()}, opened.docket.id)
+      return opened
+    },
+    fields: {...identityFields, reason: slipReason},
+    page: (_, t) => ({verb: t('complainant.correction.title')}),
+    run: (tx, {docket}, input, {param}) => act.correctIdentity(tx, deps.keys, docket.id, param('complainant'), input),
+    flash: 'dockets.correction.said',
   })
   form('masking', {
     path: at('masking'),

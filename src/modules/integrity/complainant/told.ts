@@ -56,7 +56,7 @@ export const told = stepKind({
     blocks: lines(text),
     closing: 'จึงเรียนมาเพื่อทราบ',
   }),
-  withdrawn: 'any-time',
+  aside: true,
 })
 
 /** By letter or telephone. What comes through the public page is written by the program. */
@@ -71,5 +71,5 @@ export const added = stepKind({
   details: () => ({}),
   // it may name somebody
   done: async (tx, {docket}) => void (await guard(tx, docket.id)),
-  withdrawn: 'any-time',
+  aside: true,
 })

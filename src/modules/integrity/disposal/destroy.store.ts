@@ -27,8 +27,12 @@ const counted = 'accusedIds changes end grounds late outcome penalty penaltyStep
 
 /** It took a number of the register of orders, and its text lies nowhere else. */
 function isOrder({state, paper, details}: StepTable): boolean {
-  const {effect, orderId} = JSON.parse(details)
-  return state === 'done' && paper !== null && (effect !== undefined || orderId !== undefined)
+  const {effect, orderId, outlives} = JSON.parse(details)
+  return (
+    (state === 'done' || state === 'revoked') &&
+    paper !== null &&
+    (outlives || effect !== undefined || orderId !== undefined)
+  )
 }
 
 async function emptySteps({db}: Tx, steps: readonly StepTable[]): Promise<void> {
@@ -36,7 +40,8 @@ async function emptySteps({db}: Tx, steps: readonly StepTable[]): Promise<void> 
   for (const step of steps) {
     const details = JSON.stringify(JSON.parse(step.details), counted)
     const left = {...emptied, details, ...(!isOrder(step) && {letter: null, paper: null, signature: null})}
-    if (step.state === 'done') await db.updateTable('docketStep').set(left).where('id', '=', step.id).execute()
+    if (step.state === 'done' || isOrder(step))
+      await db.updateTable('docketStep').set(left).where('id', '=', step.id).execute()
     else await db.deleteFrom('docketStep').where('id', '=', step.id).execute()
   }
 }

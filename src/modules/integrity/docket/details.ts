@@ -76,7 +76,12 @@ export type Details = {
   'sent-on': {to: string; route?: Route; accusedIds?: string[]}
   'hand-over-received': {sentStepId: string; receipt: string | null}
   joined: {docketId: string}
-  'grounds-decided': {grounds: 'none' | 'minor' | 'serious'; corruption: boolean; effect?: Effect}
+  'grounds-decided': {
+    grounds: 'none' | 'minor' | 'serious'
+    corruption: boolean
+    effect?: Effect
+    orderId?: string | null
+  }
   'finding-received': {finder: Finder; serious: boolean; corruption: boolean; section: string | null}
   'review-asked': Nothing
   'review-answered': {stands: boolean}
@@ -148,6 +153,7 @@ export type Details = {
   discharged: {
     outcome: 'no-guilt' | 'remitted'
     way?: 'no-guilt' | 'pledge' | 'warning' | 'left' | 'lapsed'
+    orderId?: string | null
     effect?: Effect
   }
   'penalty-ordered': {
@@ -190,6 +196,11 @@ export type Details = {
   'grievance-sent': {to: string}
   'grievance-decided': {outcome: 'upheld' | 'dismissed' | 'late' | 'withdrawn'}
   closed: Nothing
+
+  /** `outlives`: it is kept when the docket is destroyed, like the order that it puts right. */
+  amended: {paperStepId: string; outlives: boolean}
+  /** `stepIds`: the paper, and the steps that rest on it. */
+  revoked: {stepIds: string[]; outlives: boolean}
 }
 
 export type StepName = keyof Details

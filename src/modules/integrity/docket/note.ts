@@ -10,5 +10,5 @@ export const note = stepKind({
   words: 'required',
   files: 'optional',
   details: () => ({}),
-  withdrawn: 'any-time',
+  aside: true,
 })

@@ -85,14 +85,14 @@ export type DutyTable = Recorded &
     endedOn: Day | null
   }
 
-/** A step is never changed once it is done, apart from the number of its paper. */
+/** A step that was signed in the program is never changed, apart from the number of its paper. */
 export type StepTable = Recorded & {
   docketId: string
   /** Null: it is about the docket as a whole. */
   accusedId: string | null
   kind: StepName
-  /** `proposed` waits for a signature; `returned` did not get it. */
-  state: 'proposed' | 'returned' | 'done' | 'withdrawn'
+  /** `proposed` waits for a signature; `returned` did not get it. `corrected`: a copy of a step as it was before. */
+  state: 'proposed' | 'returned' | 'done' | 'withdrawn' | 'revoked' | 'corrected'
   /** The order in which steps were done. */
   place: number | null
   onDay: Day

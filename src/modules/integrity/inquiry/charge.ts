@@ -99,6 +99,7 @@ export const chargeServed = stepKind({
   files: 'optional',
   own: ['onDay', 'files'],
   earliest: (now) => lastOf(now, 'charged')?.onDay,
+  recounted: true,
   asks: servingAsks,
   async details(at, input, refuse) {
     const {way, knownOn} = served('charge', input, refuse)

@@ -43,7 +43,7 @@ async function putOut(tx: Tx, from: At): Promise<At> {
   return at
 }
 
-const everNamed = (dossier: Dossier): Member[] =>
+export const everNamed = (dossier: Pick<Dossier, 'steps'>): Member[] =>
   within(dossier, 'fact-finding-ordered', 'inquiry-ordered', 'members-changed').flatMap(({details}) => details.members)
 
 /** Closes the docket to a member for good. Where he kept it, it goes to the next desk. */
@@ -62,15 +62,19 @@ function entitled(at: At): Member[] {
   return [...finders, ...(sittingOf(at)?.working ?? reported)]
 }
 
-/** Call it after whatever changes who sits or rests. A duty that no order gave is left alone. */
-export async function followMembers(tx: Tx, from: At): Promise<void> {
+/**
+ * Call it after whatever changes who sits or rests. A duty that no order gave is left alone.
+ * `formerly`: those who were named before a slip was put right.
+ */
+export async function followMembers(tx: Tx, from: At, formerly: readonly Member[] = []): Promise<void> {
   let at = await putOut(tx, from)
   for (const {details} of within({steps: at.steps.slice(from.steps.length)}, 'member-out'))
     if (details.why !== 'left') at = await recuse(tx, at, memberByKey(at, details.memberKey) as Member)
   const wanted = entitled(at).filter((member) => member.officialId !== null && !isBarred(at, asSomebody(member)))
   for (const duty of at.duties) {
     const isHe = (member: Member) => isSame(duty, asSomebody(member))
-    if (duty.duty === 'investigator' && everNamed(at).some(isHe) && !wanted.some(isHe)) await endDuty(tx, at, duty)
+    if (duty.duty === 'investigator' && [...formerly, ...everNamed(at)].some(isHe) && !wanted.some(isHe))
+      await endDuty(tx, at, duty)
   }
   for (const member of new Map(wanted.map((each) => [each.officialId, each])).values())
     await giveDuty(tx, at, {officialId: member.officialId, name: member.name}, 'investigator')

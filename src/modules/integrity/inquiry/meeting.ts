@@ -37,6 +37,7 @@ export const meeting = stepKind({
   words: 'required',
   files: 'optional',
   own: ['onDay', 'words'],
+  earliest: (now) => (meetingsOf(sitting(now), 'first')[0] ?? within(sitting(now), 'chair-informed')[0])?.onDay,
   asks(at) {
     const committee = sitting(at)
     const {open, awaited} = purposesOf(at, committee)
@@ -51,14 +52,9 @@ export const meeting = stepKind({
   async details(at, {purpose, present, onDay, whyLate}, refuse) {
     const committee = sitting(at)
     const informed = within(committee, 'chair-informed')[0]?.onDay ?? committee.order.onDay
-    const before = [
-      ...meetingsOf(committee, 'first'),
-      ...(purpose === 'opinion'
-        ? [...meetingsOf(committee, 'charge'), ...within(committee, 'heard', 'inquiry-resumed')]
-        : []),
-    ]
+    const before = [...meetingsOf(committee, 'charge'), ...within(committee, 'heard', 'inquiry-resumed')]
     const day = before.reduce((latest, step) => (step.onDay > latest ? step.onDay : latest), informed)
-    if (onDay < day) refuse('onDay', 'docket.problem.tooEarly', {day})
+    if (purpose === 'opinion' && onDay < day) refuse('onDay', 'docket.problem.tooEarly', {day})
     if (purpose !== 'first' || !committee.order.details.serious) return {purpose, present}
     const law = await lawOf(at)
     const due = law.dueOn('firstMeeting', {inquiryAppointedOn: informed, inquiryFirstMeetingOn: null})

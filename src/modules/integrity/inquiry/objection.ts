@@ -76,7 +76,7 @@ export const objection = stepKind({
     }
   },
   done: (tx, at) => followMembers(tx, at),
-  withdrawn: (tx, at) => followMembers(tx, at),
+  recounted: true,
 })
 
 function openObjections(now: Now): Objection[] {
@@ -177,7 +177,8 @@ export const objectionDecided = stepKind({
     }
   },
   async done(tx, at, {details}) {
-    const {member} = objectionById(at, details.objectionStepId)
+    const objected = within(at, 'objection').find(({id}) => id === details.objectionStepId)
+    const member = objected && memberByKey(at, objected.details.memberKey)
     await followMembers(tx, details.upheld && member ? await recuse(tx, at, member) : at)
   },
 })
@@ -203,5 +204,4 @@ export const memberOut = stepKind({
     const member = memberByKey(at, details.memberKey) as Member
     await followMembers(tx, details.why === 'kin' ? await recuse(tx, at, member) : at)
   },
-  withdrawn: 'never',
 })

@@ -9,7 +9,7 @@ import {clocksOf} from '../clock/clocks.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {lawOf} from '../law.ts'
-import {stepTemplate} from '../step/paper.ts'
+import {amendmentNotes, stepTemplate} from '../step/paper.ts'
 import {ownPage, type Served} from './own.page.ts'
 import {servedOn, withDocuments} from './own.store.ts'
 import {ownPath, ownSteps} from './own.ts'
@@ -63,5 +63,7 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   if (!found || !(await documentsOf(deps, served)).has(id)) throw notFound()
   const after = {step: found.step.kind}
   await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, found.docket, 'viewed', {after}))
-  await showIssued(ctx, deps, stepTemplate, id, {back: ownPath})
+  const steps = served.flatMap(({own}) => own.map(({step}) => step))
+  const since = amendmentNotes(steps, id, translatorFor(ctx))
+  await showIssued(ctx, deps, stepTemplate, id, {back: ownPath, since, latestOnly: true})
 }

@@ -14,6 +14,10 @@ const serves = {
 
 export const services = Object.keys(serves) as (keyof typeof serves)[]
 
+/** The paper that a step hands over, among the steps before it; undefined unless it is one of service. */
+export const paperServed = (before: Whose, {kind}: Step): Step | undefined =>
+  stepsOf(before).findLast((step) => step.kind === serves[kind as keyof typeof serves])
+
 const isService = (step: Step, {who}: Whose): step is Step<keyof typeof serves> =>
   step.kind in serves && step.accusedId === who?.id
 
@@ -26,9 +30,10 @@ export type Own = {step: Step; shows: 'paper' | 'outcome'}
 export function ownSteps(whose: Whose): Own[] {
   if (!isServed(whose)) return []
   const steps = stepsOf(whose)
-  const lastBefore = (at: number, kind: StepName) => steps.slice(0, at).findLast((step) => step.kind === kind)
   const served = new Set(
-    steps.flatMap((step, at) => (isService(step, whose) ? (lastBefore(at, serves[step.kind]) ?? []) : [])),
+    steps.flatMap((step, at) =>
+      isService(step, whose) ? (paperServed({...whose, steps: steps.slice(0, at)}, step) ?? []) : [],
+    ),
   )
   const isDecidedAfter = (at: number) =>
     steps.slice(at).some(({kind}) => kind === 'penalty-served' || kind === 'discharged')
@@ -45,6 +50,10 @@ export function ownSteps(whose: Whose): Own[] {
           served.has(
             whose.steps.slice(0, whose.steps.indexOf(step)).findLast(({kind}) => kind === 'inquiry-ordered') as Step,
           ) && 'paper'
+        )
+      case 'amended':
+        return (
+          steps.some((each, place) => each.id === step.details.paperStepId && shows(each, place) === 'paper') && 'paper'
         )
       case 'statement':
         return isHis && step.details.of === 'accused' && 'paper'

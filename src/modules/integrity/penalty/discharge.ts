@@ -84,5 +84,6 @@ export const discharged = stepKind({
         .join(' '),
     }
   },
+  undo: filing.undo,
   done: (tx, at, step) => filing.release(tx, at, step),
 })

@@ -1,8 +1,8 @@
 // What the orders of a docket do to the personnel file. The register learns of them when they are signed.
 
 import type {Tx} from '#core'
-import type {Problem} from '#lib'
-import {type Discipline, type DisciplinePlan, orderDiscipline, planDiscipline} from '#modules/personnel'
+import {conflict, type Problem} from '#lib'
+import {type Discipline, type DisciplinePlan, orderDiscipline, planDiscipline, undoDiscipline} from '#modules/personnel'
 import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
 import {type Day, formatDay} from '#thai'
 import {act} from '../acts.ts'
@@ -164,7 +164,14 @@ export const describeReturn = ({returns}: Effect) => ({
 })
 
 /** The `done` of a decision that ends a suspension beside what it decides. */
-export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds-decided'>): Promise<void> {
+export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds-decided'>) {
   const {effect} = step.details
-  if (effect) await enter(tx, at, step, {kind: 'bring-back', effect, ...describeReturn(effect)})
+  return effect && {orderId: await enter(tx, at, step, {kind: 'bring-back', effect, ...describeReturn(effect)})}
+}
+
+/** The `undo` of every order that `enter` has entered. */
+export async function undo(tx: Tx, _at: At, {details}: {details: {effect?: Effect; orderId?: string | null}}) {
+  // earlier versions did not note which order of the register ended a suspension
+  if (details.effect && details.orderId === undefined) throw conflict('docket.problem.stays')
+  if (details.orderId) await undoDiscipline(tx, details.orderId)
 }

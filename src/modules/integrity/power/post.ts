@@ -6,7 +6,7 @@ import {levelsOf, type PostHeld, personnelTypes, positionTypes} from '#modules/p
 import type {Post} from '../docket/details.ts'
 import {accusedRows} from '../docket/docket.store.ts'
 import {isEnd} from '../docket/docket.ts'
-import {isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
+import {ever, isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
@@ -55,7 +55,9 @@ export function postFromInput(input: ask.Answers<ReturnType<typeof postAsks>>, k
 }
 
 /** Papers name him by the post that he has now. The step keeps the one before. */
-export async function writePost(tx: Tx, {docket, who}: At, post: Post | undefined): Promise<void> {
+export async function followPost(tx: Tx, at: At, before?: Post): Promise<void> {
+  const {docket, who} = at
+  const post = ever(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
   if (who && post && differs(who, post)) await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
 }
 
@@ -83,6 +85,6 @@ export const postStated = stepKind({
     const before = postOf(who as AccusedTable)
     return {before, post: postFromInput(input, [before], refuse)}
   },
-  done: (tx, at, {details}) => writePost(tx, at, details.post),
-  withdrawn: (tx, at, {details}) => writePost(tx, at, details.before),
+  done: (tx, at) => followPost(tx, at),
+  undo: (tx, at, {details}) => followPost(tx, at, details.before),
 })

@@ -83,7 +83,7 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const step = steps.find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
   await seen(step.kind)
-  await showIssued(ctx, deps, stepTemplate, step.id, {back: itemFilePath(item.id)})
+  await showIssued(ctx, deps, stepTemplate, step.id, {back: itemFilePath(item.id), latestOnly: true})
 }
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {

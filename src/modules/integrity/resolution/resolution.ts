@@ -57,4 +57,7 @@ const inFile: readonly Step['kind'][] = [
 ]
 
 /** The steps that the committee reads about one accused. */
-export const fileOf = (whose: Whose): Step[] => ever(whose, ...inFile)
+export function fileOf(whose: Whose): Step[] {
+  const ids = ever(whose, ...inFile).map(({id}) => id)
+  return whose.steps.filter((step) => ids.includes(step.kind === 'amended' ? step.details.paperStepId : step.id))
+}

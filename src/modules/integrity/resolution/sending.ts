@@ -1,6 +1,6 @@
 // The commander's letter that sends a case to the อ.ก.พ. (DP-20, DP-21).
 
-import {committeeOfProvince, offerSecret} from '#modules/committee'
+import {committeeOfProvince, mattersOf, offerSecret, takeBack} from '#modules/committee'
 import {lines, text} from '#services/approvals'
 import {act} from '../acts.ts'
 import {awaitsDecision, type Basis, basisOf, isUncharged, needsResolution, opinionOf} from '../branch/basis.ts'
@@ -99,6 +99,11 @@ export const sentToCommittee = stepKind({
   },
   async done(tx, at, {id, details}) {
     const committee = goesOnAgenda({details}) && (await committeeAt(at))
-    if (committee) await offerSecret(tx, committee, {...matter, subjectId: id})
+    const [offered] = await mattersOf(tx.db, stepSubject, [id])
+    if (committee && !offered) await offerSecret(tx, committee, {...matter, subjectId: id})
+  },
+  async undo(tx, at, {id}) {
+    const [offered] = await mattersOf(tx.db, stepSubject, [id])
+    if (offered && !at.isCorrection) await takeBack(tx, offered)
   },
 })

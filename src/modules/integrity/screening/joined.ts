@@ -62,5 +62,4 @@ export const joined = stepKind({
     for (const id of await idsJoinedTo(tx.db, docket.id))
       await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details})
   },
-  withdrawn: async () => {},
 })

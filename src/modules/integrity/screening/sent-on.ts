@@ -1,5 +1,6 @@
 // A matter, or the part of some of its accused, goes to somebody else: the letter, and the record that it arrived.
 
+import {conflict} from '#lib'
 import {lines} from '#services/approvals'
 import {findingOf} from '../branch/basis.ts'
 import type {Route} from '../docket/details.ts'
@@ -111,6 +112,9 @@ export const sentOn = stepKind({
     const mayGo = route !== null || details.route !== 'other-commander' || sent.every((who) => due(at).includes(who))
     const together = at.accused.filter((who) => sent.includes(who) || stateOf({...at, who}) === 'handed-over')
     return mayGo || !(await isHisOwn(at, together)) ? [] : problem('route', 'triage.problem.hisOwn')
+  },
+  async undo(_tx, at, {details}) {
+    if (details.route === 'service' && !at.isCorrection) throw conflict('docket.problem.withCentre')
   },
   paper(at, {details, words: text}, {matter}) {
     const {docket} = at

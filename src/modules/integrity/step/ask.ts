@@ -1,10 +1,10 @@
 // The questions of a step's form: each is its field, how it is read, and how the answer is put into words.
 import {z} from 'zod'
-import type {Reader, Translate} from '#core'
+import {type Reader, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {namesTyped} from '#modules/committee'
 import {officialsCalled, type PostHeld, postsHeldOn} from '#modules/personnel'
-import {type Day, numberKey} from '#thai'
+import {type Day, formatDay, numberKey} from '#thai'
 import {field, type Option} from '#web'
 import * as read from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
@@ -84,6 +84,19 @@ export const some = <V extends string>(choices: readonly Choice<V>[], more?: Mor
     (values) => (values.length > 0 ? values.map((value) => wordOf(choices, value)) : null),
     more,
   )
+
+/** The reverse of `say`. */
+export function typedAgain({widget: {kind, options}}: Ask, value: StepSummary[number]['value']): string | string[] {
+  const t = translator('th')
+  const choices = typeof options === 'function' ? options(t) : []
+  const typed = (each: string | Message) => {
+    if (kind === 'checkbox') return 'yes'
+    if (typeof each !== 'string' && kind === 'date') return formatDay(String(each.values?.day), 'th', 'numeric')
+    const text = typeof each === 'string' ? each : t(each.key, each.values)
+    return choices.find(({label}) => label === text)?.value ?? text
+  }
+  return Array.isArray(value) ? value.map(typed) : typed(value)
+}
 
 type Where = {db: Reader; provinceId: string; day: Day}
 

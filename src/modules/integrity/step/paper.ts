@@ -6,7 +6,7 @@ import type {DocumentTemplate, Sheet} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketPath} from '../docket/docket.ts'
-import type {Dossier, StepSummary} from '../docket/dossier.ts'
+import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
@@ -137,3 +137,9 @@ export const pen = `(${' '.repeat(46)})`
 /** For a letter, whose writer may find better words for the matter. */
 export const matterAsk = (whose: Parameters<typeof matterOf>[0]) =>
   optionalText(2000, {label: 'docket.field.matter', help: 'docket.help.matter', first: matterOf(whose)})
+
+/** Beside a paper, for whoever reads it. */
+export const amendmentNotes = (steps: readonly Step[], id: string, t: Translate) =>
+  steps
+    .filter((step) => step.kind === 'amended' && step.details.paperStepId === id)
+    .map(({onDay: day, letter}) => ({text: t('docket.paperAmended', {day, letter: letter ?? '-'}), href: null}))

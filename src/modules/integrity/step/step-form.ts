@@ -10,6 +10,7 @@ import {formatDay} from '#thai'
 import {type Fields, field, type State, type Upload, widgetsOf} from '#web'
 import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
+import type {StepTable} from '../docket/tables.ts'
 import {unnamedProblems} from '../inquiry/unnamed.ts'
 import * as ask from './ask.ts'
 import {isOrder, orderNumberProblems} from './order-number.ts'
@@ -76,8 +77,20 @@ export async function formOf(kind: StepKind, at: At, t: Translate) {
   return {fields: widgetsOf(all, kind.area, t, Object.fromEntries(labels)).visible, first: firstOf(asks)}
 }
 
+/** The form of a stored step. Earlier versions did not store it: then it is read back from what stands under the step. */
+export async function storedAnswers(kind: StepKind, at: At, row: StepTable): Promise<State['body']> {
+  const shared = {onDay: formatDay(row.onDay, 'th', 'numeric'), letter: row.letter ?? '', words: row.words ?? ''}
+  if (row.typed !== null) return {...JSON.parse(row.typed), ...shared}
+  const summary: StepSummary = JSON.parse(row.said)
+  const answers = Object.entries(await asksOf(kind, at)).map(([name, each]) => {
+    const value = summary.find(({label}) => label === labelOf(kind, name, each))?.value
+    return [name, value === undefined ? (each.first ?? '') : ask.typedAgain(each, value)]
+  })
+  return {...Object.fromEntries(answers), ...shared}
+}
+
 /** Each answer that can be read, and what is wrong with the others. */
-export async function readAsks(asks: ask.Asks, body: State['body']) {
+export async function readAsks(asks: Fields, body: State['body']) {
   const answers: Record<string, unknown> = {}
   const problems: Problem[] = []
   for (const [name, {schema}] of Object.entries(asks)) {

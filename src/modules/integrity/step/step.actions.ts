@@ -4,17 +4,19 @@ import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {markFromPaper, noteLateEntry} from '#services/from-paper'
+import {freeOutsideNumber} from '#services/registers'
 import type {State, Upload} from '#web'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
 import {disciplineMatter, stepSubject} from '../docket/docket.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {guard, isBarred} from '../docket/guard.ts'
-import {lockDocketFor, restand} from '../docket/lock.ts'
+import {lockDocketFor} from '../docket/lock.ts'
 import {ever} from '../docket/standing.ts'
+import type {StepTable} from '../docket/tables.ts'
 import {kindOf} from '../kinds.ts'
 import {pastGovernor} from '../power/commander.ts'
-import {isOrder, orderNumberProblems, registerOrderNumber} from './order-number.ts'
+import {changesFile, isOrder, orderNumberProblems, registerOrderNumber} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
@@ -68,7 +70,7 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   if (!today) throw conflict('docket.problem.notNow')
   if (fromPaper && kind.signed === true && (await pastGovernor(now))) throw conflict('docket.problem.governorConcerned')
   const at = {...now, today, fromPaper}
-  const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
+  const isOvertaken = body.taken && !kind.aside && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
   const {step, mark} = await readStep(kind, at, body, uploads)
   const about = stepContext(tx, deps, dossier, kind.whose?.(step) ?? at.who?.id)
@@ -119,38 +121,25 @@ export async function follow(tx: Tx, at: At, id: string): Promise<void> {
   })
 }
 
-export function mayWithdraw({steps}: Dossier, {id, kind: name}: Pick<Step, 'id' | 'kind'>): boolean {
-  const kind = kindOf(name)
-  if (!kind?.by || kind.signed || kind.withdrawn === 'never' || !steps.some((step) => step.id === id)) return false
-  if (kind.withdrawn === 'any-time') return true
-  const rest = steps.filter((step) => kindOf(step.kind)?.withdrawn !== 'any-time')
-  return rest.at(-1)?.id === id && (!kind.done || kind.withdrawn !== undefined)
-}
+/** A number that the register gave was not typed, so it holds no slip. */
+export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
+  state === 'done' && paper !== null && Boolean(kindOf(kind)?.letter) && !changesFile({details: JSON.parse(details)})
 
-/** A step that was recorded by mistake no longer counts. It stays in the docket. @throws Refusal conflict */
-export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: string, reason: string) {
-  const row = await steps.locked(tx, id, null, {docketId})
-  const kind = kindOf(row.kind)
-  const dossier = await lockDocketFor(tx, docketId, kind?.by ?? 'edit')
-  const step = dossier.steps.find((each) => each.id === id)
-  if (!step || !mayWithdraw(dossier, step)) throw conflict('docket.problem.stays')
-  const {unitId} = dossier.docket
-  await steps.change(tx, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
-  const after = await restand(tx, docketId)
-  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(tx, stepContext(tx, deps, after, row.accusedId), step)
-}
+type Numbering = {letter: string; reason: string | null}
 
-/** A paper gets its number from the register of secret papers, often after it was signed. */
-export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: string, letter: string) {
-  const at = stepContext(tx, deps, await lockDocketFor(tx, docketId, 'edit'))
+/** A paper gets its number from the register of secret papers, often after it was signed. Another needs a reason. */
+export async function numberStep(tx: Tx, deps: Deps, {id, docketId}: StepTable, {letter, reason}: Numbering) {
+  const dossier = await lockDocketFor(tx, docketId, 'edit')
   const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
-  if (row.letter !== null) throw conflict('docket.problem.numbered')
+  if (row.letter !== null && (reason === null || !mayNumber(row))) throw conflict('docket.problem.numbered')
   if (kindOf(row.kind)?.isOrder) {
+    const at = {...stepContext(tx, deps, dossier), today: row.onDay}
+    await freeOutsideNumber(tx, stepSubject, id)
     const problems = await orderNumberProblems(at, letter)
     if (problems.length > 0) throw invalid(problems)
     await registerOrderNumber(tx, at, id, letter)
   }
-  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
+  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: dossier.docket.unitId, ...(reason && {reason})})
   await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today})
 }

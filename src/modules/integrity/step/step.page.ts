@@ -10,8 +10,10 @@ import type {Dossier} from '../docket/dossier.ts'
 import type {Opened} from '../docket/lock.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {kindOf, kinds} from '../kinds.ts'
-import {describeSummary, paperSigner} from './paper.ts'
-import {mayWithdraw, openOn, whenOf} from './step.actions.ts'
+import {mayMend} from '../slip/mending.ts'
+import {mayCorrect, mayWithdraw} from '../slip/slip.ts'
+import {amendmentNotes, describeSummary, paperSigner} from './paper.ts'
+import {mayNumber, openOn, whenOf} from './step.actions.ts'
 
 /** The name of a step, with that of the accused where there are several. */
 export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
@@ -21,7 +23,7 @@ export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accu
 
 export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[] =>
   kinds
-    .filter(({by}) => by !== null && opened.allowed[by])
+    .filter(({by, mends}) => by !== null && !mends && opened.allowed[by])
     .flatMap((kind) =>
       (kind.about === 'docket' ? [null] : opened.accused).flatMap((who) => {
         const when = whenOf(kind, {...opened, who, today})
@@ -46,6 +48,11 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
   const path = stepPath(docket.id, id)
   const mayTake = allowed[kindOf(kind)?.by ?? 'edit']
   const again = withParam(newStepPath(docket.id, kind, accusedId), `from=${id}`)
+  const numbering = allowed.edit && mayNumber(row) ? `${path}/number` : null
+  const mending = (by: string) =>
+    allowed.edit && state === 'done' && mayMend(by, kindOf(kind)) && !opened.proposed.some((step) => step.kind === by)
+      ? withParam(newStepPath(docket.id, by), `step=${id}`)
+      : null
   const signer = paperSigner(row)
   return {
     id,
@@ -53,7 +60,8 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     accusedId,
     state,
     what: stepName(opened, kind, accusedId, t),
-    undone: state === 'returned' || state === 'withdrawn' ? t(`docket.stepState.${state}`) : null,
+    undone: state === 'done' || state === 'proposed' ? null : t(`docket.stepState.${state}`),
+    amendments: amendmentNotes(opened.steps, id, t),
     onDay,
     letter,
     words: text,
@@ -64,11 +72,12 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     files,
     paper: row.paper === null ? null : `${path}/paper`,
     decision: state === 'proposed' && allowed.edit && row.decisionId ? decisionPath(row.decisionId) : null,
-    number:
-      state === 'done' && allowed.edit && row.paper !== null && letter === null && kindOf(kind)?.letter
-        ? `${path}/number`
-        : null,
-    withdraw: mayTake && mayWithdraw(opened, row) ? `${path}/withdrawal` : null,
+    number: letter === null ? numbering : null,
+    renumber: letter === null || mayCorrect(row) ? null : numbering,
+    correct: mayTake && mayCorrect(row) ? `${path}/correction` : null,
+    withdraw: mayTake && mayWithdraw(row) ? `${path}/withdrawal` : null,
+    amend: mending('amended'),
+    revoke: mending('revoked'),
     again: state === 'returned' && mayTake && !isRenewed(opened, row) ? again : null,
   }
 }
@@ -76,9 +85,12 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
 const isRenewed = ({steps, proposed}: Dossier, {id, kind, accusedId}: StepTable) =>
   [...steps, ...proposed].some((step) => step.kind === kind && step.accusedId === accusedId && step.id > id)
 
-/** The newest first, and apart from them those that wait for a signature. */
+/** The newest first, then what stood in corrected ones; apart from them those that wait for a signature. */
 export function shownSteps(opened: Opened, rows: readonly StepTable[], files: Map<string, ShownFile[]>, t: Translate) {
-  const shown = rows.toReversed().map((row) => shownStep(opened, row, files.get(row.id) ?? [], t))
+  const shown = rows
+    .toReversed()
+    .sort((one, other) => Number(one.state === 'corrected') - Number(other.state === 'corrected'))
+    .map((row) => shownStep(opened, row, files.get(row.id) ?? [], t))
   return {
     steps: shown.filter(({state}) => state !== 'proposed'),
     waiting: shown.filter(({state}) => state === 'proposed'),

@@ -1,7 +1,7 @@
 import {type Deps, recordSeen} from '#core'
-import {conflict, forbidden, newId, notFound} from '#lib'
+import {conflict, newId, notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {type Ctx, field, formModel, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, formModel, queryOf, type Routes, translatorFor} from '#web'
 import {showOrderLeft} from '../disposal/destroyed.routes.ts'
 import {knownDocket} from '../docket/access.store.ts'
 import {stepById, steps} from '../docket/docket.store.ts'
@@ -10,8 +10,9 @@ import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
-import {stepTemplate} from './paper.ts'
-import {numberStep, openOn, takeStep, timesTaken, whenOf, whoOf, withdrawStep} from './step.actions.ts'
+import {consequences} from '../slip/consequences.ts'
+import {amendmentNotes, stepTemplate} from './paper.ts'
+import {openOn, takeStep, timesTaken, whenOf, whoOf} from './step.actions.ts'
 import {stepName} from './step.page.ts'
 import {formOf, stepDays} from './step-form.ts'
 
@@ -27,6 +28,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       if (!whenOf(at.kind, at)) throw conflict('docket.problem.notNow')
     },
     adapt: () => stepDays,
+    follows: async (db, at, t) => (at.kind.kind === 'revoked' ? consequences(deps)(db, at, t) : []),
     page: ({kind, ...at}, t) => ({
       title: stepName(at, kind.kind, at.who?.id ?? null, t),
       lead: t(at.fromPaper ? 'docket.fromPaper.lead' : `${kind.area}.${kind.kind}.lead`),
@@ -37,10 +39,10 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     // the questions are the step's own, and `takeStep` reads them once it knows that the step is possible
     async model({kind, ...at}, {page, state}, ctx) {
       const t = translatorFor(ctx)
-      const {from} = queryOf(ctx)
+      const {from, step} = queryOf(ctx)
       const {fields, first} = await formOf(kind, at, t)
       const earlier = from === undefined ? null : (await stepIn(deps, at, from)).typed
-      const values = state.values ?? (earlier ? JSON.parse(earlier) : first)
+      const values = state.values ?? (earlier ? JSON.parse(earlier) : {...first, step})
       const shown = await page()
       return {
         ...shown,
@@ -64,28 +66,6 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     ...unlessShutOut(({isProposed}: NewStepForm) => `docket.said.${isProposed ? 'proposed' : 'recorded'}`),
   })
   router.get(`${one}/paper`, (ctx) => showDocument(ctx, deps))
-  for (const [name, fieldName, textField, act] of [
-    ['withdrawal', 'reason', field.textarea(1000, {label: 'docket.field.withdrawnReason'}), withdrawStep],
-    ['number', 'letter', field.text(120), numberStep],
-  ] as const)
-    form(name, {
-      path: `${one}/${name}`,
-      fields: {[fieldName]: textField},
-      async page(opened, t, {params}) {
-        // not in `load`: who may send it depends on the kind of step, and the action checks that
-        if (!opened.allowed.inquire) throw forbidden()
-        const {kind, accusedId, onDay: day} = await stepIn(deps, opened, params.step)
-        return {
-          lead: t(`docket.${name}.lead`, {step: stepName(opened, kind, accusedId, t), day}),
-          verb: t(`docket.${name}.title`),
-        }
-      },
-      async run(tx, {docket: {id}}, input, {param}) {
-        await act(tx, deps, id, param('step'), String(input[fieldName]))
-        return staysOpen(tx, id)
-      },
-      ...unlessShutOut(() => `docket.said.${name}`),
-    })
 }
 
 async function loadNewStep(ctx: Ctx, deps: Deps) {
@@ -125,6 +105,10 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   if (step.paper === null) throw notFound()
   const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
   await recordSeen(deps, ctx.state.caller, async (tx) => steps.tell(tx, step, 'viewed', seen))
-  const since = step.state === 'withdrawn' ? [{text: translatorFor(ctx)('docket.paperWithdrawn'), href: null}] : []
+  const t = translatorFor(ctx)
+  const since =
+    step.state === 'withdrawn' || step.state === 'revoked'
+      ? [{text: t(step.state === 'revoked' ? 'docket.paperRevoked' : 'docket.paperWithdrawn'), href: null}]
+      : amendmentNotes(opened.steps, step.id, t)
   await showIssued(ctx, deps, stepTemplate, step.id, {since})
 }

@@ -76,11 +76,14 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
   done?(tx: Tx, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
-  /**
-   * A step is withdrawn only while it is the last, and never after a signature or when something followed from it.
-   * `any-time`: nothing rests on it.
-   */
-  withdrawn?: 'any-time' | 'never' | ((tx: Tx, at: At, step: Step<K>) => Promise<void>)
+  /** Takes back what `done` did outside the steps, when it is withdrawn or revoked and before it is corrected. */
+  undo?(tx: Tx, at: At, step: Step<K>): Promise<void>
+  /** It stands beside the proceedings: it rests on no step, and none on it. */
+  aside?: true
+  /** Its details hold a day counted from an earlier step, so it is read anew after a slip there. */
+  recounted?: true
+  /** It puts a signed paper right, and is offered under that paper. */
+  mends?: true
 }
 
 export const stepKind = <K extends StepName, A extends Asks = Record<never, never>>(kind: StepKind<K, A>): StepKind =>

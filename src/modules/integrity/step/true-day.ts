@@ -14,7 +14,7 @@ export function withSteps<D extends Dossier>(dossier: D, steps: Step[]): D {
 
 /** The day up to which the proceedings are recorded. What has lapsed since may have been done in time on paper. */
 export function recordedUntil({steps, today}: Pick<Now, 'steps' | 'today'>): Day {
-  const days = steps.flatMap(({kind, onDay}) => (kindOf(kind)?.withdrawn === 'any-time' || onDay > today ? [] : onDay))
+  const days = steps.flatMap(({kind, onDay}) => (kindOf(kind)?.aside || onDay > today ? [] : onDay))
   return days.sort().at(-1) ?? today
 }
 

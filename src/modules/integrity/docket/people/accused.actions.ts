@@ -1,22 +1,20 @@
-// Whom a docket is against, and what it is called.
+// Whom a docket is against.
 
-import {differs} from '#core'
-import {conflict} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {administrations, levelsOf, personnelTypes} from '#modules/personnel'
 import {bareName, isCalled} from '#thai'
 import {plainOptions} from '#web'
+import {withdrawSteps} from '../../slip/withdrawal.actions.ts'
 import * as ask from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
-import {writeStep} from '../../step/step-write.ts'
 import {addAccused} from '../docket.actions.ts'
-import {accusedRows, dockets} from '../docket.store.ts'
-import {categories} from '../docket.ts'
-import type {Dossier} from '../dossier.ts'
+import {accusedRows} from '../docket.store.ts'
+import type {Dossier, Step} from '../dossier.ts'
 import {accountOfOfficial} from '../guard.store.ts'
 import {restand} from '../lock.ts'
 import {ministriesKnown} from './people.store.ts'
 import {peopleForm, problem, rowAmong} from './people.ts'
-import {inRegister, requireEditable, requireKeeper} from './whom.ts'
+import {inRegister, requireKeeper} from './whom.ts'
 
 export const takesAccused = ({docket}: Pick<Dossier, 'docket'>) =>
   docket.kind === 'complaint' && docket.closedOn === null
@@ -72,22 +70,24 @@ export const outsider = peopleForm({
   },
 })
 
-/** Once something was done about him, only a decision ends it. */
-export const mayRemove = (dossier: Dossier, id: string): boolean =>
-  takesAccused(dossier) &&
-  ![...dossier.steps, ...dossier.proposed].some(
-    ({accusedId, details}) => accusedId === id || ('accusedIds' in details && [details.accusedIds].flat().includes(id)),
-  )
+const accusedOf = ({accusedId, details}: Step): unknown[] =>
+  'accusedIds' in details ? (details.accusedIds ?? []) : [accusedId]
 
+/** The steps about him alone go with him. */
 export const removal = peopleForm({
   name: 'removal',
   path: 'accused/:row/removal',
   by: 'edit',
   about: ({accused, row}) => rowAmong(accused, row).name,
+  isSlip: true,
   asks: () => ({reason: ask.lines(1000, {label: 'docket.field.removedReason'})}),
   async act(tx, at, {reason}) {
     const {accused, row, docket} = at
-    if (!mayRemove(at, row)) throw conflict('dockets.problem.proceeded')
+    requireOpen(at)
+    const own = [...at.steps, ...at.proposed].filter((step) => accusedOf(step).includes(row))
+    if (own.some((step) => step.state === 'proposed' || accusedOf(step).length > 1))
+      throw conflict('dockets.problem.proceeded')
+    await withdrawSteps(tx, at.deps, docket.id, idsOf(own), reason)
     await accusedRows.change(tx, rowAmong(accused, row), {removedReason: reason}, 'unaccused', {
       unitId: docket.unitId,
     })
@@ -106,35 +106,5 @@ export const ownAdmission = peopleForm({
     const accountId = who.officialId && (await accountOfOfficial(tx.db, who.officialId))
     if (!accountId || accountId === who.accountId) throw conflict('dockets.problem.nothingToAdmit')
     await accusedRows.change(tx, who, {accountId}, 'admitted', {unitId: docket.unitId, reason})
-  },
-})
-
-/** What it was called before stays in the daily log, as the trail keeps no words of a complaint. */
-export const correction = peopleForm({
-  name: 'correction',
-  path: 'correction',
-  by: 'edit',
-  versioned: true,
-  asks: ({docket}) => ({
-    title: ask.text(240, {label: 'docket.field.title', first: docket.title}),
-    category: ask.one(ask.worded('docket.category', categories), {
-      label: 'docket.field.category',
-      first: docket.category,
-    }),
-    reason: ask.lines(1000, {label: 'dockets.field.reason'}),
-  }),
-  problems: ({docket}, {title, category}) =>
-    differs(docket, {title, category}) ? [] : [problem('title', 'unchanged')],
-  async act(tx, at, {reason, ...changes}) {
-    const {title, category} = at.docket
-    await dockets.change(tx, at.docket, changes, 'corrected')
-    const summary = [
-      ...(title === changes.title ? [] : [{label: 'dockets.correction.titleWas', value: title}]),
-      ...(category === changes.category
-        ? []
-        : [{label: 'dockets.correction.categoryWas', value: {key: `docket.category.${category}`}}]),
-    ]
-    await writeStep(tx, at, {kind: 'note', details: {}, words: reason, said: summary})
-    await requireEditable(tx, at)
   },
 })

@@ -1,11 +1,13 @@
 // Beside a docket: who works on it, who may not know of it, and the forms that change this.
+
 import {searchText} from '#thai'
 import {isServed} from '../../own/own.ts'
 import {isBarred, isSame, officialsIn, standsIn} from '../concern.ts'
 import {watchersOn} from '../guard.store.ts'
 import type {Reading, Section} from '../section.ts'
-import {accusation, correction, mayRemove, outsider, ownAdmission, removal, takesAccused} from './accused.actions.ts'
+import {accusation, outsider, ownAdmission, removal, takesAccused} from './accused.actions.ts'
 import {barring, isAccused, lifting, recusal} from './bar.actions.ts'
+import {correction} from './correction.actions.ts'
 import {admission, assignment, ending, isLapsed, reader} from './duty.actions.ts'
 import {accountsOf, dutiesToAdmit} from './people.store.ts'
 import {formPath, type PeopleForm} from './people.ts'
@@ -26,7 +28,7 @@ export async function accusedActions(reading: Reading) {
   const accounts = served.length > 0 ? await accountsOf(deps.db, officialsIn(served)) : []
   const of = opened.accused.map(({id, officialId, accountId}) => {
     const awaits = accounts.some((account) => account.officialId === officialId && account.id !== accountId)
-    return [id, [...link(removal, mayRemove(opened, id), id), ...link(ownAdmission, awaits, id)]] as const
+    return [id, [...link(removal, takesAccused(opened), id), ...link(ownAdmission, awaits, id)]] as const
   })
   return {
     of: new Map(of),

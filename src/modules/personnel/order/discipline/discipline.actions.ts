@@ -1,16 +1,19 @@
 import type {Deps, Tx} from '#core'
-import {Refusal} from '#lib'
+import {conflict, Refusal} from '#lib'
 import {orderRegister, readPaperNumber, registerYear, takeNumber, writtenNumber} from '#services/registers'
 import {entryHolding, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
 import {addedRow} from '../../entry/entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
+import {happened} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
+import {fieldsChanged} from '../../official/official-correction.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {carryOut, changeOf} from '../effect/effect.actions.ts'
+import {restingOn, takeBack} from '../effect/effect.undo.actions.ts'
 import {linesOf, orderLines, orders} from '../order.store.ts'
-import {kindsWritten} from '../order.ts'
-import {planned} from './discipline.store.ts'
+import {kindsWritten, writtenOrder} from '../order.ts'
+import {planned, restoreNote} from './discipline.store.ts'
 import type {Discipline} from './discipline.ts'
 
 const kind = 'penalty'
@@ -79,4 +82,35 @@ async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Pro
   if (!entry) return
   await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
   tx.record({...entryEvent('removed', entry, row.unitId), before: fieldsOfEntry(entry), reason})
+}
+
+/**
+ * Takes an order out of the file as if it had not been given; one that it cancelled is in force again. The register is
+ * not told why. Whether the caller may is asked before. @throws Refusal conflict: a later change rests on it
+ */
+export async function undoDiscipline(tx: Tx, id: string): Promise<void> {
+  const order = await orders.locked(tx, id, null)
+  const lines = await linesOf(tx.db, id)
+  if (order.state !== 'applied') throw conflict('order.problem.restsOn')
+  const [problem] = (await restingOn(tx.db, lines)).flatMap(({problems}) => problems)
+  if (problem) throw new Refusal('conflict', problem)
+  const reason = 'ถอนหรือเพิกถอนคำสั่ง'
+  for (const {row, next} of await takeBack(tx, lines, reason)) {
+    const {before, after} = fieldsChanged(row, next)
+    // the file's history has more readers than the note, so it learns only of what it learnt before
+    if (lines.some((line) => kindsWritten(line).length > 0))
+      tx.record({...happened('order-undone', next), before, after: {...after, orderId: id}})
+    await cancel(tx, id, row, reason)
+    if (order.correctsOrderId)
+      await restore(tx, order.correctsOrderId, row, `ยกเลิกโดยคำสั่ง${order.issuer} ที่ ${writtenOrder(order)}`)
+  }
+}
+
+async function restore(tx: Tx, id: string, row: OfficialRow, removedFor: string): Promise<void> {
+  await orders.change(tx, await orders.locked(tx, id, null), {state: 'applied'}, 'applied')
+  for (const line of await linesOf(tx.db, id)) {
+    await restoreNote(tx.db, line.id, removedFor)
+    const entry = await entryHolding(tx.db, row.id, kind, line.id)
+    if (entry) tx.record({...entryEvent('recorded', entry, row.unitId), after: fieldsOfEntry(entry)})
+  }
 }

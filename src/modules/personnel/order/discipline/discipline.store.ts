@@ -1,5 +1,5 @@
 // Works out what an order of discipline does to a file, and what prevents it.
-import type {Reader} from '#core'
+import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
 import {numberKey} from '#thai'
 import {entriesOfKind} from '../../entry/entry.store.ts'
@@ -112,3 +112,12 @@ export async function unansweredAbsences(db: Reader, ids: readonly string[]): Pr
     .filter((row) => row.status !== leftService && row.absentSince !== null && row.absenceExcused !== 1)
     .flatMap(({id, disciplinaryCaseOpenedOn}) => (disciplinaryCaseOpenedOn === null ? [id] : []))
 }
+
+/** Only a note that was removed for this reason: one that an amnesty erased stays so. */
+export const restoreNote = (db: Writer, entryId: string, reason: string) =>
+  db
+    .updateTable('officialEntry')
+    .set({supersededAt: null, supersededByName: null, removed: 0, reason: null})
+    .where('entryId', '=', entryId)
+    .where('reason', '=', reason)
+    .execute()

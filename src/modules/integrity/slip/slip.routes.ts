@@ -1,0 +1,83 @@
+import type {Deps, Translate} from '#core'
+import {conflict, forbidden, newId, notFound} from '#lib'
+import {filesFor} from '#services/files'
+import {scanChoice, slipReason} from '#services/from-paper'
+import {type Ctx, field, formModel, type Routes, translatorFor, widgetsOf} from '#web'
+import {stepById} from '../docket/docket.store.ts'
+import {stepPath, stepSubject} from '../docket/docket.ts'
+import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
+import {openDocket} from '../docket/lock.ts'
+import {kindOf} from '../kinds.ts'
+import {mayNumber, numberStep} from '../step/step.actions.ts'
+import {stepName} from '../step/step.page.ts'
+import {formOf, stepDays, storedAnswers} from '../step/step-form.ts'
+import {consequences} from './consequences.ts'
+import {correcting, correctStep, slipFields, versionOf} from './correction.actions.ts'
+import {mayCorrect} from './slip.ts'
+import {withdrawSteps} from './withdrawal.actions.ts'
+
+async function loadStep(ctx: Ctx, deps: Deps) {
+  const opened = await openDocket(ctx, deps, 'inquire')
+  const row = await stepById(deps.db, String(ctx.params.step))
+  if (row?.docketId !== opened.docket.id) throw notFound()
+  if (!opened.allowed[kindOf(row.kind)?.by ?? 'edit']) throw forbidden()
+  return {...opened, who: null, today: deps.clock.today(), deps, db: deps.db, ability: ctx.state.caller.ability, row}
+}
+
+type Loaded = Awaited<ReturnType<typeof loadStep>>
+
+export function slipRoutes(router: Routes, deps: Deps): void {
+  const form = docketForms(router, deps, 'docket')
+  const common = (name: string) => ({
+    path: `${stepPath(':id', ':step')}/${name}`,
+    load: (ctx: Ctx) => loadStep(ctx, deps),
+    page: ({row, ...opened}: Loaded, t: Translate) => ({
+      lead: t(`docket.${name}.lead`, {step: stepName(opened, row.kind, row.accusedId, t), day: row.onDay}),
+      verb: t(`docket.${name}.title`),
+    }),
+    ...unlessShutOut(() => `docket.said.${name}`),
+  })
+  form('correction', {
+    ...common('correction'),
+    adapt: () => stepDays,
+    values: ({row}) => ({onDay: row.onDay}),
+    follows: consequences(deps),
+    async model({row, ...now}, {page, state}, ctx) {
+      const kind = kindOf(row.kind)
+      if (!kind || !mayCorrect(row)) throw conflict('docket.problem.stays')
+      const t = translatorFor(ctx)
+      const at = correcting(now, row)
+      const wrongScans = scanChoice(await filesFor(deps, stepSubject, row.id, t))
+      const fields = [
+        ...(await formOf(kind, at, t)).fields,
+        ...widgetsOf(slipFields, 'docket', t, {wrongScans}).visible,
+      ]
+      const definition = {fields, submission: newId(), version: await versionOf(deps.db, row)}
+      const values = state.values ?? (await storedAnswers(kind, at, row))
+      return {...(await page()), form: formModel(definition, values, state.problems, t)}
+    },
+    async run(tx, {row}, _, {version, ctx: {state}}) {
+      await correctStep(tx, deps, row, {body: state.body, uploads: state.uploads, version})
+      return staysOpen(tx, row.docketId)
+    },
+  })
+  form('withdrawal', {
+    ...common('withdrawal'),
+    fields: {reason: slipReason},
+    follows: consequences(deps),
+    async run(tx, {row}, {reason}) {
+      await withdrawSteps(tx, deps, row.docketId, [row.id], reason)
+      return staysOpen(tx, row.docketId)
+    },
+  })
+  form('number', {
+    ...common('number'),
+    fields: {letter: field.text(120), reason: field.omissible(slipReason)},
+    adapt: ({row}) => (row.letter !== null && mayNumber(row) ? {} : {reason: null}),
+    values: ({row}) => ({letter: row.letter}),
+    async run(tx, {row}, input) {
+      await numberStep(tx, deps, row, input)
+      return staysOpen(tx, row.docketId)
+    },
+  })
+}

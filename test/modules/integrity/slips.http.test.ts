@@ -1,0 +1,263 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Client} from '../../support/app.ts'
+import {act, cut, decidingOffice, reduction, ruling, suspension} from '../../support/decided.ts'
+import {correct, prefilled, reason, tryOut} from '../../support/docket-slips.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {charge, inquiryOffice} from '../../support/inquiries.ts'
+import {scan} from '../../support/moving-in/case.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+
+const ownMatter = async (accused: Client) => (await accused.getJson('/integrity/own')).json().matters[0]
+const dated = {onDay: '15/12/2569', letter: '2101/2569'}
+
+/** An inquiry that was ordered on paper, up to its first meeting. */
+async function underWay(t: ExecutionContext) {
+  const office = await inquiryOffice(t)
+  const docket = await office.caseOf()
+  await docket.fromPaper('inquiry-ordered', {...office.order, ...dated, accused: docket.accusedIds})
+  await docket.take('chair-informed', {onDay: '17/12/2569'})
+  await docket.take('meeting', {...(await docket.meeting('first')), onDay: '21/12/2569'})
+  return {...office, ...docket}
+}
+
+test('a receipt dated 2569 for 2570 is corrected after its deadlines were shown', async (t) => {
+  const {docket, officer} = await docketOffice(t)
+  const {address, take, page} = await docket({receivedOn: '2026-01-11'})
+  await take('told', {what: 'receipt', onDay: '13/1/2570'})
+  const path = `${address}/correction`
+  for (const receivedOn of ['14/1/2570', '11/1/2571', 'เมื่อวาน'])
+    t.deepEqual(refusedAt(await correct(officer, path, {receivedOn})), ['receivedOn'])
+  const {questions, confirm} = await tryOut(officer, path, {receivedOn: '11/1/2570'})
+  t.regex(questions, /26 มกราคม[^<]*2569 \(เกินกำหนด\)[^<]*26 มกราคม[^<]*2570/)
+  t.regex((await page()).facts[0].value, /2569/)
+  await confirm()
+  t.regex((await page()).facts[0].value, /2570/)
+})
+
+test('a grievance that was late by a mistyped day is in time after its correction', async (t) => {
+  const {officer, accused} = await docketOffice(t)
+  const sides = {aggrieved: accused.name, cause: 'below', superior: 'นายอำเภอ', title: 'ก', what: 'ข'}
+  const {location} = await officer.post('/integrity/grievances/new', {
+    ...sides,
+    causeKnownOn: '20/11/2569',
+    receivedOn: '15/1/2570',
+  })
+  const path = `${location}/correction`
+  t.deepEqual(refusedAt(await correct(officer, path, {originOn: '20/12/2570'})), ['originOn'])
+  const page = (await correct(officer, path, {originOn: '20/12/2569', receivedOn: '14/1/2570'})).json()
+  t.like(page.sections.main[0].model.past, [{state: 'met', metOn: '2027-01-14', from: '2026-12-20'}])
+})
+
+test('service entered as 2/2 for 5/2: the accused sees the right last day, and his appeal is in time', async (t) => {
+  const {minor, officer, accused, deps} = await decidingOffice(t)
+  const {take, page} = await minor()
+  await take('penalty-ordered', cut)
+  deps.clock.today = () => '2027-02-10'
+  await take('penalty-served', {way: 'hand', onDay: '2/2/2570'})
+  const path = (await page()).steps[0].correct
+  await take('reported-up', {to: 'ministry-subcommittee'})
+  t.like((await ownMatter(accused)).due, [{lastDay: '2027-03-04'}])
+  const {questions, confirm} = await tryOut(officer, path, {onDay: '5/2/2570'})
+  t.regex(questions, /4 มีนาคม[^<]*8 มีนาคม/)
+  t.is((await confirm()).status, 303)
+  t.like((await ownMatter(accused)).due, [{lastDay: '2027-03-08'}])
+  t.like((await page()).steps.at(-1), {state: 'corrected', onDay: '2027-02-02', withdrawnReason: reason, correct: null})
+
+  deps.clock.today = () => '2027-03-08'
+  await take('appealed')
+  const appeal = deps.db.selectFrom('docketStep').select('details').where('kind', '=', 'appealed')
+  t.regex((await appeal.executeTakeFirstOrThrow()).details, /"late":false/)
+  await correct(officer, path, {onDay: '2/2/2570'})
+  t.regex((await appeal.executeTakeFirstOrThrow()).details, /"late":true/)
+})
+
+test("'9 times' for 6 in a signed order is amended by an order, and the accused reads both", async (t) => {
+  const {minor, officer, accused} = await decidingOffice(t)
+  const {take, send, page, address} = await minor()
+  await take('penalty-ordered', {...cut, words: 'มาสาย 9 ครั้ง'})
+  const [order] = (await page()).steps
+  await take('penalty-served', {way: 'hand'})
+  for (const form of ['correction', 'withdrawal'])
+    t.is((await officer.postJson(`${address}/steps/${order.id}/${form}`, {...cut, reason, version: 1})).status, 409)
+  const amendment = {...(await prefilled(officer, order.amend)), was: '9 ครั้ง', reads: '6 ครั้ง', words: reason}
+  t.deepEqual(refusedAt(await send('amended', {...amendment, was: '6 ครั้ง'})), ['was', 'reads'])
+  await take('amended', amendment)
+  const [first, second] = (await ownMatter(accused)).items.slice(-2)
+  for (const words of [/มาสาย 9 ครั้ง/, /แก้ไขโดยเอกสารที่/]) t.regex((await accused.get(first.href)).text, words)
+  t.regex((await accused.get(second.href)).text, /ตามคำสั่งที่ 1\/2570.*9 ครั้ง.*6 ครั้ง/s)
+
+  await take('reported-up', {to: 'ministry-subcommittee', words: '9 ครั้ง'})
+  await take('amended', {...amendment, step: (await page()).steps[0].id})
+  t.is((await accused.get(`/integrity/own/${(await page()).steps[0].id}`)).status, 404)
+})
+
+test('a mistyped number is corrected, and the register follows', async (t) => {
+  const {minor, officer, deps, orders} = await decidingOffice(t)
+  const signed = await minor()
+  await signed.take('discharged', {way: 'warning', words: 'เล็กน้อย', letter: '71/2570'})
+  const {renumber} = (await signed.page()).steps[0]
+  t.deepEqual(refusedAt(await officer.postJson(renumber, {letter: '17/2570'})), ['reason'])
+  await correct(officer, renumber, {letter: '17/2570'})
+  t.regex(await signed.paper(), /ที่ 17\/2570/)
+  const onPaper = await minor()
+  await onPaper.fromPaper('penalty-ordered', {...cut, ...dated})
+  await correct(officer, (await onPaper.page()).steps[0].correct, {letter: '2110/2569'})
+  t.is((await onPaper.page()).steps[0].files.length, 1)
+  const numbers = await deps.db.selectFrom('registerOutside').select('number').orderBy('number').execute()
+  t.deepEqual(numbers, [{number: '17'}, {number: '2110'}])
+  await (await minor()).take('penalty-ordered', cut)
+  t.deepEqual(
+    (await orders()).map(({number, state}) => `${number} ${state}`),
+    ['2101 cancelled', '2110 applied', '18 applied'],
+  )
+})
+
+test('the wrong accused goes with his steps, and the committee loses the docket', async (t) => {
+  const {officer, address, accusedIds, page, opens, chair, accused, take} = await underWay(t)
+  await take('order-served', {way: 'hand'})
+  const {questions, confirm} = await tryOut(officer, `${address}/accused/${accusedIds[0]}/removal`)
+  t.regex(questions, /21 ธันวาคม/)
+  await confirm()
+  t.like(await page(), {state: 'investigating', accusedNames: ''})
+  t.deepEqual([await opens(chair, accused), await ownMatter(accused)], [[false, false], undefined])
+})
+
+test('a dismissal of the wrong person is revoked by an order before his name can be removed', async (t) => {
+  const {serious, officer, file, notes} = await decidingOffice(t)
+  const {take, send, sign, page, address, accusedIds} = await serious()
+  await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  const [order] = (await page()).steps
+  const remove = () => officer.postJson(`${address}/accused/${accusedIds[0]}/removal`, {reason})
+  t.regex((await remove()).text, /คำสั่งลงโทษ.*เพิกถอนก่อน/)
+  await take('penalty-served', {way: 'hand'})
+  await send('revoked', {step: order.id, words: 'ผิดตัว'})
+  t.is((await file()).status, 'พ้นจากราชการ')
+  await sign()
+  t.like(await page(), {
+    state: 'resolved',
+    steps: [{kind: 'revoked', revoke: null}, {state: 'revoked'}, {state: 'revoked'}],
+  })
+  t.deepEqual([(await file()).status, await notes()], ['ปฏิบัติราชการ', []])
+  t.regex((await officer.get(order.paper)).text, /ถูกเพิกถอนแล้ว/)
+  t.is((await remove()).status, 200)
+})
+
+test('a revocation takes no step that its paper does not list', async (t) => {
+  const {take, send, sign, page} = await (await decidingOffice(t)).minor()
+  await take('penalty-ordered', cut)
+  await send('revoked', {step: (await page()).steps[0].id, words: 'ผิดอัตรา'})
+  await take('penalty-served', {way: 'hand'})
+  t.is((await sign()).status, 409)
+})
+
+test('a revoked cancellation puts the penalty in force again', async (t) => {
+  const {minor, file, notes} = await decidingOffice(t)
+  const {take, page, fromPaper} = await minor()
+  await take('penalty-ordered', reduction)
+  const before = [(await file()).salary, await notes()]
+  await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
+  await take('penalty-cancelled')
+  const paper = {step: (await page()).steps[0].id, words: 'คนละคดี'}
+  t.is((await fromPaper('revoked', {...paper, ...dated})).status, 422)
+  t.is((await fromPaper('revoked', {...paper, onDay: '15/1/2570', letter: '3/2570'})).status, 303)
+  t.deepEqual([(await file()).salary, await notes()], before)
+})
+
+test('a revoked letter to the sub-commission takes its offer back', async (t) => {
+  const {reported, deps} = await subcommitteeOffice(t)
+  const {take, page} = await reported()
+  await take('sent-to-committee', {to: 'province', words: 'เห็นด้วย'})
+  await take('revoked', {step: (await page()).steps[0].id, words: 'ส่งผิด'})
+  t.deepEqual(await deps.db.selectFrom('agendaOffer').select('state').execute(), [{state: 'withdrawn'}])
+})
+
+test('an order is not corrected under a later change of the personnel file', async (t) => {
+  const {begun, officer} = await decidingOffice(t)
+  const {fromPaper, take, page} = await begun('serious')
+  await fromPaper('suspended', {...suspension, ...dated})
+  await take('brought-back', {words: 'หมดเหตุ'})
+  t.is((await correct(officer, (await page()).steps[1].correct, {onDay: '16/12/2569'})).status, 409)
+})
+
+test('a wrongly named member loses the docket to the right one', async (t) => {
+  const {officer, latest, colleague, opens, secretary} = await underWay(t)
+  const meant = await colleague('เลขา ตัวจริง')
+  await correct(officer, (await latest('inquiry-ordered')).correct, {secretary: meant.name})
+  t.deepEqual(await opens(secretary, meant), [false, true])
+})
+
+test('a correction needs its right, a reason, the latest version, and must fit the later steps', async (t) => {
+  const {officer, latest, chair, accused} = await underWay(t)
+  const {correct: path, withdraw, files} = await latest('inquiry-ordered')
+  const fields = await prefilled(officer, path)
+  for (const form of [path, withdraw])
+    t.deepEqual([(await chair.post(form, fields)).status, (await accused.post(form, fields)).status], [403, 404])
+  t.deepEqual(refusedAt(await correct(officer, path, {reason: '', signer: ''})), ['signer', 'reason'])
+  t.deepEqual(refusedAt(await correct(officer, path, {onDay: '18/12/2569'})), ['onDay'])
+  t.deepEqual(refusedAt(await correct(officer, path, {wrongScans: files[0].id})), ['scans'])
+  await officer.upload(path, {...fields, wrongScans: files[0].id}, {...scan, name: 'ถูก.pdf'})
+  t.deepEqual(
+    (await latest('inquiry-ordered')).files.map(({name}: {name: string}) => name),
+    ['ถูก.pdf'],
+  )
+  t.is((await officer.postJson(path, fields)).status, 409)
+  const grounds = {onDay: '2/11/2569', grounds: 'none', words: 'ไม่มีมูล', signer: 'ก', reason, version: '1'}
+  t.is((await officer.upload((await latest('grounds-decided')).correct, grounds, scan)).status, 409)
+})
+
+test("an investigator withdraws nothing on which the officer's steps rest", async (t) => {
+  const {chair, latest, fromPaper} = await underWay(t)
+  await fromPaper('extended', {onDay: '4/1/2570', of: 'inquiry', days: '30', words: 'พยานมาก'})
+  t.is((await chair.postJson((await latest('chair-informed')).withdraw, {reason})).status, 403)
+})
+
+test('the accused reads neither an earlier edition of his charge nor one that was never served', async (t) => {
+  const {caseOf, officer, accused} = await inquiryOffice(t)
+  const {take, latest} = await caseOf('minor')
+  await take('charged', charge)
+  await take('charged', {...charge, words: 'คนขับรถเป็นผู้แจ้ง'})
+  const memo = await latest('charged')
+  await correct(officer, memo.correct, {words: charge.words})
+  await take('charge-served', {way: 'hand'})
+  t.regex((await officer.get(`${memo.paper}?edition=1`)).text, /คนขับรถ/)
+  t.notRegex((await accused.get(`/integrity/own/${memo.id}?edition=1`)).text, /คนขับรถ/)
+  await officer.postJson(memo.withdraw, {reason})
+  t.is(await ownMatter(accused), undefined)
+})
+
+test('a step of an earlier version is corrected too, but no waiver is left standing before its day', async (t) => {
+  const {caseOf, officer, deps} = await inquiryOffice(t)
+  const {take, latest} = await caseOf('minor')
+  await take('charged', {...charge, onDay: '1/12/2569'})
+  await take('charge-served', {way: 'refused', witness: 'นายยาม เฝ้าประตู', onDay: '1/12/2569'})
+  await take('heard', {answer: 'waived', onDay: '18/12/2569'})
+  await deps.db.updateTable('docketStep').set({typed: null}).execute()
+  const path = (await latest('charge-served')).correct
+  t.is((await correct(officer, path, {onDay: '4/12/2569'})).status, 409)
+  t.is((await correct(officer, path, {onDay: '2/12/2569'})).status, 200)
+})
+
+test("a complainant's own words are not rewritten, and his name only by the custodian", async (t) => {
+  const {docket, officer, head} = await docketOffice(t)
+  const {write, address} = await docket()
+  const id = await write({kind: 'added', details: {}, words: 'มีพยานอีกคน'})
+  const rewritten = {onDay: '15/1/2570', words: 'ขอถอนเรื่อง', reason, version: 1}
+  t.is((await officer.postJson(`${address}/steps/${id}/correction`, rewritten)).status, 409)
+
+  const letter = {channel: 'letter', receivedOn: '15/1/2570', title: 'ก', category: 'duty', what: 'ข', signed: 'yes'}
+  const {location} = await officer.post('/integrity/complaints/new', {
+    ...letter,
+    name: 'นางสมศรี ร้องจริง',
+    phone: '0811111111',
+  })
+  await head.post(`${location}/complainant/custodian`, {accountId: officer.accountId})
+  const open = async () => (await officer.postJson(`${location}/complainant/opening`, {reason})).json().people[0]
+  const path = (await open()).correct
+  t.is((await head.postJson(path, {phone: '0822222222', reason})).status, 403)
+  t.deepEqual(refusedAt(await correct(officer, path)), ['name'])
+  t.notRegex(
+    (await correct(officer, path, {phone: '0822222222', reason: 'นางสมศรี ร้องจริง แจ้ง'})).text,
+    /สมศรี|0822222222/,
+  )
+  t.like((await open()).facts, [{value: 'นางสมศรี ร้องจริง'}, {value: '0822222222'}])
+})
