@@ -1,4 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
+import {destroyDockets} from '#modules/integrity/disposal/destroy.store.ts'
+import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {act, cut, decidingOffice, reduction, ruling, suspension} from '../../support/decided.ts'
 import {correct, prefilled, reason, tryOut} from '../../support/docket-slips.ts'
@@ -113,12 +115,19 @@ test('a mistyped number is corrected, and the register follows', async (t) => {
 })
 
 test('the wrong accused goes with his steps, and the committee loses the docket', async (t) => {
-  const {officer, address, accusedIds, page, opens, chair, accused, take} = await underWay(t)
+  const {officer, address, accusedIds, page, opens, chair, accused, take, deps} = await underWay(t)
   await take('order-served', {way: 'hand'})
+  async function breaches() {
+    await runJobs(deps)
+    const results = deps.db.selectFrom('ruleResult').select('ruleId').where('subject', '=', 'disciplinary-case')
+    return (await results.where('outcome', '=', 'breached').execute()).length
+  }
+  t.not(await breaches(), 0)
   const {questions, confirm} = await tryOut(officer, `${address}/accused/${accusedIds[0]}/removal`)
   t.regex(questions, /21 ธันวาคม/)
   await confirm()
   t.like(await page(), {state: 'investigating', accusedNames: ''})
+  t.is(await breaches(), 0)
   t.deepEqual([await opens(chair, accused), await ownMatter(accused)], [[false, false], undefined])
 })
 
@@ -260,4 +269,32 @@ test("a complainant's own words are not rewritten, and his name only by the cust
     /สมศรี|0822222222/,
   )
   t.like((await open()).facts, [{value: 'นางสมศรี ร้องจริง'}, {value: '0822222222'}])
+})
+
+test('a correction deletes no evidence', async (t) => {
+  const {chair, address, latest} = await underWay(t)
+  const evidence = {onDay: '15/1/2570', item: 'บัญชี', from: 'ธนาคาร', form: 'copy'}
+  await chair.upload(`${address}/steps/new/evidence`, evidence, {...scan, field: 'files'})
+  const {correct: path, files} = await latest('evidence')
+  t.is((await correct(chair, path, {wrongScans: files[0].id})).status, 403)
+})
+
+test('what went to the Damrongtham centre is neither withdrawn nor revoked', async (t) => {
+  const {docket, officer} = await docketOffice(t)
+  const {fromPaper, send, page} = await docket()
+  await fromPaper('screened', {...dated, end: 'service', words: 'เรื่องบริการ'})
+  await fromPaper('sent-on', {...dated, to: 'ศูนย์ดำรงธรรม'})
+  const [{id, withdraw}] = (await page()).steps
+  t.is((await officer.postJson(withdraw, {reason})).status, 409)
+  t.deepEqual(refusedAt(await send('revoked', {step: id, words: reason})), ['step'])
+})
+
+test('a revoked order outlives its docket together with the order that revoked it', async (t) => {
+  const {minor, bySystem, deps} = await decidingOffice(t)
+  const {take, page, id} = await minor()
+  await take('penalty-ordered', cut)
+  await take('revoked', {step: (await page()).steps[0].id, words: 'ผิดอัตรา'})
+  await bySystem((tx) => destroyDockets(tx, [id]))
+  const left = deps.db.selectFrom('docketStep').select('kind').where('paper', 'is not', null).orderBy('id')
+  t.deepEqual(await left.execute(), [{kind: 'penalty-ordered'}, {kind: 'revoked'}])
 })

@@ -1,6 +1,6 @@
 // A step is corrected by sending its form again, into the docket as the step found it. It keeps its id and its place.
 import type {Deps, Reader, Tx} from '#core'
-import {conflict, invalid, invalidField, Refusal} from '#lib'
+import {conflict, forbidden, invalid, invalidField, Refusal} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {attachAll, filesOfRecord, removeFile, uploadsFrom, uploadsOf} from '#services/files'
 import {
@@ -28,7 +28,7 @@ import type {At, Draft} from '../step/step.ts'
 import {readAsks, readStep} from '../step/step-form.ts'
 import {columnsOf, stepContext} from '../step/step-write.ts'
 import {earliestDay, typedDay} from '../step/true-day.ts'
-import {asBefore, leftWithoutGround, mayCorrect, wasPossible} from './slip.ts'
+import {asBefore, leftWithoutGround, mayCorrect, mayDeleteFiles, wasPossible} from './slip.ts'
 import {restsOnIt, settle} from './withdrawal.actions.ts'
 
 export const slipFields = {wrongScans, reason: slipReason}
@@ -60,6 +60,7 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   const at = {...correcting(now, row), today: typedDay(now, sent.body.onDay) ?? row.onDay}
   const {answers, problems} = await readAsks(slipFields, sent.body)
   const slip = {wrongScans: [], ...answers} as unknown as {wrongScans: string[]; reason: string}
+  if (slip.wrongScans.length > 0 && !mayDeleteFiles(kind)) throw forbidden()
   const {scanIds, uploads} = await filesLeft(tx, deps, id, slip.wrongScans)
   const {step, mark} = await readStep(kind, at, sent.body, [...uploads, ...sent.uploads]).catch((error) => {
     throw error instanceof Refusal && error.kind === 'invalid' ? invalid([...error.problems, ...problems]) : error

@@ -13,7 +13,7 @@ import {stepName} from '../step/step.page.ts'
 import {formOf, stepDays, storedAnswers} from '../step/step-form.ts'
 import {consequences} from './consequences.ts'
 import {correcting, correctStep, slipFields, versionOf} from './correction.actions.ts'
-import {mayCorrect} from './slip.ts'
+import {mayCorrect, mayDeleteFiles} from './slip.ts'
 import {withdrawSteps} from './withdrawal.actions.ts'
 
 async function loadStep(ctx: Ctx, deps: Deps) {
@@ -47,7 +47,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
       if (!kind || !mayCorrect(row)) throw conflict('docket.problem.stays')
       const t = translatorFor(ctx)
       const at = correcting(now, row)
-      const wrongScans = scanChoice(await filesFor(deps, stepSubject, row.id, t))
+      const wrongScans = mayDeleteFiles(kind) ? scanChoice(await filesFor(deps, stepSubject, row.id, t)) : null
       const fields = [
         ...(await formOf(kind, at, t)).fields,
         ...widgetsOf(slipFields, 'docket', t, {wrongScans}).visible,

@@ -6,7 +6,7 @@ import type {StepTable} from '../docket/tables.ts'
 import {everNamed} from '../inquiry/follow.ts'
 import {kindOf} from '../kinds.ts'
 import {paperServed} from '../own/own.ts'
-import type {Now} from '../step/step.ts'
+import type {Now, StepKind} from '../step/step.ts'
 import {withSteps} from '../step/true-day.ts'
 
 /** What was signed in the program is put right by a further paper. A revoked paper is not revived, but issued again. */
@@ -16,6 +16,9 @@ export const mayWithdraw = ({kind, state, decisionId}: Pick<StepTable, 'kind' | 
 /** Words that came through no step's form, such as the complainant's own, are not rewritten. A joining is done again. */
 export const mayCorrect = (row: StepTable): boolean =>
   mayWithdraw(row) && row.kind !== 'joined' && (row.typed !== null || !['note', 'added'].includes(row.kind))
+
+/** What a committee has gathered or the complainant has sent may be evidence, so its files are never deleted. */
+export const mayDeleteFiles = ({by, aside}: StepKind): boolean => by === 'edit' && !aside
 
 /** The docket as this step found it. */
 export function asBefore<D extends Dossier>(dossier: D, step: Omit<Step, 'details'>): D & Now {

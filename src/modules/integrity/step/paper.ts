@@ -142,4 +142,4 @@ export const matterAsk = (whose: Parameters<typeof matterOf>[0]) =>
 export const amendmentNotes = (steps: readonly Step[], id: string, t: Translate) =>
   steps
     .filter((step) => step.kind === 'amended' && step.details.paperStepId === id)
-    .map(({onDay: day, letter}) => ({text: t('docket.paperAmended', {day, letter: letter ?? '-'}), href: null}))
+    .map(({onDay: day}) => ({text: t('docket.paperAmended', {day}), href: null}))
