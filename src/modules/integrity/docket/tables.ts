@@ -85,14 +85,14 @@ export type DutyTable = Recorded &
     endedOn: Day | null
   }
 
-/** A step is never changed once it is done, apart from the number of its paper. */
+/** A step that was signed in the program is never changed, apart from the number of its paper. */
 export type StepTable = Recorded & {
   docketId: string
   /** Null: it is about the docket as a whole. */
   accusedId: string | null
   kind: StepName
-  /** `proposed` waits for a signature; `returned` did not get it. */
-  state: 'proposed' | 'returned' | 'done' | 'withdrawn'
+  /** `proposed` waits for a signature; `returned` did not get it. `corrected`: a copy of a step as it was before. */
+  state: 'proposed' | 'returned' | 'done' | 'withdrawn' | 'revoked' | 'corrected'
   /** The order in which steps were done. */
   place: number | null
   onDay: Day
@@ -102,9 +102,9 @@ export type StepTable = Recorded & {
   details: string
   /** JSON: the same for people, as `Said`. */
   said: string
-  /** JSON: the form of a proposal, to begin from if it is returned. */
+  /** JSON: its form, to begin from if it is returned or corrected. */
   typed: string | null
-  /** JSON: its `StepDocument`, and the lines under the signature. */
+  /** JSON: its `StepDocument`, and the lines under the signature. One recorded from paper has only the signer. */
   paper: string | null
   signature: string | null
   decisionId: string | null

@@ -1,10 +1,10 @@
 // The questions of a step's form: each is its field, how it is read, and how the answer is put into words.
 import {z} from 'zod'
-import type {Reader, Translate} from '#core'
+import {type Reader, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {namesTyped} from '#modules/committee'
 import {officialsCalled, type PostHeld, postsHeldOn} from '#modules/personnel'
-import {type Day, numberKey} from '#thai'
+import {type Day, formatDay, numberKey} from '#thai'
 import {field, type Option} from '#web'
 import * as read from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
@@ -35,12 +35,15 @@ const asTyped = (text: string | null) => text
 const asDay = (day: Day | null): Message | null => (day === null ? null : {key: 'docket.day', values: {day}})
 const optional = {optional: true} as const
 
+/** A day further from today is asked back, since its year is likely mistyped. */
+export const usualDays = {usualWithin: 330} as const
+
 export const text = (max: number, more?: More) => ask<string>(field.text(max), asTyped, more)
 export const optionalText = (max: number, more?: More) => ask(field.text(max, optional), asTyped, more)
 export const lines = (max: number, more?: More) => ask<string>(field.textarea(max), asTyped, more)
 export const optionalLines = (max: number, more?: More) => ask(field.textarea(max, optional), asTyped, more)
-export const day = (more?: More) => ask<Day>(field.date(), asDay, more)
-export const optionalDay = (more?: More) => ask(field.date(optional), asDay, more)
+export const day = (more?: More) => ask<Day>(field.date(usualDays), asDay, more)
+export const optionalDay = (more?: More) => ask(field.date({...optional, ...usualDays}), asDay, more)
 export const number = (min: number, max: number, more?: More) => ask<number>(field.integer(min, max), String, more)
 export const flag = (more?: More) => ask(field.checkbox(optional), (is) => (is ? {key: 'layout.yes'} : null), more)
 
@@ -81,6 +84,19 @@ export const some = <V extends string>(choices: readonly Choice<V>[], more?: Mor
     (values) => (values.length > 0 ? values.map((value) => wordOf(choices, value)) : null),
     more,
   )
+
+/** The reverse of `say`. */
+export function typedAgain({widget: {kind, options}}: Ask, value: StepSummary[number]['value']): string | string[] {
+  const t = translator('th')
+  const choices = typeof options === 'function' ? options(t) : []
+  const typed = (each: string | Message) => {
+    if (kind === 'checkbox') return 'yes'
+    if (typeof each !== 'string' && kind === 'date') return formatDay(String(each.values?.day), 'th', 'numeric')
+    const text = typeof each === 'string' ? each : t(each.key, each.values)
+    return choices.find(({label}) => label === text)?.value ?? text
+  }
+  return Array.isArray(value) ? value.map(typed) : typed(value)
+}
 
 type Where = {db: Reader; provinceId: string; day: Day}
 

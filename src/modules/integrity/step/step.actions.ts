@@ -3,26 +3,35 @@ import {conflict, invalid, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
+import {markFromPaper, noteLateEntry} from '#services/from-paper'
+import {freeOutsideNumber} from '#services/registers'
 import type {State, Upload} from '#web'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
 import {disciplineMatter, stepSubject} from '../docket/docket.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {guard, isBarred} from '../docket/guard.ts'
-import {lockDocketFor, restand} from '../docket/lock.ts'
+import {lockDocketFor} from '../docket/lock.ts'
 import {ever} from '../docket/standing.ts'
+import type {StepTable} from '../docket/tables.ts'
 import {kindOf} from '../kinds.ts'
-import {orderNumberProblems, registerOrderNumber} from './order-number.ts'
+import {pastGovernor} from '../power/commander.ts'
+import {changesFile, isOrder, orderNumberProblems, registerOrderNumber} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
 import {stepContext, writeStep} from './step-write.ts'
+import {recordedUntil, typedDay} from './true-day.ts'
 
 /** Whether the step can be taken now. One that waits for a signature is not proposed a second time. */
 export const whenOf = (kind: StepKind, now: Now) =>
   now.proposed.some((step) => step.kind === kind.kind && step.accusedId === (now.who?.id ?? null))
     ? false
     : kind.when(now)
+
+/** Today or, for a step that bears its own day, the earlier day on which it was still possible. */
+export const openOn = (kind: StepKind, now: Now, isDated: boolean) =>
+  [now.today, ...(isDated ? [recordedUntil(now)] : [])].find((today) => whenOf(kind, {...now, today}))
 
 /** How often it was taken. A form tells what this was when it was opened, as a step that can recur stays possible. */
 export const timesTaken = (kind: StepKind, now: Now): number => ever(now, kind.kind).length
@@ -41,6 +50,7 @@ type Taken = {
   accusedId?: string | null
   body: State['body']
   uploads?: readonly Upload[]
+  fromPaper?: boolean
 }
 
 /**
@@ -52,21 +62,25 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
   const dossier = await lockDocketFor(tx, docketId, kind.by)
-  const at = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
-  if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
-  const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
+  const now = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
+  const fromPaper = Boolean(kind.signed && taken.fromPaper)
+  const isDated = fromPaper || !kind.signed
+  const day = isDated ? typedDay(now, body.onDay) : undefined
+  const today = day && whenOf(kind, {...now, today: day}) ? day : openOn(kind, now, isDated && !day)
+  if (!today) throw conflict('docket.problem.notNow')
+  if (fromPaper && kind.signed === true && (await pastGovernor(now))) throw conflict('docket.problem.governorConcerned')
+  const at = {...now, today, fromPaper}
+  const isOvertaken = body.taken && !kind.aside && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
-  const {draft, given: input, said, typed} = await readStep(kind, at, body, uploads)
-  const document = await kind.paper?.(at, draft, input)
-  const step = {...draft, said, paper: document, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
-  const {id, dossier: after} = await writeStep(
-    tx,
-    stepContext(tx, deps, dossier, kind.whose?.(draft) ?? at.who?.id),
-    step,
-  )
-  if (kind.isOrder && draft.letter) await registerOrderNumber(tx, at, id, draft.letter)
-  if (kind.signed) await submit(tx, deps, kind, id, at)
-  else await follow(tx, deps, after, id)
+  const {step, mark} = await readStep(kind, at, body, uploads)
+  const about = stepContext(tx, deps, dossier, kind.whose?.(step) ?? at.who?.id)
+  const {id, dossier: after} = await writeStep(tx, about, step)
+  if (isOrder(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
+  const record = {subjectId: id, unitId: dossier.docket.unitId}
+  if (fromPaper) await markFromPaper(tx, deps, 'docket-step', record, mark)
+  else if (!kind.takenFrom?.(at)) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
+  if (step.isProposed) await submit(tx, deps, kind, id, at)
+  else await follow(tx, {...at, ...after}, id)
   return id
 }
 
@@ -94,48 +108,38 @@ async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<s
 }
 
 /** Does what follows from a step that now counts. */
-export async function follow(tx: Tx, deps: Deps, dossier: Dossier, id: string): Promise<void> {
-  const step = dossier.steps.find((each) => each.id === id) as Step
-  const more = await kindOf(step.kind)?.done?.(tx, stepContext(tx, deps, dossier, step.accusedId), step)
+export async function follow(tx: Tx, at: At, id: string): Promise<void> {
+  const step = at.steps.find((each) => each.id === id) as Step
+  const done = kindOf(step.kind)?.done
+  const more = await done?.(tx, {...at, who: at.accused.find((who) => who.id === step.accusedId) ?? null}, step)
+  // somebody who could sit on that day may be concerned by now
+  if (done && at.today < tx.today) await guard(tx, at.docket.id)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})
   await steps.change(tx, await steps.locked(tx, id, null), {details}, 'step-carried-out', {
-    unitId: dossier.docket.unitId,
+    unitId: at.docket.unitId,
   })
 }
 
-export function mayWithdraw({steps}: Dossier, {id, kind: name}: Pick<Step, 'id' | 'kind'>): boolean {
-  const kind = kindOf(name)
-  if (!kind?.by || kind.signed || kind.withdrawn === 'never' || !steps.some((step) => step.id === id)) return false
-  if (kind.withdrawn === 'any-time') return true
-  const rest = steps.filter((step) => kindOf(step.kind)?.withdrawn !== 'any-time')
-  return rest.at(-1)?.id === id && (!kind.done || kind.withdrawn !== undefined)
-}
+/** A number that the register gave was not typed, so it holds no slip. */
+export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
+  state === 'done' && paper !== null && Boolean(kindOf(kind)?.letter) && !changesFile({details: JSON.parse(details)})
 
-/** A step that was recorded by mistake no longer counts. It stays in the docket. @throws Refusal conflict */
-export async function withdrawStep(tx: Tx, deps: Deps, docketId: string, id: string, reason: string) {
-  const row = await steps.locked(tx, id, null, {docketId})
-  const kind = kindOf(row.kind)
-  const dossier = await lockDocketFor(tx, docketId, kind?.by ?? 'edit')
-  const step = dossier.steps.find((each) => each.id === id)
-  if (!step || !mayWithdraw(dossier, step)) throw conflict('docket.problem.stays')
-  const {unitId} = dossier.docket
-  await steps.change(tx, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
-  const after = await restand(tx, docketId)
-  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(tx, stepContext(tx, deps, after, row.accusedId), step)
-}
+type Numbering = {letter: string; reason: string | null}
 
-/** A paper gets its number from the register of secret papers, often after it was signed. */
-export async function numberStep(tx: Tx, deps: Deps, docketId: string, id: string, letter: string) {
-  const at = stepContext(tx, deps, await lockDocketFor(tx, docketId, 'edit'))
+/** A paper gets its number from the register of secret papers, often after it was signed. Another needs a reason. */
+export async function numberStep(tx: Tx, deps: Deps, {id, docketId}: StepTable, {letter, reason}: Numbering) {
+  const dossier = await lockDocketFor(tx, docketId, 'edit')
   const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
-  if (row.letter !== null) throw conflict('docket.problem.numbered')
+  if (row.letter !== null && (reason === null || !mayNumber(row))) throw conflict('docket.problem.numbered')
   if (kindOf(row.kind)?.isOrder) {
+    const at = {...stepContext(tx, deps, dossier), today: row.onDay}
+    await freeOutsideNumber(tx, stepSubject, id)
     const problems = await orderNumberProblems(at, letter)
     if (problems.length > 0) throw invalid(problems)
     await registerOrderNumber(tx, at, id, letter)
   }
-  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
+  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: dossier.docket.unitId, ...(reason && {reason})})
   await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today})
 }

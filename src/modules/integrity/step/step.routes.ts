@@ -1,21 +1,20 @@
 import {type Deps, recordSeen} from '#core'
-import {conflict, forbidden, newId, notFound} from '#lib'
+import {conflict, newId, notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {uploadsOf} from '#services/files'
-import {type Ctx, field, formModel, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, formModel, queryOf, type Routes, translatorFor} from '#web'
 import {showOrderLeft} from '../disposal/destroyed.routes.ts'
 import {knownDocket} from '../docket/access.store.ts'
 import {stepById, steps} from '../docket/docket.store.ts'
-import {docketPath, newStepPath, stepPath} from '../docket/docket.ts'
+import {docketPath, newStepPath, stepPath, withParam} from '../docket/docket.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {type Opened, openDocket} from '../docket/lock.ts'
+import {openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
-import {stepTemplate} from './paper.ts'
-import {numberStep, takeStep, timesTaken, whenOf, whoOf, withdrawStep} from './step.actions.ts'
+import {consequences} from '../slip/consequences.ts'
+import {amendmentNotes, stepTemplate} from './paper.ts'
+import {openOn, takeStep, timesTaken, whenOf, whoOf} from './step.actions.ts'
 import {stepName} from './step.page.ts'
-import type {StepKind} from './step.ts'
-import {formOf} from './step-form.ts'
+import {formOf, stepDays} from './step-form.ts'
 
 const one = stepPath(':id', ':step')
 
@@ -24,69 +23,65 @@ export function stepRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'docket')
   form('step', {
     path: newStepPath(':id', ':kind'),
-    async load(ctx: Ctx) {
-      const kind = kindOf(String(ctx.params.kind))
-      if (!kind?.by) throw notFound()
-      const opened = await openDocket(ctx, deps, kind.by)
-      const who = whoOf(kind, opened, queryOf(ctx).accused ?? null)
-      return {...opened, who, today: deps.clock.today(), deps, db: deps.db, ability: ctx.state.caller.ability, kind}
-    },
+    load: (ctx: Ctx) => loadNewStep(ctx, deps),
     requireOpen(at) {
       if (!whenOf(at.kind, at)) throw conflict('docket.problem.notNow')
     },
+    adapt: () => stepDays,
+    follows: async (db, at, t) => (at.kind.kind === 'revoked' ? consequences(deps)(db, at, t) : []),
     page: ({kind, ...at}, t) => ({
       title: stepName(at, kind.kind, at.who?.id ?? null, t),
-      lead: t(`${kind.area}.${kind.kind}.lead`),
-      verb: t(kind.signed ? 'docket.propose' : 'docket.record'),
-      action: newStepPath(at.docket.id, kind.kind, at.who?.id),
-      hidden: [{name: 'taken', value: String(timesTaken(kind, at))}],
+      lead: t(at.fromPaper ? 'docket.fromPaper.lead' : `${kind.area}.${kind.kind}.lead`),
+      verb: t(at.isProposed ? 'docket.propose' : 'docket.record'),
+      action: at.fromPaper ? withParam(at.path, 'paper=1') : at.path,
     }),
+    view: 'integrity/step/form',
     // the questions are the step's own, and `takeStep` reads them once it knows that the step is possible
     async model({kind, ...at}, {page, state}, ctx) {
       const t = translatorFor(ctx)
-      const {from} = queryOf(ctx)
+      const {from, step} = queryOf(ctx)
       const {fields, first} = await formOf(kind, at, t)
       const earlier = from === undefined ? null : (await stepIn(deps, at, from)).typed
-      const values = state.values ?? (earlier ? JSON.parse(earlier) : first)
-      return {...(await page()), form: formModel({fields, submission: newId()}, values, state.problems, t)}
+      const values = state.values ?? (earlier ? JSON.parse(earlier) : {...first, step})
+      const shown = await page()
+      return {
+        ...shown,
+        hidden: [{name: 'taken', value: String(timesTaken(kind, at))}, ...shown.hidden],
+        otherForm: at.isProposed ? {label: t('docket.fromPaper.link'), href: withParam(ctx.url, 'paper=1')} : null,
+        form: formModel({fields, submission: newId()}, values, state.problems, t),
+      }
     },
-    async run(tx, {docket: {id}, kind}, _, {ctx}) {
+    async run(tx, {docket: {id}, kind, fromPaper}, _, {ctx}) {
       const {body, uploads} = ctx.state
       await takeStep(tx, deps, {
         docketId: id,
         kind: kind.kind,
         accusedId: queryOf(ctx).accused ?? null,
         body,
-        uploads: uploadsOf(uploads),
+        uploads,
+        fromPaper,
       })
       return staysOpen(tx, id)
     },
-    ...unlessShutOut(({kind}: Opened & {kind: StepKind}) => `docket.said.${kind.signed ? 'proposed' : 'recorded'}`),
+    ...unlessShutOut(({isProposed}: NewStepForm) => `docket.said.${isProposed ? 'proposed' : 'recorded'}`),
   })
   router.get(`${one}/paper`, (ctx) => showDocument(ctx, deps))
-  for (const [name, fieldName, textField, act] of [
-    ['withdrawal', 'reason', field.textarea(1000, {label: 'docket.field.withdrawnReason'}), withdrawStep],
-    ['number', 'letter', field.text(120), numberStep],
-  ] as const)
-    form(name, {
-      path: `${one}/${name}`,
-      fields: {[fieldName]: textField},
-      async page(opened, t, {params}) {
-        // not in `load`: who may send it depends on the kind of step, and the action checks that
-        if (!opened.allowed.inquire) throw forbidden()
-        const {kind, accusedId, onDay: day} = await stepIn(deps, opened, params.step)
-        return {
-          lead: t(`docket.${name}.lead`, {step: stepName(opened, kind, accusedId, t), day}),
-          verb: t(`docket.${name}.title`),
-        }
-      },
-      async run(tx, {docket: {id}}, input, {param}) {
-        await act(tx, deps, id, param('step'), String(input[fieldName]))
-        return staysOpen(tx, id)
-      },
-      ...unlessShutOut(() => `docket.said.${name}`),
-    })
 }
+
+async function loadNewStep(ctx: Ctx, deps: Deps) {
+  const kind = kindOf(String(ctx.params.kind))
+  if (!kind?.by) throw notFound()
+  const opened = await openDocket(ctx, deps, kind.by)
+  const {accused = null, paper} = queryOf(ctx)
+  const now = {...opened, who: whoOf(kind, opened, accused), today: deps.clock.today()}
+  const fromPaper = Boolean(kind.signed && paper)
+  const isProposed = Boolean(kind.signed && !paper)
+  const today = openOn(kind, now, !isProposed) ?? now.today
+  const path = newStepPath(opened.docket.id, kind.kind, now.who?.id)
+  return {...now, today, deps, db: deps.db, ability: ctx.state.caller.ability, kind, fromPaper, isProposed, path}
+}
+
+type NewStepForm = Awaited<ReturnType<typeof loadNewStep>>
 
 /** @throws Refusal not-found */
 async function stepIn({db}: Deps, {docket}: Dossier, id: string | undefined) {
@@ -110,6 +105,10 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   if (step.paper === null) throw notFound()
   const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
   await recordSeen(deps, ctx.state.caller, async (tx) => steps.tell(tx, step, 'viewed', seen))
-  const since = step.state === 'withdrawn' ? [{text: translatorFor(ctx)('docket.paperWithdrawn'), href: null}] : []
+  const t = translatorFor(ctx)
+  const since =
+    step.state === 'withdrawn' || step.state === 'revoked'
+      ? [{text: t(step.state === 'revoked' ? 'docket.paperRevoked' : 'docket.paperWithdrawn'), href: null}]
+      : amendmentNotes(opened.steps, step.id, t)
   await showIssued(ctx, deps, stepTemplate, step.id, {since})
 }

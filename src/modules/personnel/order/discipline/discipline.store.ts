@@ -1,5 +1,5 @@
 // Works out what an order of discipline does to a file, and what prevents it.
-import type {Reader} from '#core'
+import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
 import {numberKey} from '#thai'
 import {entriesOfKind} from '../../entry/entry.store.ts'
@@ -13,13 +13,14 @@ import {type DisciplineAction, kindsWritten, statusAfter} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 import type {Discipline, DisciplinePlan} from './discipline.ts'
 
-async function standingOf(db: Reader, row: OfficialRow, {orderedOn, earlier}: Discipline) {
+async function standingOf(db: Reader, row: OfficialRow, {orderedOn, earlier, fromPaper, becomes}: Discipline) {
   const status = (await holdingOn(db, 'officialStatus', [row.id], '9999-12-31')).get(row.id)
   const line = status && (await lineById(db, String(status.id)))
   const isOut = row.status === leftService
   const isOwn = earlier.includes(line?.orderId ?? '')
   const hasLeft = (isOut && !isOwn) || (row.retiresOn !== null && row.retiresOn <= orderedOn)
-  return {isOut, hasLeft, isAway: isOut || row.status === suspended}
+  const isThisSuspension = fromPaper && becomes === 'suspended' && !line
+  return {isOut, hasLeft, isAway: isOut || (row.status === suspended && !isThisSuspension)}
 }
 
 type Standing = Awaited<ReturnType<typeof standingOf>>
@@ -111,3 +112,12 @@ export async function unansweredAbsences(db: Reader, ids: readonly string[]): Pr
     .filter((row) => row.status !== leftService && row.absentSince !== null && row.absenceExcused !== 1)
     .flatMap(({id, disciplinaryCaseOpenedOn}) => (disciplinaryCaseOpenedOn === null ? [id] : []))
 }
+
+/** Only a note that was removed for this reason: one that an amnesty erased stays so. */
+export const restoreNote = (db: Writer, entryId: string, reason: string) =>
+  db
+    .updateTable('officialEntry')
+    .set({supersededAt: null, supersededByName: null, removed: 0, reason: null})
+    .where('entryId', '=', entryId)
+    .where('reason', '=', reason)
+    .execute()
