@@ -130,15 +130,13 @@ export const integrity: Module = {
       lazy(async () => (await import('./statistics/live.ts')).complaintStatistics),
     ),
   },
-  paperActs: {
-    'gift-reported': async () => (await import('./gift/from-paper.actions.ts')).giftReported,
-    'gift-policy-declared': async () => (await import('./gift/from-paper.actions.ts')).policyDeclared,
-  },
   approvalKinds: {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyApproval,
   },
   paperActs: {
+    'gift-reported': async () => (await import('./gift/from-paper.actions.ts')).giftReported,
+    'gift-policy-declared': async () => (await import('./gift/from-paper.actions.ts')).policyDeclared,
     'docket-received': async () => ({label: 'docket.state.received', subject: docketSubject}),
     'docket-step': async () => ({label: 'docket.stepRecord', subject: stepSubject}),
   },

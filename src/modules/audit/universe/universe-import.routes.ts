@@ -36,7 +36,7 @@ export function universeImportRoutes(router: Routes, deps: Deps): void {
     fields: {file: tableUpload('audit.import.file', mostRows), ...yearField},
     lead: ({fiscalYear}) => ({year: fiscalYear, columns: universeColumns.map(({heading}) => heading).join(', ')}),
     page: ({fiscalYear}) => ({hidden: hiddenYear(fiscalYear)}),
-    view: 'audit/universe/upload',
+    view: 'table-upload',
     model: async (_, {page}) => ({...(await page()), example: `${path}/example.xlsx`}),
     ...receiving(deps, 'universe', (_, {year}: {year: number}) => ({year: String(year)})),
   })
