@@ -2,6 +2,8 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
+import {anyTable, type Table} from '#core'
+import {optionalModules} from '#services/settings'
 import {checkAll} from '#modules/compliance'
 import {shippedUnits} from '#modules/personnel'
 import {firstRunCode} from '#services/accounts'
@@ -20,9 +22,11 @@ import {follow, press, put} from './typing.ts'
 const house = houseFor({demo: false, seed: async () => {}, today: '2027-01-25'})
 
 const province = 'จังหวัดยโสธร'
-const office = 'สำนักงานจังหวัดยโสธร'
+const provincialOffice = 'สำนักงานจังหวัดยโสธร'
 const agency = 'สำนักงานคลังจังหวัดยโสธร'
 const governor = 'นายปกครอง เมืองยศ'
+const secretaryName = 'นางวาระ ประชุมดี'
+const nameOf = (number: number) => `${person(number).firstName} ${person(number).surname}`
 const password = {password: 'บั้งไฟเดือนหกริมแม่น้ำชี', passwordAgain: 'บั้งไฟเดือนหกริมแม่น้ำชี'}
 const reason = 'พิมพ์ผิด'
 
@@ -38,9 +42,11 @@ async function newPerson(): Promise<Page> {
   return page
 }
 
-async function type(page: Page, typed: Record<string, string>, file?: typeof scan) {
+type Typed = Record<string, string | string[]>
+
+async function type(page: Page, typed: Typed, file?: typeof scan) {
   const form = page.locator('main form.form').last()
-  for (const [name, value] of Object.entries(typed)) await put(page, form.locator(`[name="${name}"]`), value)
+  for (const [name, value] of Object.entries(typed)) for (const each of [value].flat()) await put(page, form.locator(`[name="${name}"]`), each)
   if (file) await form.locator('input[type=file]').last().setInputFiles(file)
   if (process.env.SHOT) await shot(page, 'a') //SHOT
   return form.locator('button[type=submit]').first()
@@ -48,7 +54,7 @@ async function type(page: Page, typed: Record<string, string>, file?: typeof sca
 async function shot(page: Page, n: string) { for (const width of [375, 1280]) { await page.setViewportSize({width, height: 800}); await page.screenshot({path: `/tmp/shots/${String(sent.length + (n === 'a' ? 1 : 0)).padStart(2, '0')}${n}-${width}.png`, fullPage: true}) } } //SHOT
 
 /** Fills in the page's form and sends it. @returns the path to which it leads */
-async function send(page: Page, typed: Record<string, string> = {}, file?: typeof scan): Promise<string> {
+async function send(page: Page, typed: Typed = {}, file?: typeof scan): Promise<string> {
   const button = await type(page, typed, file)
   await Promise.all([page.waitForNavigation(), button.click()])
   const errors = await page.locator('.form-errors').allInnerTexts()
@@ -57,10 +63,23 @@ async function send(page: Page, typed: Record<string, string> = {}, file?: typeo
   return new URL(page.url()).pathname
 }
 
-/** Opens a page and follows its link to a form. */
-async function open(page: Page, path: string, link: string): Promise<Page> {
+async function sendAt(page: Page, path: string, typed: Typed): Promise<void> {
   await page.goto(path)
-  await follow(page, link)
+  await send(page, typed)
+}
+
+/** How the address of a link ends, or a pattern for it. */
+type Link = string | RegExp
+
+async function followLink(page: Page, link: Link): Promise<void> {
+  const all = await page.locator('main a').evaluateAll((links) => links.map((each) => each.getAttribute('href') ?? ''))
+  await follow(page, typeof link === 'string' ? link : (all.find((href) => link.test(href)) ?? link.source))
+}
+
+/** Opens a page and follows its link to a form. */
+async function open(page: Page, path: string, link: Link): Promise<Page> {
+  await page.goto(path)
+  await followLink(page, link)
   return page
 }
 
@@ -75,27 +94,31 @@ async function setUp(): Promise<Page> {
   return admin
 }
 
-async function invite(admin: Page, role: string, name: string): Promise<Page> {
-  await send(await open(admin, '/accounts', '/accounts/new'), {accountName: role, name})
-  const link = await admin.getByLabel('ลิงก์ใช้ครั้งเดียว').inputValue()
+async function grant(admin: Page, name: string, role: string): Promise<void> {
   await admin.goto('/accounts')
   await admin.getByRole('link', {name}).click()
   await follow(admin, '/grants/new')
   await send(admin, {role, unitId: province, reason: 'คำสั่งจังหวัดที่ 5/2570'})
+}
+
+async function invite(admin: Page, role: string, name: string): Promise<Page> {
+  await send(await open(admin, '/accounts', '/accounts/new'), {accountName: role, name})
+  const link = await admin.getByLabel('ลิงก์ใช้ครั้งเดียว').inputValue()
+  await grant(admin, name, role)
   const page = await newPerson()
   await page.goto(link)
   await send(page, password)
   return page
 }
 
-const executive = {unit: office, positionType: 'บริหาร', salary: 70_000}
+const executive = {unit: provincialOffice, positionType: 'บริหาร', salary: 70_000}
 const director = {positionType: 'อำนวยการ', positionLevel: 'สูง', salary: 60_000}
 const named: Person[] = [
   {firstName: 'ปกครอง', surname: 'เมืองยศ', positionTitle: 'ผู้ว่าราชการจังหวัด', ...executive, positionLevel: 'สูง'},
   {firstName: 'สำรอง', surname: 'มั่นคง', positionTitle: 'รองผู้ว่าราชการจังหวัด', ...executive, positionLevel: 'ต้น'},
-  {firstName: 'อำนวย', surname: 'การดี', positionTitle: 'หัวหน้าสำนักงานจังหวัด', unit: office, ...director},
+  {firstName: 'อำนวย', surname: 'การดี', positionTitle: 'หัวหน้าสำนักงานจังหวัด', unit: provincialOffice, ...director},
   {firstName: 'มั่งมี', surname: 'ทรัพย์ดี', positionTitle: 'คลังจังหวัด', ...director},
-  {firstName: 'เที่ยง', surname: 'ตรวจดี', positionTitle: 'นักวิชาการตรวจสอบภายใน', unit: office, group: 'หน่วยงานตรวจสอบภายใน'},
+  {firstName: 'เที่ยง', surname: 'ตรวจดี', positionTitle: 'นักวิชาการตรวจสอบภายใน', unit: provincialOffice, group: 'หน่วยงานตรวจสอบภายใน'},
 ]
 
 async function importOfficials(hr: Page): Promise<void> {
@@ -137,31 +160,124 @@ async function enterAgreement(hr: Page) {
   const path = await send(await open(hr, '/agreements', '/agreements/new?year=2570'), {kind: 'governor.agency', unitId: agency})
   await send(await open(hr, path, '/imports/indicators'), {}, table(indicators))
   await press(hr, '/application')
-  await send(await open(hr, path, '/from-paper'), {doneOn: '15/10/2569', signer: governor}, scan)
+  await send(await open(hr, path, '/from-paper'), {doneOn: '15/10/2569', paperNumber: '12/2569', signer: governor}, scan)
   return path
 }
 
-async function breaches() {
-  const {deps} = house()
-  await checkAll(deps)
-  return deps.db.selectFrom('ruleResult').select('ruleId').distinct().where('outcome', '=', 'breached').execute()
+/** A step with a `signer` is recorded from paper. */
+async function takeStep(hr: Page, docket: string, kind: string, typed: Typed, file?: typeof scan) {
+  await open(hr, docket, new RegExp(`/steps/new/${kind}`))
+  if (typed.signer) await follow(hr, 'paper=1')
+  await send(hr, typed, file)
 }
 
-test.serial('Yasothon moves in with its true days in at most 45 forms, and puts its slips right', async (t) => {
-  const {deps} = house()
-  const {db} = deps
-  const jobs = startJobs(deps, {pollMs: 50})
-  t.teardown(() => jobs.stop())
+async function enterCase(hr: Page) {
+  const complaint = {channel: 'commander', sender: agency, receivedOn: '1/9/2569', title: 'ละทิ้งหน้าที่', category: 'duty'}
+  await open(hr, '/integrity/complaints', '/complaints/new')
+  const path = await send(hr, {...complaint, accused: nameOf(10), what: 'ไม่มาปฏิบัติราชการหลายครั้ง', signed: 'no'})
+  await takeStep(hr, path, 'post-stated', {administration: 'provincial', source: 'ก.พ. 7'})
+  await takeStep(hr, path, 'screened', {onDay: '4/9/2569', signer: governor, marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'}, scan)
+  await takeStep(hr, path, 'grounds-decided', {onDay: '10/9/2569', signer: governor, grounds: 'serious', words: 'มีหลักฐานการลงเวลา'}, scan)
+  const committee = {chair: nameOf(11), members: nameOf(12), secretary: nameOf(13), qualified: nameOf(13)}
+  const order = {onDay: '21/9/2569', signer: governor, letter: '2101/2569', words: 'ละทิ้งหน้าที่', qualification: 'degree'}
+  await takeStep(hr, path, 'inquiry-ordered', {...order, ...committee}, scan)
+  return path
+}
+
+async function moveIn() {
   const admin = await setUp()
   const hr = await invite(admin, 'hr-head', 'นางสุดา ทะเบียนดี')
   await importOfficials(hr)
   const auditor = await invite(admin, 'chief-auditor', 'นายเที่ยง ตรวจดี')
-  const secretary = await invite(admin, 'committee-secretary', 'นางวาระ ประชุมดี')
+  const secretary = await invite(admin, 'committee-secretary', secretaryName)
   const engagement = await enterAudits(auditor)
   const meeting = await enterCommittee(secretary)
   const agreement = await enterAgreement(hr)
+  return {admin, hr, auditor, secretary, engagement, meeting, agreement, docket: await enterCase(hr)}
+}
+
+type Office = Awaited<ReturnType<typeof moveIn>>
+
+/** A form that shows what follows from it is sent a second time. */
+async function correct(page: Page, link: Link, typed: Typed): Promise<void> {
+  await followLink(page, link)
+  const form = new URL(page.url()).pathname
+  if ((await send(page, typed)) === form) await send(page)
+}
+
+/** For each module: who mistypes, how he enters the slip, how he puts it right, and what is stored then. */
+type Slip = {by: Page; enter(page: Page): Promise<unknown>; link: Link; typed: Typed; stored: [Table, column: string, value: unknown]}
+
+const slipsIn = ({admin, hr, auditor, secretary, engagement, meeting, agreement, docket}: Office): Record<string, Slip> => ({
+
+personnel: {by: hr, enter: (page) => sendAt(page, '/personnel/liaison/letters/new', {number: 'นร 1008/ว 21', title: 'สำรวจอัตรากำลัง', datedOn: '20/1/2570'}), link: '/change', typed: {number: 'นร 1008/ว 12'}, stored: ['commissionLetter', 'number', 'นร 1008/ว 12']},
+audit: {by: auditor, enter: (page) => page.goto(engagement), link: `${engagement}/correction`, typed: {noticeLetter: 'ยส 0017.5/60', reason}, stored: ['engagement', 'noticeLetter', 'ยส 0017.5/60']},
+quality: {by: auditor, enter: (page) => sendAt(page, '/audit/quality/assessors/new', {name: 'นางประเมิณ ผลดี', office: 'จังหวัดร้อยเอ็ด'}), link: '/edit', typed: {name: 'นางประเมิน ผลดี'}, stored: ['assessor', 'name', 'นางประเมิน ผลดี']},
+committee: {by: secretary, enter: (page) => page.goto(meeting), link: '/correction', typed: {place: 'ห้องประชุม 2', reason}, stored: ['meeting', 'place', 'ห้องประชุม 2']},
+performance: {by: hr, enter: (page) => page.goto(agreement), link: '/correction', typed: {paperNumber: '21/2569', reason}, stored: ['paperRecord', 'paperNumber', '21/2569']},
+integrity: {by: hr, enter: (page) => takeStep(page, docket, 'order-served', {onDay: '22/9/2569', way: 'hand'}, scan), link: /steps\/\w+\/correction/, typed: {onDay: '25/9/2569', reason}, stored: ['docketStep', 'onDay', '2026-09-25']},
+duties: {by: hr, enter: (page) => sendAt(page, '/duties/measures/result?year=2569', {iit: '90', eit: '90', oit: '90', total: '9'}), link: '/result?year=2569', typed: {total: '90'}, stored: ['itaResult', 'total', 9000]},
+development: {by: hr, enter: (page) => sendAt(page, '/duties/development/edit', {aims: 'พัฒนาสมรรถนะ', budget: '50000', approvedOn: '25/10/2569'}), link: /development\/edit/, typed: {approvedOn: '15/10/2569'}, stored: ['developmentYear', 'approvedOn', '2026-10-15']},
+control: {by: secretary, async enter(page) {
+  await grant(admin, secretaryName, 'control-secretary')
+  await sendAt(page, '/duties/control/reports/new', {dueOn: '15/2/2570'})
+}, link: '/call', typed: {dueOn: '25/2/2570'}, stored: ['controlReport', 'dueOn', '2027-02-25']},
+privacy: {by: secretary, async enter(page) {
+  await grant(admin, secretaryName, 'privacy-officer')
+  const applicant = {applicant: 'นายสิทธิ ขอดู', contact: 'ยโสธร', identifiedBy: 'บัตรประชาชน', words: 'ขอแก้ที่อยู่'}
+  await sendAt(page, '/duties/privacy/requests/new', {kind: 'correct', from: 'public', ...applicant, receivedOn: '12/1/2570'})
+}, link: '/receipt', typed: {receivedOn: '21/1/2570', reason}, stored: ['dataRequest', 'receivedOn', '2027-01-21']},
+damrongtham: {by: secretary, async enter(page) {
+  await grant(admin, secretaryName, 'centre-officer')
+  await page.goto('/damrongtham/matters/new')
+  await page.locator('details:has([name="receivedOn"]) > summary').click()
+  await send(page, {name: 'นางดี ใจงาม', phone: '0812345678', what: 'สะพานชำรุด', receivedOn: '20/1/2569'})
+  await page.getByText('เดือนและปีถูกต้องหรือไม่').waitFor()
+  await send(page)
+  await open(page, '/damrongtham/matters', /matters\/\w{26}$/)
+}, link: '/correction', typed: {receivedOn: '20/1/2570', reason}, stored: ['matter', 'receivedOn', '2027-01-20']},
+
+})
+
+async function breaches() {
+  const {deps} = house()
+  await checkAll(deps)
+  const rows = await deps.db.selectFrom('ruleResult').select('ruleId').where('outcome', '=', 'breached').execute()
+  return rows.map(({ruleId}) => ruleId)
+}
+
+test.serial('Yasothon moves in with its true days in at most 45 forms, and puts its slips right', async (t) => {
+  const {deps} = house()
+  const rowsOf = (table: Table) => anyTable(deps.db).selectFrom(table as 'any').selectAll().orderBy('id').execute()
+  const jobs = startJobs(deps, {pollMs: 50})
+  t.teardown(() => jobs.stop())
+  const office = await moveIn()
 
   t.log(`${sent.length} forms`)
   t.true(sent.length <= 45)
-  t.deepEqual(await breaches(), [])
+  t.is((await rowsOf('account')).length, 4)
+  t.is((await rowsOf('official')).length, 400)
+  t.like(await rowsOf('annualAuditPlan'), [{approvedOn: '2026-09-25'}])
+  t.like(await rowsOf('engagement'), [{state: 'fieldwork', startedOn: '2026-11-09'}])
+  t.like(await rowsOf('finding'), {length: 20, 0: {issuedOn: '2026-06-15'}})
+  t.like(await rowsOf('meeting'), [{state: 'ended', heldOn: '2026-11-18'}, {state: 'called'}])
+  t.like(await rowsOf('agreement'), [{signedOn: '2026-10-15', makerName: 'นายมั่งมี ทรัพย์ดี', receiverName: governor}])
+  t.like((await rowsOf('docketStep')).at(-1), {state: 'done', onDay: '2026-09-21', letter: '2101/2569'})
+  // the one true breach: unless the office allows more, an agreement is due on 1 October
+  t.deepEqual(await breaches(), ['public-sector-development/agreement-complete'])
+
+  await office.auditor.goto('/recorded-later?over=30')
+  t.regex(await office.auditor.locator('tbody tr', {hasText: '25 ก.ย. 2569'}).innerText(), /\b122\b/)
+  if (process.env.SHOT) await shot(office.auditor, 'late') //SHOT
+
+  const slips = slipsIn(office)
+  t.deepEqual(Object.keys(slips).sort(), ['personnel', ...optionalModules].sort())
+  for (const [module, {by: page, enter, link, typed, stored}] of Object.entries(slips)) {
+    const [table, column, value] = stored
+    const isRight = async () => (await rowsOf(table)).some((row) => row[column] === value)
+    await enter(page)
+    t.false(await isRight(), module)
+    await correct(page, link, typed)
+    t.true(await isRight(), module)
+  }
 })

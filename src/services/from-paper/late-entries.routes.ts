@@ -1,6 +1,6 @@
 // The auditors' list of all that was recorded after its day.
 import {type Ability, canSome, type Deps, recordKinds, type Translate} from '#core'
-import {eventText} from '#services/history'
+import {eventText, readableOf} from '#services/history'
 import {plainList} from '#services/lists'
 import {daysBetween} from '#thai'
 import {type Ctx, type PageReader, queryOf, withQuery} from '#web'
@@ -14,7 +14,18 @@ const gaps = [0, 7, 30]
 const chosenGap = (ctx: Ctx): number => gaps.find((days) => String(days) === queryOf(ctx).over) ?? 0
 const gapOf = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
-/** A secret record leaves no trace for those who may not read it, so it is left out before the list is cut into pages. */
+/**
+ * Whether even a nameless row would tell too much to somebody who may not read the record: it is secret, or it is a
+ * complaint and he reads others, so that he would know that this one is kept from him.
+ */
+async function leavesNoTrace(deps: Deps, ability: Ability, {subject, subjectId}: PaperRecordTable) {
+  const kind = recordKinds(deps).get(subject)
+  const isDiscreet = deps.modules.some(({discreet, records}) => discreet && records?.[subject])
+  const standsOut = isDiscreet && readableOf(deps.db, ability, kind) !== null
+  return standsOut || kind?.isSecret?.(deps, subjectId)
+}
+
+/** Hidden entries are left out before the list is cut into pages, since a short page would give them away. */
 async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over}: Range) {
   const found: (PaperRecordTable & {isOpen: boolean})[] = []
   for await (const batch of lateEntries(deps.db, ability)) {
@@ -22,7 +33,7 @@ async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over}: R
     const readable = await readableEntries(deps, deps.db, ability, entries)
     for (const entry of entries) {
       const isOpen = readable.has(entry.id)
-      if (!isOpen && (await recordKinds(deps).get(entry.subject)?.isSecret?.(deps, entry.subjectId))) continue
+      if (!isOpen && (await leavesNoTrace(deps, ability, entry))) continue
       if (found.push({...entry, isOpen}) - offset >= limit) return found.slice(offset)
     }
   }

@@ -76,8 +76,8 @@ export const formGroup =
       const versioned = version === undefined ? {} : {version}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
-        if (form.follows || hasUsualDays(fields)) carried.push(confirmation(state))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
+        if (form.follows || hasUsualDays(fields)) place.hidden = [...place.hidden, confirmation(state)]
         return formPage(place, visible, state, t, values)
       }
       const bare = () => formModel({fields: visible, submission: newId(), ...versioned}, shownValues, state.problems, t)

@@ -41,7 +41,7 @@ test('the auditor of another province sees none of it', async (t) => {
   const other = newId()
   await deps.db
     .insertInto('unit')
-    .values({...own, id: other, provinceId: other, name: 'จังหวัดเลย'})
+    .values({...own, id: other, provinceId: other, name: 'จังหวัดเลย', abbreviation: 'จ.ลย'})
     .execute()
   t.deepEqual(await listOf(await as('auditor', other)), [])
 })
@@ -53,4 +53,11 @@ test('secret records leave no row and no short page for somebody who may not rea
   await deps.db.insertInto('paperRecord').values(secret).execute()
   t.deepEqual(await gapsFor(auditor), ['2', '11'])
   t.deepEqual(await gapsFor(auditor, '?from=1'), ['11'])
+})
+
+test('a matter that is kept from the governor does not stand out in his list, and the auditor still sees its gap', async (t) => {
+  const {deps, as, id, auditor} = await backDated(t)
+  await deps.db.updateTable('paperRecord').set({subject: 'Matter'}).execute()
+  t.deepEqual(await gapsFor(await as('governor', id)), [])
+  t.deepEqual(await gapsFor(auditor), ['2', '11'])
 })
