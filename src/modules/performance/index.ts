@@ -28,7 +28,8 @@ export const performance: Module = {
   name: 'performance',
   api: {
     area: 'performance',
-    closed: /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores)|^\/appraisals\/.*\/(withdrawal|correction)/,
+    closed:
+      /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores|signature\/correction)|^\/appraisals\/.*\/(withdrawal|correction)/,
   },
   abilities(define) {
     abilities(define)

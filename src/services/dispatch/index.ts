@@ -5,7 +5,7 @@ import {lazy, once} from '#lib'
 import {hasMail} from '#services/mail'
 import {followJob} from './dispatch.ts'
 
-export {holdersOver} from './dispatch.store.ts'
+export {deliveriesOf, holdersOver} from './dispatch.store.ts'
 export type {Content, Dispatching, Outgoing} from './dispatch.ts'
 export {forgetDispatches, stopDispatches} from './forget.store.ts'
 

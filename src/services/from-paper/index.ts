@@ -8,6 +8,7 @@ export {assertPast, markFromPaper, noteLateEntry, removeScans, withdrawMarks} fr
 export {paperFields, requiredScans, scanChoice, scanKinds, slipReason, wrongScans} from './paper-record.fields.ts'
 export {paperEntriesOf} from './paper-record.store.ts'
 export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
+export {scansOf} from './paper-record.ts'
 
 export const fromPaper: Module = {
   name: 'from-paper',

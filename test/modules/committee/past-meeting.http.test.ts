@@ -195,3 +195,23 @@ for (const when of ['at once', 'afterwards'])
     await sendNow(t, secretary, secrecy, {reason})
     t.deepEqual(await statuses(), [200, 200, 200])
   })
+
+test('the hour and place of a past meeting are corrected, and a mistaken letter is removed', async (t) => {
+  const {deps, secretary, members, recorded, page, plan} = await office(t)
+  const meeting = await recorded()
+  const fields = {startsAt: '13.30', place: 'ห้องภูผาเทิบ', reason, version: '1'}
+  t.is((await secretary.post(`${await plan()}/place`, fields)).status, 409)
+  t.is((await secretary.post(`${meeting}/place`, {...fields, startsAt: '25.00'})).status, 422)
+  await send(t, secretary, `${meeting}/place`, fields)
+  t.regex(JSON.stringify((await page(meeting)).facts), /13.30.*ห้องภูผาเทิบ/)
+
+  const {id, itemId} = await deps.db.selectFrom('resolution').selectAll().executeTakeFirstOrThrow()
+  const letter = {addressee: 'นายอำเภอ', text: 'เพื่อทราบ', signer: 'ประธาน', letter: 'ว 55', sentOn: '12/1/2570'}
+  await send(t, secretary, `/resolutions/${id}/letters`, letter)
+  const [removal = ''] =
+    /\/resolutions[\w/]+removal/.exec((await secretary.get(`${meeting}/items/${itemId}`)).text) ?? []
+  t.is((await members[0]!.client.post(removal, fields)).status, 403)
+  await send(t, secretary, removal, fields)
+  t.is((await secretary.get(removal)).status, 404)
+  await sendNow(t, secretary, `${meeting}/withdrawal`, {reason})
+})

@@ -2,6 +2,7 @@ import test from 'ava'
 import {type FrameworkVersion, frameworks} from '#modules/performance/framework/framework.ts'
 import {verifyTrail} from '#services/history'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
+import {sendNow} from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {sign} from '../../support/paper-office.ts'
 
@@ -115,4 +116,19 @@ test('a change of the province’s agreement holds once the ministry has signed 
   t.is(after.indicators[0].targets, '70 / 75 / 80 / 85 / 95')
   t.is(after.facts.at(-1).value, '2')
   t.is(after.outside, null)
+
+  const [first, second] = after.menu
+    .map(({href}: {href: string}) => href)
+    .filter((to: string) => /correction$/.test(to))
+  const slip = {receiverName: 'นายปลัด มหาดไทย', signedOn: '2/4/2570', reason: 'พิมพ์ผิด'}
+  t.is((await hr.client.post(first, {...slip, signedOn: '2/4/2571', version: await version()})).status, 422)
+  t.is((await hr.client.post(first, {...slip, version: '1'})).status, 409)
+  await sendNow(t, hr.client, first, slip)
+  t.regex((await hr.client.get(`${path}/print`)).text, /นายปลัด มหาดไทย[\s\S]*[2๒] เมษายน/)
+  t.regex((await hr.client.get(`${path}/print?edition=1`)).text, /นายปลัด กระทรวง/)
+  await office.deps.db.updateTable('agreementChange').set({makerSignedOn: '2027-04-01'}).execute()
+  await sendNow(t, hr.client, second, {...slip, signedOn: '3/4/2570'})
+  t.like((await pageOf(hr, path)).editions, [{signedOn: '2027-04-03'}])
+  const unsigned = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร'), fiscalYear: '2571'})
+  t.is((await hr.client.post(`${unsigned}/signature/correction`, {...slip, version: '1'})).status, 409)
 })

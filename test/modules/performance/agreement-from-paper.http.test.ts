@@ -29,6 +29,8 @@ test('an agreement signed in October counts from October, and says who recorded 
   const {text} = await head.client.get(path)
   t.regex(text, /บันทึกจากกระดาษเมื่อ 25 ม\.ค\. 2570 โดย ฝ่ายบุคคล/)
   t.regex(text, /คำรับรอง\.pdf/)
+  const [{id}] = (await pageOf(hr, path)).files
+  t.is(text.split(`href="/files/${id}"`).length - 1, 1, 'the scan is shown once')
   t.deepEqual(await htmlProblems(text), [])
   t.is((await record()).status, 409)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})
@@ -108,4 +110,11 @@ test('a wrong scan is replaced, with a reason', async (t) => {
   t.is((await hr.client.upload(correct, fields, {...scan, name: 'ฉบับที่ถูก.pdf'})).status, 303)
   t.like((await mark()).scans, {length: 1, 0: {name: 'ฉบับที่ถูก.pdf'}})
   t.is((await hr.client.get(`/files/${scans[0].id}`)).status, 404)
+})
+
+test('an outside signature that was recorded from paper is corrected at its mark', async (t) => {
+  const {deps, hr, path, record} = await drafted(t)
+  await record()
+  await deps.db.updateTable('agreement').set({framework: 'ministry'}).execute()
+  t.regex((await hr.client.get(`${path}/signature/correction`)).text, /โปรดแก้ไขที่รายการนั้น/)
 })

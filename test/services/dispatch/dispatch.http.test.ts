@@ -7,6 +7,7 @@ import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
+import {sendNow} from '../../support/appraisals.ts'
 import {villager} from '../../support/centre.ts'
 import {engagementOffice, stages} from '../../support/engagement-walk.ts'
 import {samples} from '../../support/files.ts'
@@ -180,6 +181,10 @@ test('an invitation carries its entry, which a postponement moves and a cancella
     entries.map((text) => /SEQUENCE:(\d+)/.exec(text)?.[1]),
     ['2', '3', '4'],
   )
+
+  await sendNow(t, secretary, `${meeting}/reopening`, {reason: 'งดผิดครั้ง'})
+  t.truthy((await papersOn(secretary, meeting))[0]?.behind)
+  t.regex(entryOf((await sent()).chair), /METHOD:REQUEST[\s\S]*SEQUENCE:5/)
 })
 
 test('a secret item is in no invitation, no minutes and no letter that go by mail', async (t) => {
@@ -215,6 +220,13 @@ test('a secret item is in no invitation, no minutes and no letter that go by mai
     .executeTakeFirstOrThrow()
   const forced = await secretary.post(`/dispatch/Resolution/${secret.resolutionId}/${secret.id}`, {addresses: 'a@b.th'})
   t.is(forced.status, 409)
+
+  const mailed = await deps.db.selectFrom('resolutionLetter').selectAll().orderBy('id').executeTakeFirstOrThrow()
+  const removal = `/resolutions/${mailed.resolutionId}/letters/${mailed.id}/removal`
+  t.regex((await secretary.post(removal, {reason: 'ผิด', version: '1'})).text, /หนังสือนี้ส่งทางอีเมลแล้ว/)
+  await sendNow(t, secretary, `${meeting}/reopening`, {reason: 'กดผิด'})
+  for (const step of ['ending', 'minutes/sending']) await send(t, secretary, `${meeting}/${step}`)
+  t.truthy((await papersOn(secretary, meeting))[1]?.behind, 'those who have the earlier minutes')
 })
 
 test('the letter of a matter that is closed to somebody does not go by mail', async (t) => {

@@ -4,7 +4,7 @@ const item = '/meetings/:id/items/:item'
 
 export const committeeWaysBack: Record<string, WayBack> = {
   agenda_change: {derived: 'It tells the members of a change of an item; a further change adds a row.'},
-  agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/correction`, `${item}/wording`],
+  agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/correction`, `${item}/wording`, `${item}/reopening`],
   agenda_offer: ['/meetings/offers/:offer/withdrawal'],
   attendance: ['/meetings/:id/record'],
   ballot: [`${item}/vote`, `${item}/dissents/:ballot/removal`],
@@ -22,6 +22,8 @@ export const committeeWaysBack: Record<string, WayBack> = {
     '/meetings/:id/edit',
     '/meetings/:id/correction',
     '/meetings/:id/record',
+    '/meetings/:id/reopening',
+    '/meetings/:id/place',
     '/meetings/:id/secrecy',
     '/meetings/:id/withdrawal',
     '/recorded-later/:id/correction',
@@ -38,7 +40,7 @@ export const committeeWaysBack: Record<string, WayBack> = {
   oversight_visit: ['/oversight/:id/visits/:visit', '/oversight/:id/visits/:visit/removal'],
   recusal: [`${item}/recusals/:recusal/lifting`, `${item}/correction`],
   resolution: [`${item}/vote`, `${item}/wording`],
-  resolution_letter: ['/resolutions/:id/letters/:letter'],
+  resolution_letter: ['/resolutions/:id/letters/:letter', '/resolutions/:id/letters/:letter/removal'],
   resolution_task: ['/resolutions/tasks/:id/correction'],
   resolution_trigram: {derived: 'It is the search index of the resolutions.'},
 }

@@ -3,6 +3,7 @@ import type {WayBack} from './way-back.ts'
 export const performanceWaysBack: Record<string, WayBack> = {
   agreement: [
     '/agreements/:id/terms',
+    '/agreements/:id/signature/correction',
     '/agreements/:id/cancellation',
     '/agreements/:id/change',
     '/recorded-later/:id/correction',
@@ -15,7 +16,11 @@ export const performanceWaysBack: Record<string, WayBack> = {
     '/agreements/:id/reports/:period/reopening',
     '/recorded-later/:id/correction',
   ],
-  agreement_change: ['/agreements/:id/change/withdrawal', '/agreements/:id/change'],
+  agreement_change: [
+    '/agreements/:id/change/withdrawal',
+    '/agreements/:id/change',
+    '/agreements/:id/changes/:change/signature/correction',
+  ],
   agreement_import: ['/agreements/:id/imports/:what/:import/removal'],
   appraisal_round: [
     '/appraisal/rounds/:id/edit',

@@ -1,7 +1,7 @@
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
 import {confirmButton, type Panel, type PersonalReader} from '#web'
-import {wasDealtWith} from '../correction/correction.ts'
+import {wasClosedWithoutVote, wasDealtWith} from '../correction/correction.ts'
 import {isOver, meetingPath} from '../meeting/meeting.ts'
 import {mayEdit, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
@@ -35,6 +35,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
   const canEdit = mayEdit(row, reader)
   const prepares = canEdit && !isOver(row) && item.state === 'waiting'
   const corrects = canEdit && wasDealtWith(item) && !read.confirmed
+  const reopens = corrects && wasClosedWithoutVote(item)
   const path = itemPath(item)
   return {
     title: item.title,
@@ -50,6 +51,15 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     menu: [
       ...(prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []),
       ...(corrects ? [{label: t('correction.item.title'), href: `${path}/correction`, icon: 'pencil'}] : []),
+      ...(reopens
+        ? [
+            {
+              label: t('correction.itemReopening.title'),
+              href: `${row.state === 'open' ? path : meetingPath(row.id)}/reopening`,
+              icon: 'history',
+            },
+          ]
+        : []),
     ],
     room: canEdit && (row.state === 'open' || row.state === 'called') ? `${meetingPath(row.id)}/room` : null,
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,

@@ -17,7 +17,12 @@ export async function addConfirmation(tx: Tx, meeting: MeetingTable, earlier: Me
 
 /** Puts the minutes of a meeting that has just ended on the agendas of those to come. */
 export async function confirmLater(tx: Tx, ended: MeetingTable): Promise<void> {
-  for (const meeting of await comingMeetings(tx.db, ended)) await addConfirmation(tx, meeting, ended)
+  for (const meeting of await comingMeetings(tx.db, ended)) {
+    // they are there already if the meeting was reopened
+    const agenda = await allItems(tx.db, meeting.id)
+    if (!agenda.some(({sourceId, state}) => sourceId === ended.id && state === 'waiting'))
+      await addConfirmation(tx, meeting, ended)
+  }
 }
 
 /** Takes minutes that have been confirmed off the agendas of meetings to come. */

@@ -100,7 +100,8 @@ async function findKeepers(
 
 /** Copies recusals to an item that was carried over, also for members who have a different seat by now. */
 export async function copyRecusals(tx: Tx, from: AgendaItemTable, to: AgendaItemTable, seats: readonly Seat[]) {
-  const out = (await recusalsOf(tx.db, [from.id])).filter(isOut)
+  const known = (await recusalsOf(tx.db, [to.id])).filter(isOut).map(({personId}) => personId)
+  const out = (await recusalsOf(tx.db, [from.id])).filter((row) => isOut(row) && !known.includes(row.personId))
   if (out.length > 0) {
     const seatOf = ({memberId, personId}: RecusalTable) =>
       seats.find((seat) => personOf(seat) === personId)?.id ?? memberId

@@ -1,8 +1,10 @@
 // The fields by which the record of a meeting and a vote are corrected.
+
 import {field, type Versioned} from '#web'
-import {choices, ticked} from '#web/fields'
+import {choices, problemAt, ticked} from '#web/fields'
 import {itemFields} from '../agenda/agenda-item.fields.ts'
 import {hour} from '../meeting/meeting.ts'
+import {grounds} from '../meeting/procedure.ts'
 import {countFields, textField} from '../resolution/resolution.fields.ts'
 
 const reason = field.textarea(2000, {label: 'correction.reason'})
@@ -30,7 +32,14 @@ export const itemCorrectionFields = {
   background,
   proposal,
   parties: field.custom({...parties.widget, help: 'correction.item.partiesHelp'}, parties.schema),
+  recusedId: field.reference({label: 'correction.item.recused', optional: true}),
+  ground: field.select(grounds, 'meeting.ground', {label: 'correction.item.ground', optional: true}),
   recusalIds: wrongRecusals([]),
   reason,
 }
 export type ItemCorrection = Versioned<typeof itemCorrectionFields>
+
+export const checkLateRecusal = ({recusedId, ground}: Partial<ItemCorrection>) => [
+  ...(ground && recusedId === null ? [problemAt('recusedId', 'form.choiceRequired')] : []),
+  ...(recusedId && ground === null ? [problemAt('ground', 'form.choiceRequired')] : []),
+]

@@ -1,23 +1,31 @@
-import type {Deps} from '#core'
+import type {Deps, Reader, Translate} from '#core'
 import {conflict} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {type Ctx, formGroup, type Routes} from '#web'
-import {partiesOf} from '../agenda/agenda-item.store.ts'
+import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemInRoom, itemRoute} from '../agenda/item-reading.ts'
 import {isOut} from '../agenda/recusal.ts'
-import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {isFromPaper} from '../meeting/meeting.ts'
+import {type MeetingRow, meetingsNotBegun} from '../meeting/meeting.store.ts'
+import {isFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
-import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {choiceRows, countWidgets} from '../resolution/resolution.fields.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
 import {ballotsOf} from '../resolution/resolution.store.ts'
+import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
 import {correctRecord, correctVote} from './correction.actions.ts'
-import {itemCorrectionFields, recordFields, voteCorrectionFields, wrongRecusals} from './correction.fields.ts'
+import {
+  checkLateRecusal,
+  itemCorrectionFields,
+  recordFields,
+  voteCorrectionFields,
+  wrongRecusals,
+} from './correction.fields.ts'
 import {recordPath, votePath, wasDealtWith} from './correction.ts'
 import {correctItem} from './item-correction.actions.ts'
+import {reopenItem, reopenMeeting, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
 
 const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
 const hourOf = (instant: string | null) => instant && hours.format(new Date(instant))
@@ -49,7 +57,31 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => correctRecord(tx, id, {...input, version}),
     flash: 'meeting.said.corrected',
   })
+  meetingForm('reopening', {
+    path: `${meetingPath(':id')}/reopening`,
+    async requireOpen(row, ctx) {
+      requireReopenable(row)
+      await requireUnconfirmed(ctx, deps, row.id)
+    },
+    fields: {reason: slipReason},
+    version: (row) => row.version,
+    page: (row, t) => (row.state === 'ended' ? {lead: t('correction.reopening.endedLead')} : {}),
+    follows: otherAgendas,
+    run: (tx, {id}, input, {version}) => reopenMeeting(tx, deps, id, {...input, version}),
+  })
   const itemForm = itemForms(router, deps, 'correction')
+  itemForm('itemReopening', {
+    path: `${itemRoute}/reopening`,
+    async requireOpen(record, ctx) {
+      await requireUnconfirmed(ctx, deps, record.row.id)
+      requireItemReopenable(record)
+    },
+    fields: {reason: slipReason},
+    version: ({item}) => item.version,
+    follows: (db, {row}, t) => otherAgendas(db, row, t),
+    run: (tx, {row, item}, input, {version}) => reopenItem(tx, row.id, item.id, {...input, version}),
+    redirect: (_, {row}) => roomPath(row.id),
+  })
   itemForm('item', {
     path: `${itemRoute}/correction`,
     async load(ctx: Ctx) {
@@ -58,15 +90,21 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       const recused = recusals.flatMap(({id, memberId}) =>
         sitting.seats.filter((seat) => seat.id === memberId).map(({name}) => ({id, name})),
       )
-      return {row, item, recused}
+      const others = sitting.seats.filter(({id, counts}) => counts && !recusals.some(({memberId}) => memberId === id))
+      return {row, item, recused, others}
     },
-    requireOpen({item}) {
+    async requireOpen({row, item}, ctx) {
+      await requireUnconfirmed(ctx, deps, row.id)
       if (!wasDealtWith(item)) throw conflict('correction.problem.notDealtWith')
     },
     fields: itemCorrectionFields,
     messages: 'agenda',
     adapt: ({recused}) => ({recusalIds: wrongRecusals(recused.map(({id}) => id))}),
-    widgets: ({recused}) => ({recusalIds: recused.length > 0 ? {options: seatOptions(recused)} : null}),
+    widgets: ({recused, others}) => ({
+      recusalIds: recused.length > 0 ? {options: seatOptions(recused)} : null,
+      recusedId: {options: seatOptions(others)},
+    }),
+    check: checkLateRecusal,
     values: async ({item}) => ({
       ...item,
       parties: (await partiesOf(deps.db, [item.id])).map(({name}) => name).join('\n'),
@@ -105,6 +143,19 @@ async function requireCorrectable(ctx: Ctx, deps: Deps, row: MeetingRow): Promis
   const {id, state} = row
   if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
   if (state !== 'ended') throw conflict('minutes.problem.notEnded')
-  const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, id)
-  if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
+  await requireUnconfirmed(ctx, deps, id)
+}
+
+const requireUnconfirmed = ({state}: Ctx, {db}: Deps, meetingId: string) =>
+  assertUnconfirmed({db, ability: state.caller.ability}, meetingId)
+
+/** How many items wait on the committee's other agendas. No titles, because the reader may be barred from some. */
+async function otherAgendas(db: Reader, row: MeetingRow, t: Translate) {
+  const others = (await meetingsNotBegun(db, row.committeeId)).filter(({id}) => id !== row.id)
+  return Promise.all(
+    others.map(async ({id, number, year}) => ({
+      label: t('correction.itemsOf', {number, year}),
+      value: String((await itemPlaces(db, id)).filter(({state}) => state === 'waiting').length),
+    })),
+  )
 }

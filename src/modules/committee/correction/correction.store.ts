@@ -1,4 +1,4 @@
-import type {Writer} from '#core'
+import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
 import type {Choice} from '../resolution/vote.ts'
 import type {AttendanceTable} from '../tables.ts'
@@ -25,3 +25,16 @@ export async function replaceBallots(db: Writer, resolutionId: string, choices: 
   await db.deleteFrom('ballot').where('resolutionId', '=', resolutionId).execute()
   if (rows.length > 0) await db.insertInto('ballot').values(rows).execute()
 }
+
+/** There are several if one was withdrawn and the item was carried over again. */
+export const carriedOnFrom = (db: Reader, itemId: string) =>
+  db.selectFrom('agendaItem').select(['id', 'meetingId']).where('carriedFrom', '=', itemId).orderBy('id').execute()
+
+/** The meeting that repeats a failed one. */
+export const recallOf = (db: Reader, failedId: string) =>
+  db
+    .selectFrom('meeting')
+    .select(['number', 'year'])
+    .where('recallOf', '=', failedId)
+    .where('state', '<>', 'cancelled')
+    .executeTakeFirst()

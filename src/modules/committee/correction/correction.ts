@@ -1,13 +1,17 @@
 // What was recorded in the room can be corrected until the minutes are confirmed.
 import {itemPath} from '../agenda/agenda-item.ts'
-import {meetingPath} from '../meeting/meeting.ts'
-import type {AgendaItemTable} from '../tables.ts'
+import {isFromPaper, isOver, meetingPath} from '../meeting/meeting.ts'
+import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 
 export const recordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
 export const votePath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/vote`
 
 /** It was opened and closed in the room. */
 export const wasDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean => openedAt !== null && closedAt !== null
+
+export const wasClosedWithoutVote = ({state}: AgendaItemTable): boolean => state === 'noted' || state === 'deferred'
+
+export const isReopenable = (row: MeetingTable): boolean => isOver(row) && !isFromPaper(row)
 
 /** The instant of an hour on the day of a meeting. */
 export const instantOn = (day: string, time: string): string => new Date(`${day}T${time}:00+07:00`).toISOString()

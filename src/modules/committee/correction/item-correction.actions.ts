@@ -1,4 +1,5 @@
-// Corrects an item that the meeting has dealt with. Nobody is recused anew, because the minutes say who did take part.
+// Corrects an item that the meeting has dealt with. A new name recuses nobody, because the minutes say who took part.
+
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {renewAbilities} from '#services/accounts'
@@ -13,10 +14,11 @@ import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {roomOf} from '../room/room.actions.ts'
 import type {ItemCorrection} from './correction.fields.ts'
 import {wasDealtWith} from './correction.ts'
+import {recuseLate} from './late-recusal.actions.ts'
 
 /** @throws Refusal conflict; invalid at `parties`, or at `recusalIds`: the item is about that member */
 export async function correctItem(tx: Tx, meetingId: string, id: string, input: ItemCorrection): Promise<void> {
-  const {title, background, proposal, reason} = input
+  const {title, background, proposal, recusedId, ground, reason} = input
   const {room} = await roomOf(tx, meetingId)
   await assertUnconfirmed(tx, meetingId)
   const item = await editableItem(tx, meetingId, id, input.version)
@@ -36,6 +38,7 @@ export async function correctItem(tx: Tx, meetingId: string, id: string, input: 
       throw invalidField('recusalIds', 'room.problem.concernsHim', {name})
     await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
   }
+  if (recusedId && ground) await recuseLate(tx, room, item, {memberId: recusedId, ground, reason})
   const resolution = await resolutionOfItem(tx.db, tx.ability, id)
   if (resolution) await shelveResolution(tx.db, resolution.resolvedOn, [title, ...people.map(({name}) => name)])
   await renewAbilities(tx)

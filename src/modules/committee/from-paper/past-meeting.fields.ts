@@ -21,7 +21,7 @@ export type PastResolution = Input<typeof pastResolutionFields>
 /** Further resolutions are added on the meeting's page. */
 export const resolutionKeys = Array.from({length: 10}, (_, at) => String(at + 1))
 
-const pastHourAndPlace = {
+export const pastHourAndPlace = {
   startsAt: field.custom(
     {kind: 'text', label: 'meeting.field.startsAt', help: 'meeting.field.startsAtHelp', width: 'short', optional: true},
     optionalText(20)

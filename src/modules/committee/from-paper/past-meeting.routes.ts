@@ -5,7 +5,7 @@ import {type Ctx, type FormModel, field, formGroup, type Routes} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemRoute} from '../agenda/item-reading.ts'
-import {committeesFor} from '../meeting/meeting.store.ts'
+import {committeesFor, meetings} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, idIn, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
@@ -13,6 +13,7 @@ import {lockedPastMeeting, recordPastMeeting, requireFromPaper, withdrawPastMeet
 import {
   checkResolutions,
   followUpProblems,
+  pastHourAndPlace,
   pastMeetingFields,
   pastResolutionFields,
   resolutionKeys,
@@ -60,6 +61,15 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     fields: pastResolutionFields,
     check: (input, {heldOn}) => followUpProblems(input, heldOn),
     run: async (tx, {id}, input) => copyResolution(tx, await lockedPastMeeting(tx, id, null), input),
+  })
+  form('place', {
+    path: `${one}/place`,
+    requireOpen: requireFromPaper,
+    fields: {...pastHourAndPlace, reason},
+    values: (row) => row,
+    version: (row) => row.version,
+    run: async (tx, {id}, {startsAt, place, reason}, {version}) =>
+      meetings.change(tx, await lockedPastMeeting(tx, id, version), {startsAt, place}, 'changed', {reason}),
   })
   form('secrecy', {
     path: `${one}/secrecy`,

@@ -7,7 +7,7 @@ import {allItems, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers} from '../agenda/agenda-item.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {isOut} from '../agenda/recusal.ts'
-import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {timesReopened, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {confirmedMinutes} from '../minutes/minutes-document.ts'
 import {documentHead, secrecyMark} from './agenda.paper.ts'
@@ -102,6 +102,6 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
       href: minutesPath(row.id),
     }
   }
-  const edition = state === 'sent' ? 1 : 2
+  const edition = (state === 'sent' ? 1 : 2) + (await timesReopened(db, minutes.id))
   return {name: 'minutes', label, edition, secret: isInquiry(row), help: 'dispatch.help.minutes', contentFor}
 }

@@ -7,7 +7,7 @@ import type {CopyOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
-import {isFromPaper, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
+import {isFromPaper, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
 import {mayEdit, meetingCrumbs, meetingName} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
@@ -70,7 +70,7 @@ export function meetingPage(
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
     menu: isPast
       ? pastMenu(path, canEdit, t)
-      : menuOf(row, path, canEdit, row.state === 'ended' && minutes?.state !== 'confirmed', t),
+      : menuOf(row, path, canEdit, isOver(row) && minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
     changes: changes.map((change) => ({
@@ -151,6 +151,7 @@ function mainAction(row: MeetingFile['row'], path: string, t: PersonalReader['t'
 const pastMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
   canEdit
     ? [
+        {label: t('pastMeeting.form.place.title'), href: `${path}/place`, icon: 'pencil'},
         {label: t('pastMeeting.form.secrecy.title'), href: `${path}/secrecy`, icon: 'lock'},
         {label: t('pastMeeting.form.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'},
       ]
@@ -170,7 +171,8 @@ function menuOf(
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
     ...(canEdit && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
-    ...(canEdit && corrects ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
+    ...(canEdit && corrects && state === 'ended' ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
+    ...(canEdit && corrects ? [entry('correction.reopening.title', `${path}/reopening`, 'history')] : []),
     ...(canEdit && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.correction.title', `${path}/correction`, 'pencil')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),

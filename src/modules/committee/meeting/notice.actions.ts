@@ -94,7 +94,7 @@ export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: Pos
 }
 
 /** Drops the members' answers, and issues the invitation and the agenda anew. */
-async function callAgain(
+export async function callAgain(
   tx: Tx,
   deps: Deps,
   {id, committeeId, heldOn}: MeetingTable,

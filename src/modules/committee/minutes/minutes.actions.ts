@@ -80,7 +80,8 @@ export async function editDiscussion(
 
 /** Opens the minutes to the members for reading and remarks, and keeps their text as it is sent. */
 export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promise<void> {
-  const {row} = await editableMinutes(tx, meetingId, null)
+  const {meeting, row} = await editableMinutes(tx, meetingId, null)
+  if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   if (row.state !== 'draft') throw conflict('minutes.problem.sent')
   const document = JSON.stringify(await wholeMinutes(tx, deps, row))
   await allMinutes.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')

@@ -46,7 +46,11 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
       remarks && !comments.some(({accountId}) => accountId === reader.actor.accountId)
         ? press({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
         : null,
-    notices: canEdit ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)] : [],
+    notices: canEdit
+      ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)]
+      : mayEdit(meeting, reader)
+        ? [{tone: 'info', title: null, text: t('minutes.problem.confirmed'), items: []}]
+        : [],
     document: {...document, parts: document.parts.map((part) => partOf(part, canEdit ? path : null, t))},
     remarks: comments.map((comment) => ({
       by: comment.memberName,

@@ -192,3 +192,15 @@ async function minutesNames(db: Reader, ids: string[]): Promise<Map<string, stri
     .execute()
   return new Map(rows.map(({id, name, number, year}) => [id, `รายงานการประชุม${name} ครั้งที่ ${number}/${year}`]))
 }
+
+/** How often minutes that were sent became a draft again. */
+export async function timesReopened(db: Reader, id: string): Promise<number> {
+  const events = await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', minutesSubject)
+    .where('subjectId', '=', id)
+    .where('type', '=', `${event}.reopened`)
+    .execute()
+  return events.length
+}

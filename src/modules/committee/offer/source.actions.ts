@@ -68,10 +68,10 @@ export async function addParties(tx: Tx, matter: Matter, people: readonly Concer
 }
 
 /** Makes an offer and its items secret, which encrypts their papers. */
-export async function makeSecret(tx: Tx, {offer, items: placed}: Matter): Promise<void> {
+export async function makeSecret(tx: Tx, {offer, items: placed, strays}: Matter): Promise<void> {
   if (offer.secrecy === 'open')
     await allOffers.change(tx, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
-  for (const {id} of placed) {
+  for (const {id} of [...placed, ...strays]) {
     const item = await items.locked(tx, id, null)
     if (item.secrecy === 'open') await items.change(tx, item, {secrecy: 'secret'})
   }

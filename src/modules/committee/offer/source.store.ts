@@ -28,7 +28,13 @@ export async function mattersOf(db: Reader, subject: string, ids: readonly strin
       .orderBy('agendaItem.id')
       .execute(),
   ])
-  return offers.map((offer) => ({offer, items: items.filter(({sourceId}) => sourceId === offer.subjectId)}))
+  // an item that was carried over by mistake is withdrawn and unlinked, which does not withdraw the matter
+  const isStray = ({id, state, carriedFrom}: (typeof items)[number]) =>
+    state === 'withdrawn' && carriedFrom === null && !offers.some(({itemId}) => itemId === id)
+  return offers.map((offer) => {
+    const own = items.filter(({sourceId}) => sourceId === offer.subjectId)
+    return {offer, items: own.filter((item) => !isStray(item)), strays: own.filter(isStray)}
+  })
 }
 
 export type Matter = Awaited<ReturnType<typeof mattersOf>>[number]

@@ -1,5 +1,6 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {notFound} from '#lib'
+import {conflict, notFound} from '#lib'
+import {deliveriesOf} from '#services/dispatch'
 import {archiveIssued} from '#services/documents'
 import {meetings} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from './resolution.ts'
@@ -45,6 +46,16 @@ export async function changeLetter(
   assertUnchanged(row, version)
   await letters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
   await archiveIfSent(tx, deps, id, {...input, reason})
+}
+
+/** Removes a letter that was entered by mistake. @throws Refusal conflict: it was mailed, so it did go out */
+export async function removeLetter(tx: Tx, resolutionId: string, id: string, input: {reason: string; version: number}) {
+  const {unitId} = await editableResolution(tx, resolutionId)
+  const row = await letters.locked(tx, id, input.version, {resolutionId})
+  const mails = await deliveriesOf(tx.db, {subject: resolutionSubject, id: resolutionId})
+  if (mails.some(({paper, state}) => paper === id && state !== 'failed'))
+    throw conflict('resolutionLetter.problem.mailed')
+  await letters.remove(tx, row, 'letter-removed', {unitId, reason: input.reason})
 }
 
 type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}

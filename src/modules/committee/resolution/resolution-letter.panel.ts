@@ -25,6 +25,7 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
           sent: row.letter === null ? null : t('resolutionLetter.sent', {letter: row.letter, day: row.sentOn ?? ''}),
           edit: letterPath(row),
           print: `${letterPath(row)}/print`,
+          remove: `${letterPath(row)}/removal`,
         })),
         untold: untoldOf(named, letters).map((name) => ({name, href: write(name)})),
         write: `${lettersPath(id)}/new`,

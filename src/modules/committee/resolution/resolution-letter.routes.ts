@@ -3,10 +3,11 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {type Ctx, formGroup, queryOf, type Routes} from '#web'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {changeLetter, writeLetter} from './resolution-letter.actions.ts'
+import {changeLetter, removeLetter, writeLetter} from './resolution-letter.actions.ts'
 import {checkLetter, letterFields} from './resolution-letter.fields.ts'
 import {draftLetter, itemOf, resolutionLetter} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
@@ -47,6 +48,15 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
         letter ? changeLetter(tx, deps, id, letter.id, {...input, version}) : writeLetter(tx, deps, id, input),
       flash,
     })
+  form('removal', {
+    path: `${one}/removal`,
+    fields: {reason: slipReason},
+    version: ({letter}) => letter?.version,
+    lead: ({letter}) => ({name: letter?.addressee ?? ''}),
+    page: () => ({grave: true}),
+    run: (tx, {resolution}, input, {version, param}) =>
+      removeLetter(tx, resolution.id, param('letter'), {...input, version}),
+  })
   router.get(`${one}/print`, async (ctx) => {
     const {letter} = await letterOf(ctx, deps)
     if (!letter) throw notFound()

@@ -69,7 +69,7 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
 }
 
 /** Counts members who stayed although challenged, with the closest ballot that allowed it. */
-function letStay(recusals: readonly RecusalTable[], present: readonly string[]) {
+export function letStay(recusals: readonly RecusalTable[], present: readonly string[]) {
   const stayed = recusals.filter(
     ({way, kept, liftedAt, memberId}) =>
       way === 'challenged' && kept === 1 && liftedAt === null && present.includes(memberId),

@@ -1,4 +1,4 @@
-import type {Tx} from '#core'
+import type {Ability, Reader, Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {sameText} from '#thai'
@@ -45,7 +45,10 @@ export async function openItem(tx: Tx, meetingId: string, id: string): Promise<v
 }
 
 /** Protects confirmed minutes from changes to what they say. @throws Refusal conflict */
-export async function assertUnconfirmed({db, ability}: Tx, meetingId: string): Promise<void> {
+export async function assertUnconfirmed(
+  {db, ability}: {db: Reader; ability: Ability},
+  meetingId: string,
+): Promise<void> {
   if ((await visibleMinutes(db, ability, meetingId))?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
 }
 

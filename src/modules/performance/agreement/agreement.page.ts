@@ -1,5 +1,6 @@
 import {can} from '#core'
 import {decisionPath, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
+import {type PaperRecordTable, scansOf} from '#services/from-paper'
 import type {TimelineEvent} from '#services/history'
 import type {PageReader} from '#web'
 import {confirmButton, type Panel} from '#web'
@@ -16,6 +17,7 @@ import {agreementPath, agreementsPath, isInForce, partyText, periodsOf, stateBad
 import {shortTitle} from './agreement-crumbs.ts'
 import {scoreShown} from './agreements.page.ts'
 import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
+import {signatureSlips} from './signature-slip.page.ts'
 
 export type AgreementRead = {
   row: NamedAgreement
@@ -28,7 +30,8 @@ export type AgreementRead = {
   owners: ReadonlyMap<string, string>
   sides: readonly SignedSide[]
   papers: readonly KnownApprovalRequest[]
-  files: object[]
+  files: {id: string}[]
+  marks: readonly PaperRecordTable[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }
@@ -82,6 +85,8 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
       closedOn: approvalRequest.closedOn,
     })),
     files: read.files,
+    // the mark of what was recorded from paper shows its own scans
+    otherFiles: read.files.filter(({id}) => !read.marks.flatMap(scansOf).includes(id)),
     panels: read.panels,
     history: read.history.events,
     allHistory: read.history.all,
@@ -106,6 +111,7 @@ function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) 
     ...(drafts && draft ? [form(draft.change ? 'changeTerms' : 'terms', 'pencil', 'terms')] : []),
     ...(isUnsigned ? [form('fromPaper', 'upload', 'from-paper')] : []),
     ...(drafts && row.state === 'signed' && !openChange(read) ? [form('change', 'pencil')] : []),
+    ...(can(ability, 'propose', 'Agreement', row) ? signatureSlips(read, t) : []),
     item('print.print', 'print', 'printer'),
     item('dashboard.comparison.title', 'years', 'chart'),
     ...(drafts && (row.state === 'draft' || row.state === 'half-signed') ? [form('cancellation', 'trash')] : []),

@@ -3,6 +3,7 @@ import {forbidden, idPattern, notFound, once} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
+import {paperEntriesOf} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -125,6 +126,7 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
     sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),
     papers: await approvalRequestsOf(deps.db, reader.ability, agreementSubject, row.id),
     files: await filesFor(deps, agreementSubject, row.id, reader.t),
+    marks: await paperEntriesOf(db, {subject: agreementSubject, id: row.id}),
     panels: await panelsOf(deps, caller, {subject: agreementSubject, id: row.id}, lang),
     history: await timelineFor(deps, caller, agreementSubject, row.id, lang),
   }

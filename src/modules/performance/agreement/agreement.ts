@@ -1,6 +1,6 @@
 // คำรับรองการปฏิบัติราชการ: what one side promises another for a fiscal year, and the indicators that measure it.
 import type {Translate} from '#core'
-import {frameworks, type Level} from '../framework/framework.ts'
+import {frameworkOf, frameworks, type Level} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 
 export const agreementSubject = 'Agreement'
@@ -21,6 +21,9 @@ export const periodsOf = ({periods}: Pick<AgreementTable, 'periods'>): number[] 
 /** Whether everybody who uses this program has signed. */
 export const isInForce = ({state}: Pick<AgreementTable, 'state'>): boolean =>
   state === 'signed' || state === 'half-signed'
+
+/** Whether the receiving side does not use this program. */
+export const isOutside = (row: AgreementTable) => frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
 
 const tones = {
   draft: 'neutral',

@@ -5,13 +5,11 @@ import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#service
 import {archiveIssued} from '#services/documents'
 import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
 import type {Day} from '#thai'
-import {frameworkOf} from '../framework/framework.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {agreementSheet} from '../paper/agreement.paper.ts'
 import {deleteReport, reportsOf} from '../report/report.store.ts'
-import type {AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementMatter, agreementSubject} from './agreement.ts'
+import {agreementMatter, agreementSubject, isOutside} from './agreement.ts'
 import {changesOf} from './change.store.ts'
 import {editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
@@ -19,8 +17,6 @@ import {lacking, recordOutsideSignature} from './signing.actions.ts'
 
 /** `doneOn` and `signer` are those of the receiving side, which signs last. */
 type Signed = Paper & {signer: string; signerPost: string | null; makerSignedOn: Day | null; version: number}
-
-const isOutside = (row: AgreementTable) => frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
 
 /** @throws Refusal invalid, with everything that is missing; conflict unless it is a draft */
 export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {

@@ -17,6 +17,7 @@ import {agreementMatter, agreementSubject} from './agreement.ts'
 import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
+import {signedByBothOn} from './signature-slip.actions.ts'
 import {changeSigned} from './signed-change.actions.ts'
 
 const thai = translator('th')
@@ -137,9 +138,8 @@ export async function recordOutsideSignature(
   const change = await openChange(tx.db, id)
   const waiting = change ?? row
   if (waiting.state !== 'half-signed') throw conflict('agreement.problem.notHalfSigned')
-  if (signedOn > tx.today) throw invalidField('signedOn', 'agreement.problem.notYet')
   const {makerSignedOn, decisionId} = waiting
-  const last = makerSignedOn !== null && makerSignedOn > signedOn ? makerSignedOn : signedOn
+  const last = signedByBothOn(tx, makerSignedOn, signedOn)
   if (change) return changeSigned(tx, row, change, {makerSignedOn, signedOn: last, decisionId})
   const signed = {state: 'signed', receiverName, receiverSignedOn: signedOn, signedOn: last} as const
   await agreements.change(tx, row, signed, 'signed', {after: {day: signedOn}})

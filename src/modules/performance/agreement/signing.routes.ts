@@ -1,10 +1,11 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
 import type {Deps, Tx} from '#core'
-import {conflict} from '#lib'
+import {conflict, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {approvalFields, decisionPath} from '#services/approvals'
 import {storeFile} from '#services/files'
+import {slipReason} from '#services/from-paper'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
@@ -16,7 +17,9 @@ import {agreementPath, agreementSubject, periodsOf} from './agreement.ts'
 import {crumbsTo} from './agreement-crumbs.ts'
 import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {beginChange, withdrawChange} from './change.actions.ts'
+import {changesOf} from './change.store.ts'
 import {recordSignedAgreement} from './from-paper.actions.ts'
+import {correctChangeSignature, correctSignature, requireOutsideSignature} from './signature-slip.actions.ts'
 import {proposeAgreement, recordOutsideSignature} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
 
@@ -104,6 +107,30 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
       await storeScans(tx, row, ctx)
     },
     flash: 'agreement.said.signed',
+  })
+  form('outsideSlip', {
+    path: `${one}/signature/correction`,
+    load: proposable,
+    requireOpen: (row) => requireOutsideSignature(deps.db, row),
+    fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: slipReason},
+    values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => correctSignature(tx, deps, id, {...input, version}),
+  })
+  form('outsideSlip', {
+    path: `${one}/changes/:change/signature/correction`,
+    async load(ctx: Ctx) {
+      const row = await proposable(ctx)
+      const change = (await changesOf(deps.db, row.id)).find(({id}) => id === ctx.params.change)
+      if (!change) throw notFound()
+      return {...row, change}
+    },
+    requireOpen: (row) => requireOutsideSignature(deps.db, row, row.change),
+    fields: {signedOn: field.actDay(), reason: slipReason},
+    values: ({change}) => ({signedOn: change.signedOn}),
+    version: ({change}) => change.version,
+    page: ({change: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
+    run: (tx, {change}, input, {version}) => correctChangeSignature(tx, change, {...input, version}),
   })
   form('change', {
     path: `${one}/change`,

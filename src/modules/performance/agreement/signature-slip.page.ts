@@ -1,0 +1,19 @@
+import type {Translate} from '#core'
+import type {PaperRecordTable} from '#services/from-paper'
+import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
+import {agreementPath, isOutside} from './agreement.ts'
+
+type Signed = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
+
+/** Menu entries for the outside party's signatures. One that was recorded from paper is corrected at its mark. */
+export function signatureSlips({row, changes, marks}: Signed, t: Translate) {
+  if (!isOutside(row) || row.state !== 'signed') return []
+  const path = agreementPath(row.id)
+  const link = (label: string, of: string) => ({label, href: `${of}/signature/correction`, icon: 'pencil'})
+  return [
+    ...(marks.some(({act}) => act === 'agreement-signed') ? [] : [link(t('agreement.outsideSlip.title'), path)]),
+    ...changes
+      .filter(({state}) => state === 'signed')
+      .map(({id, edition}) => link(t('agreement.outsideSlip.ofEdition', {edition}), `${path}/changes/${id}`)),
+  ]
+}

@@ -1,0 +1,170 @@
+import test, {type ExecutionContext} from 'ava'
+import {sendNow} from '../../support/appraisals.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+
+const reason = 'กดผิด'
+
+async function office(t: ExecutionContext, options: Parameters<typeof heldMeeting>[1] = {}) {
+  const made = await heldMeeting(t, options)
+  const {deps, secretary, committeeId, members} = made
+  const post = (path: string, fields = {}) => send(t, secretary, path, fields)
+  const rowOf = (path: string) =>
+    deps.db
+      .selectFrom(path.includes('items') ? 'agendaItem' : 'meeting')
+      .select(['state', 'version'])
+      .where('id', '=', path.slice(-26))
+      .executeTakeFirstOrThrow()
+  const agenda = (path: string) =>
+    deps.db.selectFrom('agendaItem').selectAll().where('meetingId', '=', path.slice(-26)).orderBy('id').execute()
+  return {
+    ...made,
+    item: made.items[0]!,
+    post,
+    rowOf,
+    firstItem: async (path: string) => `${path}/items/${(await agenda(path))[0]?.id}`,
+    states: async (path: string) => (await agenda(path)).map(({state}) => state),
+    plan: (more = {}) =>
+      post('/meetings', {committeeId, heldOn: '15/1/2570', startsAt: '14:00', place: 'ห้อง 2', ...more}),
+    reopen: (path: string) => sendNow(t, secretary, `${path}/reopening`, {reason}),
+    async refusal(path: string, form = 'reopening', fields = {}) {
+      const version = String((await rowOf(path)).version)
+      return problemsIn((await secretary.post(`${path}/${form}`, {reason, version, ...fields})).text)
+    },
+    async begin(path: string) {
+      await sendNow(t, secretary, `${path}/notice`, {letter: 'ว 2', sentOn: '5/1/2570'})
+      for (const {id} of members) await post(`${path}/arrivals`, {memberId: id})
+      await post(`${path}/opening`)
+    },
+  }
+}
+
+test('a wrongly deferred item comes back with its copies, and whoever was barred meanwhile stays so', async (t) => {
+  const secret = matter({secrecy: 'secret'})
+  const {secretary, members, meeting, item, items, post, plan, reopen, refusal, states, firstItem} = await office(t, {
+    items: [secret, matter()],
+  })
+  const next = await plan()
+  await post(`${item}/copies`, {memberIds: members[0]!.id, givenOn: '15/1/2570'})
+  for (const path of [meeting, item]) await post(`${path}/opening`)
+  t.regex(await refusal(item), /เฉพาะเรื่องที่รับทราบ/)
+  await post(`${item}/closing`, {as: 'deferred'})
+  await sendNow(t, secretary, `${await firstItem(next)}/edit`, {...secret, part: '3', parties: 'ปิติ ยินดี'})
+  await post(`${items[1]}/opening`)
+  await refusal(item)
+  t.deepEqual(await states(meeting), ['deferred', 'open'])
+  await post(`${items[1]}/closing`, {as: 'noted'})
+  for (const path of [meeting, item]) t.is((await members[0]!.client.post(`${path}/reopening`, {reason})).status, 403)
+  t.regex(await refusal(item, 'reopening', {confirmed: 'none'}), /ครั้งที่ 2\/2570/)
+  await reopen(item)
+  t.deepEqual(await states(next), ['withdrawn'])
+  t.is((await secretary.getJson(item)).json().copies.rows.length, 1)
+  t.is((await members[3]!.client.get(item)).status, 404)
+  await post(`${item}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
+  await reopen(items[1]!)
+  t.deepEqual(await states(meeting), ['decided', 'open'])
+})
+
+test('a wrongly ended meeting goes on with those who were there, and its minutes are sent anew', async (t) => {
+  const {deps, secretary, members, meeting, item, items, post, plan, reopen, refusal, states} = await office(t, {
+    items: [matter(), matter()],
+  })
+  const next = await plan()
+  const minutes = `${meeting}/minutes`
+  for (const path of [meeting, item]) await post(`${path}/opening`)
+  t.regex(await refusal(meeting), /ไม่มีการเลิก/)
+  await post(`${item}/closing`, {as: 'deferred'})
+  await post(`${meeting}/departures`, {memberId: members[5]!.id})
+  for (const path of [`${items[1]}/opening`, `${meeting}/ending`, minutes, `${minutes}/sending`]) await post(path)
+  t.regex(await refusal(item), /งดประชุมก่อน/)
+  await reopen(meeting)
+  t.deepEqual(await states(meeting), ['deferred', 'waiting'])
+  t.is((await members[0]!.client.get(minutes)).status, 404)
+  t.is((await secretary.post(`${minutes}/sending`, {})).status, 409)
+  await post(`${items[1]}/opening`)
+  await post(`${items[1]}/resolution`, {way: 'assent', text: 'ให้สำรวจ'})
+  t.like(await deps.db.selectFrom('resolution').selectAll().execute(), [{present: 5}])
+  for (const path of [`${meeting}/ending`, `${minutes}/sending`]) await post(path)
+  t.regex((await members[0]!.client.get(minutes)).text, /ให้สำรวจ/)
+  t.deepEqual(await states(next), ['waiting', 'withdrawn', 'waiting'], 'the minutes are on it once')
+})
+
+test('a failure is taken back once the meeting that repeats it is cancelled', async (t) => {
+  const {secretary, meeting, post, plan, reopen, refusal, states, rowOf} = await office(t, {there: 2})
+  await post(`${meeting}/failure`)
+  const recall = await plan({recallOf: meeting.slice(-26), heldOn: '22/1/2570'})
+  const third = await plan({heldOn: '22/2/2570'})
+  t.regex(await refusal(meeting), /งดประชุมครั้งนั้นก่อน/)
+  await sendNow(t, secretary, `${recall}/cancellation`, {reason})
+  await reopen(meeting)
+  t.like(await rowOf(meeting), {state: 'called'})
+  for (const path of [recall, third]) t.deepEqual(await states(path), ['withdrawn'])
+  t.regex(await refusal(recall), /กำหนดการประชุมใหม่แทน/)
+})
+
+test('a cancellation is taken back and members are asked again, unless a later meeting took the items up', async (t) => {
+  const {deps, secretary, members, meeting, post, plan, reopen, refusal, rowOf, begin, firstItem} = await office(t, {
+    there: 0,
+  })
+  const cancel = (path: string) => sendNow(t, secretary, `${path}/cancellation`, {reason})
+  await post(`${meeting}/members/${members[1]!.id}/reply`, {answer: 'attends'})
+  await cancel(meeting)
+  await reopen(meeting)
+  t.regex((await members[1]!.client.get('/')).text, /#reply/)
+  await cancel(meeting)
+  const next = await plan()
+  await cancel(next)
+  await deps.db.updateTable('committee').set({closedOn: '2027-01-15'}).execute()
+  await refusal(next)
+  t.like(await rowOf(next), {state: 'cancelled'})
+  await deps.db.updateTable('committee').set({closedOn: null}).execute()
+  await reopen(next)
+  await begin(next)
+  await post(`${next}/ending`)
+  t.regex(await refusal(meeting), /ถอนการเลิกประชุมครั้งนั้นก่อน/)
+  await reopen(next)
+  await post(`${await firstItem(next)}/opening`)
+  t.regex(await refusal(meeting), /ขึ้นพิจารณาแล้ว/)
+})
+
+test('a recusal is typed after the vote, once the vote no longer counts the member', async (t) => {
+  const {deps, secretary, members, meeting, item, items, post, refusal, plan, begin, firstItem} = await office(t, {
+    items: [matter(), matter()],
+  })
+  const {id, client} = members[3]!
+  const next = await plan()
+  const vote = {way: 'by-name', text: 'เห็นชอบ', ...Object.fromEntries(members.map(({id}) => [`choice-${id}`, 'for']))}
+  for (const path of [meeting, item]) await post(`${path}/opening`)
+  await post(`${item}/resolution`, vote)
+  await post(`${items[1]}/opening`)
+  for (const step of ['ending', 'minutes', 'minutes/sending']) await post(`${meeting}/${step}`)
+  const fields = {title: 'ย้าย', recusedId: id, ground: 'kin', reason}
+  for (const wrong of [{ground: ''}, {recusedId: ''}, {recusedId: 'x'}])
+    t.regex(await refusal(item, 'correction', {...fields, ...wrong}), /เลือก/)
+  t.regex(await refusal(item, 'correction', fields), /ยังนับเสียง/)
+  await sendNow(t, secretary, `${item}/vote`, {...vote, [`choice-${id}`]: 'abstain', reason})
+  for (const path of items) await sendNow(t, secretary, `${path}/correction`, fields)
+  t.regex(await refusal(item, 'correction', fields), /นายปิติ/)
+  t.like(await deps.db.selectFrom('resolution').selectAll().execute(), [{entitled: 5, present: 5, abstained: 0}])
+  t.is((await secretary.getJson(item)).json().decision.ballots.length, 5)
+  t.regex((await secretary.get(`${meeting}/minutes`)).text, /นายปิติ ยินดี ออกจากห้องประชุม/)
+  await begin(next)
+  for (const path of [item, await firstItem(next)]) t.is((await client.get(path)).status, 404)
+})
+
+test('confirmed minutes are amended by a later resolution, and both stay', async (t) => {
+  const {secretary, meeting, item, post, plan, refusal, begin, firstItem} = await office(t)
+  async function decide(path: string, text: string) {
+    await post(`${path}/opening`)
+    await post(`${path}/resolution`, {way: 'assent', text})
+  }
+  await post(`${meeting}/opening`)
+  await decide(item, 'ให้สำรวจ 9 อำเภอ')
+  for (const step of ['ending', 'minutes', 'minutes/sending']) await post(`${meeting}/${step}`)
+  const next = await plan()
+  await begin(next)
+  await decide(await firstItem(next), 'รับรอง')
+  t.regex(await refusal(meeting), /เพื่อลงมติแก้ไข/)
+  await decide(await post(`${next}/items`, matter({title: 'แก้ไขมติครั้งที่ 1/2570'})), 'ให้สำรวจ 6 อำเภอ')
+  t.regex((await secretary.get(`${meeting}/minutes`)).text, /เพื่อลงมติแก้ไข[\s\S]*ให้สำรวจ 9 อำเภอ/)
+  t.is((await secretary.getJson('/resolutions?q=สำรวจ')).json().items.length, 2)
+})
