@@ -69,3 +69,13 @@ test('an example workbook is imported once its row has an agency, and not before
     t.is(await rowsAfter(await writeWorkbook({sheet: 'ก', headings: headings.map(String), rows})), count + 1)
   }
 })
+
+test('the secretary of a new office is led from an empty risk plan to its first risk', async (t) => {
+  const {deps, as, addUnits} = await newOffice(t)
+  await addUnits()
+  const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
+  const client = await as('control-secretary', provinceId)
+  t.is((await client.get('/duties/control/reports/new')).status, 200)
+  const plan = await send(t, {client}, '/duties/control/plans/new', {fiscalYear: '2570'})
+  t.true((await client.get(`${plan}/from-paper`)).text.includes(`href="${plan}/risks/new"`))
+})
