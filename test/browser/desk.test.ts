@@ -137,3 +137,18 @@ test.serial('matters typed without a line arrive days later, each once, with the
   t.notRegex(await leftOn(page), /ฝาย|คำพัน|ไฟฟ้า/)
   t.deepEqual(faults, [])
 })
+
+test.serial('a receipt of a year ago is asked back once', async (t) => {
+  const {officer} = await centreOffice(t)
+  const {page, faults} = await deviceOf(t, officer, 375)
+  await page.goto(entry)
+  await page.fill('[name=what]', 'สะพานขาด')
+  await page.click('.entry-more summary')
+  await page.fill('[name=receivedOn]', '5/1/2569')
+  await register(page)
+  t.regex(await page.locator('.form-errors').innerText(), /2569/)
+  await register(page)
+  await page.waitForURL(/receipt$/)
+  t.regex(await page.locator('main').innerText(), /1\/2569|๑\/๒๕๖๙/)
+  t.deepEqual(faults, [])
+})

@@ -99,6 +99,15 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/permissions/requests/:id': reads,
   'GET /damrongtham/permissions/requests/:id/papers/:paper': reads,
 
+  // slips and the opening balance
+  ...linkForms('matters', ['mistake'], ['centre-head']),
+  ...linkForms('matters', ['notes/:note/withdrawal', 'telling/:telling/correction', 'visits/:visit/withdrawal'], keeps),
+  ...linkForms('matters', ['consumer/mistake', 'consumer/correction', 'consumer/meetings/:meeting/correction'], keeps),
+  ...linkForms('links', ['entries/:entry/correction', 'entries/:entry/withdrawal'], [...keeps, ...answers]),
+  ...linkForms('permissions/requests', ['mistake', 'correction', 'delays/:delay/correction'], keeps),
+  'GET /damrongtham/matters/import': keeps,
+  'POST /damrongtham/matters/import': keeps,
+  'GET /damrongtham/matters/import/example.xlsx': keeps,
   // in the field
   'GET /damrongtham/matters/:id/visits/new': keeps,
   'POST /damrongtham/matters/:id/visits/new': keeps,

@@ -10,4 +10,6 @@ export const dispatchAddresses: Record<string, May> = {
   'POST /monday/mail': governs,
   'GET /dispatch/:subject/:id/:paper': sends,
   'POST /dispatch/:subject/:id/:paper': sends,
+  'GET /dispatch/:subject/:id/mails/:mail/withdrawal': sends,
+  'POST /dispatch/:subject/:id/mails/:mail/withdrawal': sends,
 }

@@ -111,11 +111,12 @@ function submit(event) {
   }
   taken ??= {key: signs(26), code: signs(20).match(/.{4}/g).join('-'), takenAt: Date.now()}
   const fields = [...new FormData(form)].filter(([, value]) => typeof value === 'string' || value.name !== '')
-  function done({errors, isLost}) {
+  function done({errors, confirmed, isLost}) {
     isBusy = false
     release()
     if (isLost) return showErrors({}, form.dataset.notKept)
-    showErrors(errors)
+    showErrors(errors, confirmed && form.dataset.askBack)
+    form.elements.confirmed.value = confirmed ?? 'none'
     if (errors) return
     taken = null
     document.dispatchEvent(new Event('saved'))

@@ -45,7 +45,8 @@ async function post({key, code, takenAt, fields}) {
   const said = await answer.json()
   if (answer.ok && said.number) return {receipt: said}
   if ([401, 403, 404].includes(answer.status)) return {signedOut: true}
-  const {fields: wrong, message} = said.error
+  const {fields: wrong, message, questions, confirmed} = said.error
+  if (questions) return {errors: {receivedOn: questions.join(' · ')}, confirmed}
   return [409, 413, 422].includes(answer.status) ? {errors: Object.keys(wrong).length > 0 ? wrong : {'': message}} : {}
 }
 
@@ -132,8 +133,8 @@ async function take({detail: {matter, done}}) {
   latest = matter.key
   const sending = send(matter)
   const late = new Promise((resolve) => isKept && setTimeout(resolve, 6000, {}))
-  const {receipt, errors} = await Promise.race([sending, late])
-  done(receipt || errors ? {errors} : {isLost: !isKept})
+  const {receipt, errors, confirmed} = await Promise.race([sending, late])
+  done(receipt || errors ? {errors, confirmed} : {isLost: !isKept})
   if (receipt) return showReceipt(receipt, matter.fields)
   await draw()
   if (!errors && isKept) {

@@ -58,7 +58,16 @@ export const damrongtham: Module = {
     {hears: [matterSubject, 'AgendaItem'], listen: lazy(async () => (await import('./concern/follow.ts')).followBars)},
     {hears: [matterSubject], listen: lazy(async () => (await import('./report/standing.store.ts')).updateStandings)},
   ],
-  imports: {outside: lazy(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
+  imports: {
+    outside: lazy(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake),
+    'open-matters': lazy(async () => (await import('./opening/opening.actions.ts')).openingIntake),
+  },
+  paperActs: {
+    'matter-received': async () => ({label: 'matter.field.receivedOn', subject: matterSubject}),
+    'petitioner-told': async () => ({label: 'matter.field.toldOn', subject: matterSubject}),
+    'link-answered': async () => ({label: 'link.field.reportedOn', subject: link.linkSubject}),
+    'link-sent': async () => (await import('./link/from-paper.actions.ts')).linkSent,
+  },
   panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)
@@ -82,6 +91,7 @@ export const damrongtham: Module = {
       'MatterNote',
       link.linkSubject,
       'LinkEntry',
+      'LinkEnclosure',
       'ConsumerDispute',
       'SiteVisit',
       'Outing',

@@ -11,6 +11,7 @@ import {linkRoutes} from './link/link.routes.ts'
 import {matterListRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
 import {outingRoutes} from './mobile/outing.routes.ts'
+import {openingRoutes} from './opening/opening.routes.ts'
 import {outsideRoutes} from './outside/outside.routes.ts'
 import {permissionRoutes} from './permission/permission.routes.ts'
 import {petitionerRoutes} from './petitioner/petitioner.routes.ts'
@@ -22,6 +23,7 @@ export const routes: DefinePages = (router, deps) => {
   deskRoutes(router, deps)
   matterListRoutes(router, deps)
   entryRoutes(router, deps)
+  openingRoutes(router, deps)
   petitionerRoutes(router, deps)
   joiningRoutes(router, deps)
   hidingRoutes(router, deps)

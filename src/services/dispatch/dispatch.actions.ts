@@ -7,8 +7,8 @@ import {entryForMail} from '#services/calendar'
 import {type Enclosure, fileName, isSecret, wordFile, wordType, write} from '#services/documents'
 import {type FileTable, fileName as storedName, wholeFile} from '#services/files'
 import {planJob} from '#services/jobs'
-import {addressesOf, hasMail, mailLink, mostMailBytes, queueMail} from '#services/mail'
-import {type Delivery, deliveriesOf, insertDispatch} from './dispatch.store.ts'
+import {addressesOf, hasMail, mailLink, mostMailBytes, queueMail, stopMail} from '#services/mail'
+import {type Delivery, deliveriesOf, insertDispatch, settle} from './dispatch.store.ts'
 import {type Content, followJob, type Of, type Outgoing} from './dispatch.ts'
 import {dispatchingOf, outgoingOf} from './outgoing.ts'
 
@@ -80,6 +80,24 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input:
   tx.record({type: 'dispatch.mail.queued', subject: of.subject, subjectId: of.id, unitId, after})
   await planJob(tx.db, {kind: followJob, slot: followJob, runAt: new Date(Date.parse(tx.now) + 5000).toISOString()})
   return paper
+}
+
+/** A mail of a document that the caller may send. @throws Refusal not-found */
+export async function ownDelivery(deps: Deps, caller: Caller, of: Of, id: string): Promise<Delivery> {
+  const delivery = (await deliveriesOf(deps.db, of)).find((each) => each.id === id)
+  if (!delivery || !(await outgoingOf(deps, caller, of)).some(({name}) => name === delivery.paper)) throw notFound()
+  return delivery
+}
+
+/** Stops a mail that was addressed by mistake. @throws Refusal not-found; conflict: it has gone */
+export async function withdrawDispatch(tx: Tx, deps: Deps, {id, subject, subjectId}: Delivery, reason: string) {
+  const delivery = await ownDelivery({...deps, db: tx.db}, tx.caller, {subject, id: subjectId}, id)
+  const {state, mailState, unitId, label, edition, recipient} = delivery
+  if (state === 'withdrawn') return
+  if (mailState !== 'dropped' && !(await stopMail(tx, id))) throw conflict('dispatch.problem.left')
+  if (!(await settle(tx.db, delivery, 'withdrawn'))) throw conflict('refusal.changed')
+  const before = {mailedPaper: label, edition, mailedTo: [recipient]}
+  tx.record({type: 'dispatch.mail.withdrawn', subject, subjectId, unitId, before, reason})
 }
 
 async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: DispatchInput): Promise<Addressee[]> {

@@ -2,11 +2,11 @@
 import {type Module, type Translate, translator} from '#core'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
-import {type Delivery, deliveriesOf, stateOf, untaken} from './dispatch.store.ts'
-import {dispatchPath, type Outgoing} from './dispatch.ts'
+import {type Delivery, deliveriesOf, isUnderWay, stateOf, untaken} from './dispatch.store.ts'
+import {dispatchPath, type Outgoing, withdrawalPath} from './dispatch.ts'
 import {outgoingOf} from './outgoing.ts'
 
-const tones = {waiting: 'info', sent: 'good', failed: 'attention'}
+const tones = {waiting: 'info', sent: 'good', failed: 'attention', withdrawn: 'neutral'}
 
 export const isOfEdition = (link: Delivery, {label, edition}: Outgoing): boolean =>
   link.label === label && link.edition === edition
@@ -27,7 +27,15 @@ export function deliveryRow(link: Delivery, t: Translate) {
     state,
     badge: {tone: tones[state], label: t(`dispatch.state.${state}`)},
     by: t('dispatch.by', {label, edition, sender, at}),
-    note: trouble ? t(`dispatch.why.${trouble}`) : endedAt && t('dispatch.takenAt', {at: endedAt}),
+    note: trouble
+      ? t(`dispatch.why.${trouble}`)
+      : state === 'sent' && endedAt
+        ? t('dispatch.takenAt', {at: endedAt})
+        : null,
+    withdraw:
+      state === 'waiting' || state === 'failed'
+        ? withdrawalPath({subject: link.subject, id: link.subjectId}, link.id)
+        : null,
   }
 }
 
@@ -38,7 +46,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
   const t = translator(lang)
   const rows = documents.map((paper) => {
     const last = lastDeliveries(links, paper)
-    const behind = last.filter((link) => stateOf(link) !== 'failed' && !isOfEdition(link, paper)).length
+    const behind = last.filter((link) => isUnderWay(link) && !isOfEdition(link, paper)).length
     const sent = last.filter((link) => stateOf(link) === 'sent' && isOfEdition(link, paper)).length
     return {
       label: paper.label,

@@ -1,13 +1,14 @@
 import type {Deps} from '#core'
 import {recordKinds} from '#core'
 import {once} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {addressesOf} from '#services/mail'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
-import {documentToSend, sendByMail, standOf} from './dispatch.actions.ts'
+import {documentToSend, ownDelivery, sendByMail, standOf, withdrawDispatch} from './dispatch.actions.ts'
 import {deliveryRow, isOfEdition, lastDeliveries} from './dispatch.page.ts'
-import {deliveriesOf, stateOf} from './dispatch.store.ts'
-import {dispatchPath, type Of} from './dispatch.ts'
+import {type Delivery, deliveriesOf, isUnderWay} from './dispatch.store.ts'
+import {dispatchPath, type Of, withdrawalPath} from './dispatch.ts'
 
 export function dispatchRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'dispatch', keyOf: () => 'dispatch'})('send', {
@@ -36,7 +37,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     },
     async values({read}) {
       const {paper, links, options} = await read()
-      const reached = lastDeliveries(links, paper).filter((link) => stateOf(link) !== 'failed')
+      const reached = lastDeliveries(links, paper).filter(isUnderWay)
       return {
         accounts: options
           .map(({value}) => value)
@@ -65,6 +66,17 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {record, name}, input) => sendByMail(tx, deps, record, name, input),
     redirect: ({back}) => back,
+  })
+  formGroup<Delivery>(router, deps, {
+    messages: 'dispatch',
+    keyOf: () => 'dispatch.withdrawal',
+    above: ({label, href}) => [{label, href}],
+  })('withdrawal', {
+    path: withdrawalPath({subject: ':subject', id: ':id'}, ':mail'),
+    load: ({state, params: {subject = '', id = '', mail = ''}}) => ownDelivery(deps, state.caller, {subject, id}, mail),
+    fields: {reason: slipReason},
+    lead: ({recipient}) => ({recipient}),
+    run: (tx, delivery, {reason}) => withdrawDispatch(tx, deps, delivery, reason),
   })
 }
 

@@ -12,8 +12,13 @@ const withMail = (db: Reader) =>
 
 export type Delivery = Awaited<ReturnType<typeof deliveriesOf>>[number]
 
-export const stateOf = ({state, mailState}: Delivery): DispatchTable['state'] =>
-  state === 'sent' || mailState === 'sent' ? 'sent' : mailState === 'waiting' ? 'waiting' : 'failed'
+export function stateOf({state, mailState}: Delivery): DispatchTable['state'] {
+  if (state === 'sent' || state === 'withdrawn') return state
+  return mailState === 'sent' || mailState === 'waiting' ? mailState : 'failed'
+}
+
+/** It has gone, or is still to go. */
+export const isUnderWay = (delivery: Delivery): boolean => ['waiting', 'sent'].includes(stateOf(delivery))
 
 /** The oldest first. */
 export const deliveriesOf = (db: Reader, {subject, id}: Of) =>

@@ -25,7 +25,7 @@ export type DispatchTable = {
   recipient: string
   accountId: string | null
   /** The state that was last logged in the trail. */
-  state: 'waiting' | 'sent' | 'failed'
+  state: 'waiting' | 'sent' | 'failed' | 'withdrawn'
   senderId: string
   recordedAt: string
   recordedByName: string
@@ -82,6 +82,9 @@ export type Dispatching = {
 }
 
 export const followJob = 'dispatch.follow'
+
+export const withdrawalPath = ({subject, id}: Of, dispatchId: string): string =>
+  `/dispatch/${subject}/${id}/mails/${dispatchId}/withdrawal`
 
 export const dispatchPath = ({subject, id}: Of, documentName: string): string =>
   `/dispatch/${subject}/${id}/${documentName}`

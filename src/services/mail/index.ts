@@ -11,7 +11,7 @@ import {forgetOldMail} from './outbox.store.ts'
 export {accountOfConfirmedAddress, addressesOf, putAddress, withoutAddress} from './address.store.ts'
 export {mailCheck} from './check.ts'
 export {sendDue} from './keep-sending.ts'
-export {forgetMailAbout, mailAbout, queueMail} from './mail.store.ts'
+export {forgetMailAbout, mailAbout, queueMail, stopMail} from './mail.store.ts'
 export {asRestored, hasMail, type Mail, mailLink, mostMailBytes} from './mail.ts'
 
 const addressCard = lazy(async () => (await import('./address.page.ts')).addressCard)

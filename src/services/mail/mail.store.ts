@@ -79,3 +79,17 @@ export const sentTo = (db: Reader, accountId: string) =>
     .orderBy('id', 'desc')
     .limit(50)
     .execute()
+
+/** Gives up a mail that has not gone. False if it has, or if it is being handed to the server at this moment. */
+export async function stopMail({db, now}: Pick<Tx, 'db' | 'now'>, id: string): Promise<boolean> {
+  const {numUpdatedRows} = await db
+    .updateTable('mail')
+    .set({state: 'dropped', why: 'stale', endedAt: now})
+    .where('id', '=', id)
+    .where('state', 'in', ['waiting', 'failed'])
+    .where('heldBy', 'is', null)
+    .executeTakeFirst()
+  if (numUpdatedRows === 0n) return false
+  await db.deleteFrom('mailPiece').where('mailId', '=', id).execute()
+  return true
+}

@@ -17,6 +17,8 @@ type Failure = {
   problems: string[]
   typed?: string | undefined
   remedy?: Remedy | undefined
+  /** For a page's script that asked to be asked back, with the value that confirms these questions. */
+  askBack?: {questions: unknown; confirmed: unknown}
 }
 
 export const failures = (deps: Deps): Middleware<State> =>
@@ -48,6 +50,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
       problems,
       typed: (error.detail.typed as string[] | undefined)?.join('\n\n'),
       remedy: remedy && {...remedy, label: t(remedy.label)},
+      askBack: {questions: error.detail.questions, confirmed: error.detail.digest},
     }
   }
   const {status} = error as {status?: number}
@@ -73,7 +76,7 @@ function answer(ctx: Ctx, deps: Deps, failure: Failure): void {
   if (status === 503) ctx.set('Retry-After', '5')
   if (wantsJson(ctx)) {
     ctx.status = status
-    ctx.body = {error: {kind, message, fields}}
+    ctx.body = {error: {kind, message, fields, ...failure.askBack}}
     return
   }
   if (kind === 'unauthenticated') {

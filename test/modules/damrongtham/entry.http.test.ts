@@ -84,7 +84,7 @@ test('a correction keeps the former text, and the second of two tabs is told', a
   const {address: path, page} = await matter({channel: 'ช่องทางที่เลิกใช้'})
   const sent = {...least, channel: 'ช่องทางที่เลิกใช้', place: 'หนองสูง ภูวง', receivedOn: '5/1/2570', version: '1'}
   const refused = await officer.postJson(`${path}/correction`, {...sent, receivedOn: '30/9/2569', about: '1/70'})
-  t.deepEqual(Object.keys(refused.json().error.fields).sort(), ['about', 'receivedOn'])
+  t.deepEqual(Object.keys(refused.json().error.fields).sort(), ['about', 'reason'])
   t.is((await officer.post(`${path}/correction`, sent)).status, 303)
   const second = await head.post(`${path}/correction`, {...sent, what: 'ข้อความของแท็บที่สอง'})
   t.is(second.status, 409)

@@ -4,11 +4,19 @@ import {timelineFor} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {panelsOf} from '#web'
 import {dueCallout} from '../counter/law.ts'
+import {slipPaths} from '../counter/slip.ts'
 import {linksOf} from '../counter/step.ts'
 import type {Reading, Section} from '../matter/section.ts'
 import {caseOf, disputeSteps} from './consumer.actions.ts'
 import {disputeOf} from './consumer.store.ts'
-import {disputePath, disputeSubject, documentPath, duesOfDispute, noticesMissing} from './consumer.ts'
+import {
+  disputePath,
+  disputeSubject,
+  documentPath,
+  duesOfDispute,
+  meetingCorrectionPath,
+  noticesMissing,
+} from './consumer.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const consumerSection: Section = async (reading) => {
@@ -24,7 +32,10 @@ export const consumerSection: Section = async (reading) => {
     panelsOf(deps, caller, {subject: disputeSubject, id}, lang),
     timelineFor(deps, caller, disputeSubject, id, lang, 20),
   ])
+  const {evidenceAskedOn, settledOn, unsettledKnownOn} = it.dispute
+  const {correct, withdraw} = slipPaths(disputePath(id))
   const model = {
+    slips: may.keep ? {correct: (evidenceAskedOn ?? settledOn ?? unsettledKnownOn) && correct, withdraw} : null,
     facts: factsOf(it.dispute, reading),
     papers: documentLinks(it.dispute, reading),
     meetings: it.meetings.map((meeting) => meetingOf(meeting, reading)),
@@ -83,6 +94,7 @@ function meetingOf(row: MediationTable, reading: Reading) {
   const {round, heldOn, plannedOn, beginsAt, venue, present, offer, result} = row
   return {
     title: t('consumer.round', {round}),
+    correct: may.keep && heldOn ? meetingCorrectionPath(row.disputeId, row.id) : null,
     when: heldOn
       ? t('consumer.held', {day: heldOn, venue})
       : t('consumer.planned', {day: plannedOn, time: beginsAt, venue}),

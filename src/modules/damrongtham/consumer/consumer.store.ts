@@ -1,4 +1,5 @@
 import {type Ability, type Action, canSome, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {isGenuine} from '../matter/matter.store.ts'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeSubject} from './consumer.ts'
 import type {} from './tables.ts'
@@ -58,8 +59,18 @@ export const meetingsOf = (db: Reader, ids: readonly string[]) =>
     .selectFrom('mediation')
     .selectAll()
     .where('disputeId', 'in', ['', ...ids])
+    .where('withdrawnOn', 'is', null)
     .orderBy('round')
     .execute()
+
+/** Also one that was withdrawn: the next invitation takes its place. */
+export const meetingOfRound = (db: Reader, disputeId: string, round: number) =>
+  db
+    .selectFrom('mediation')
+    .selectAll()
+    .where('disputeId', '=', disputeId)
+    .where('round', '=', round)
+    .executeTakeFirst()
 
 export const meetingOf = (db: Reader, id: string) =>
   db.selectFrom('mediation').selectAll().where('id', '=', id).executeTakeFirst()
@@ -74,7 +85,10 @@ export const numberedDispute = (db: Reader, id: string) => withNumber(db).where(
 export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof numberedDispute>>>
 
 export function disputesToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
-  const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).orderBy('matter.id')
+  const all = withNumber(db)
+    .where('matter.state', 'not in', ['joined', 'handed-over'])
+    .where(isGenuine)
+    .orderBy('matter.id')
   if ('ids' in which) return all.where('matter.id', 'in', ['', ...which.ids]).execute()
   return all
     .where('matter.id', '>', which.after ?? '')
@@ -112,6 +126,7 @@ export async function disputesUnderWay(db: Reader, ability: Ability) {
       .selectFrom('mediation')
       .selectAll()
       .where('disputeId', 'in', ours.select('matter.id'))
+      .where('withdrawnOn', 'is', null)
       .orderBy('round')
       .execute(),
   ])

@@ -7,10 +7,12 @@ import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const disputeSubject = 'ConsumerDispute'
 export const disputePath = (id: string): string => `${matterPath(id)}/consumer`
+export const meetingCorrectionPath = (id: string, meetingId: string): string =>
+  `${disputePath(id)}/meetings/${meetingId}/correction`
 export const documentPath = (id: string, documentName: string): string => `${disputePath(id)}/papers/${documentName}`
 
 /** After these ends nothing is left to mediate, to refer or to decide. */
-export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court']
+export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court', 'mistaken']
 
 export const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
 

@@ -14,6 +14,11 @@ import {awaited, type Case, disputeSubject} from './consumer.ts'
 import {lastDay, mayMeet} from './mediation.steps.ts'
 import {inHand, sheetOf, step} from './sheet.steps.ts'
 
+export const endNotes = {
+  agreement: 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว',
+  outcome: 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว',
+}
+
 /** The matter now waits to be told and closed. */
 async function finish(tx: Tx, deps: Deps, {matter}: Case, text: string, onDay: Day): Promise<void> {
   if (matter.state !== 'ours') return
@@ -36,14 +41,14 @@ export const agreement = step({
     return (isAgreed(it) || (isNegotiated(it) && inHand(it) !== 'record')) && 'also'
   },
   fields: (it) => ({settledOn: dayWithin(lastDay(it), it.today), terms: field.textarea(8000, {rows: 6, help: true})}),
-  values: ({dispute, meetings, today}) => ({
+  values: ({dispute}) => dispute,
+  suggest: ({dispute, meetings, today}) => ({
     settledOn: dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today,
-    terms: dispute?.terms,
   }),
   async take(tx, deps, it, input) {
     await disputes.change(tx, sheetOf(it), input, 'settled')
     await archiveIssued(tx, deps, disputeTemplates.agreement, it.matter.id, {on: input.settledOn})
-    await finish(tx, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', input.settledOn)
+    await finish(tx, deps, it, endNotes.agreement, input.settledOn)
   },
 })
 
@@ -100,6 +105,6 @@ export const outcome = step({
     const dispute = sheetOf(it)
     await disputes.change(tx, dispute, input, 'decided')
     await takeFromCommittees(tx, dispute.id, [disputeSubject])
-    await finish(tx, deps, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', input.decidedOn)
+    await finish(tx, deps, it, endNotes.outcome, input.decidedOn)
   },
 })

@@ -5,9 +5,9 @@ import {archiveIssued} from '#services/documents'
 import {readClockTime} from '#thai'
 import {field} from '#web'
 import {problemAt, requiredText} from '#web/fields'
-import {dayWithin, letter, longText} from '../counter/step.ts'
+import {dayWithin, letter, longText, plannedDayWithin} from '../counter/step.ts'
 import {disputeTemplates} from './consumer.papers.ts'
-import {disputes, mediations} from './consumer.store.ts'
+import {disputes, mediations, meetingOfRound} from './consumer.store.ts'
 import {type Case, mediationEndsOn, mostMeetings} from './consumer.ts'
 import {inHand, sheetOf, step} from './sheet.steps.ts'
 
@@ -20,7 +20,7 @@ export const lastDay = (it: Case) => meetingsHeld(it).at(-1)?.heldOn ?? it.matte
 export const mayMeet = (it: Case): boolean =>
   meetingsHeld(it).length < mostMeetings(it) && it.today <= (mediationEndsOn(it) ?? it.today)
 
-const clockTime = requiredText(20)
+export const clockTime = requiredText(20)
   .transform((typed) => readClockTime(typed) ?? '')
   .refine((time) => time !== '', 'consumer.problem.time')
 
@@ -32,7 +32,7 @@ export const invitation = step({
     return (due === 'evidence' || due === 'evidence-came' || due === 'record' || due === 'agreement') && 'also'
   },
   fields: (it) => ({
-    plannedOn: dayWithin(lastDay(it), mediationEndsOn(it)),
+    plannedOn: plannedDayWithin(lastDay(it), mediationEndsOn(it)),
     beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
     venue: field.text(240),
     letter,
@@ -43,10 +43,11 @@ export const invitation = step({
   },
   async take(tx, deps, it, input) {
     const dispute = sheetOf(it)
-    const there = planned(it)
+    const round = meetingsHeld(it).length + 1
+    const there = await meetingOfRound(tx.db, dispute.id, round)
     // one that is written down afterwards was not invited to later than it met
     const invitedOn = input.plannedOn < tx.today ? input.plannedOn : tx.today
-    const row = {...input, invitedOn, disputeId: dispute.id, round: meetingsHeld(it).length + 1}
+    const row = {...input, invitedOn, disputeId: dispute.id, round, withdrawnOn: null}
     const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(tx, dispute, {})
     await archiveIssued(tx, deps, disputeTemplates.invitation, id, {on: invitedOn})
@@ -67,7 +68,7 @@ export const record = step({
     mayRecord: field.checkbox(),
     result: field.radios(resultsOf(it), 'consumer.result'),
   }),
-  values: (it) => ({heldOn: planned(it)?.plannedOn}),
+  suggest: (it) => ({heldOn: planned(it)?.plannedOn}),
   check: ({offer, mayRecord}) => (offer && !mayRecord ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : []),
   async take(tx, deps, it, {mayRecord: _, ...input}) {
     const dispute = sheetOf(it)

@@ -55,4 +55,6 @@ export type MediationTable = Recorded & {
   present: string | null
   offer: string | null
   result: 'agreed' | 'again' | 'failed' | null
+  /** It was entered by mistake. The row stays for the paper that was issued under its id. */
+  withdrawnOn: Day | null
 }

@@ -11,6 +11,8 @@ export type Step<Case, F extends Fields = Fields> = {
   offered(it: Case): 'next' | 'also' | false
   fields(it: Case): F
   values?(it: Case): object | null
+  /** A past day that is only suggested must still be listed as entered late. */
+  suggest?(it: Case): object
   /** Rules over several fields. */
   check?(input: Partial<Input<F>>, it: Case, deps: Deps): Problem[] | Promise<Problem[]>
   take(tx: Tx, deps: Deps, it: Case, input: Input<F>): Promise<void>
@@ -76,6 +78,7 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
     // a step that is not offered is refused as that, whatever was typed
     adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : unread(step.fields(it))),
     values: ({step, it}: Loaded<Case>) => step.values?.(it),
+    suggest: ({step, it}: Loaded<Case>) => step.suggest?.(it),
     page({name}: Loaded<Case>, t: Translate) {
       const stepText = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
       return {title: stepText('title'), lead: stepText('lead'), verb: stepText('submit')}
@@ -96,8 +99,11 @@ const within = (from: Day | null, to: Day | null) => (day: Day | null, context: 
   if (wrong) context.addIssue({code: 'custom', message: wrong.message.key, params: wrong.message.values})
 }
 
-/** A day between two others; null leaves that side open. */
+/** The day of an act, between two others; null leaves that side open. */
 export const dayWithin = (from: Day | null, to: Day | null) =>
+  field.parsedBy(field.actDay(), thaiDate().superRefine(within(from, to)))
+
+export const plannedDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.date(), thaiDate().superRefine(within(from, to)))
 export const optionalDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.date({optional: true}), optionalThaiDate().superRefine(within(from, to)))

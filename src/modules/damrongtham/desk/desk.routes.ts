@@ -1,4 +1,5 @@
 // The desk: what waits in the centre, by state.
+
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
@@ -8,6 +9,7 @@ import {followAt} from '../entry/receipt.page.ts'
 import {itemOf} from '../list/list.page.ts'
 import {listPath, nowhere} from '../list/list.ts'
 import {deskPath, matterSubject, openStates} from '../matter/matter.ts'
+import {openingPath} from '../opening/opening.ts'
 import {centreCards} from './cards.ts'
 import {waiting} from './desk.store.ts'
 import {centreTabs} from './tabs.ts'
@@ -29,6 +31,7 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [{label: t('desk.title'), href: null}],
     lead: t('desk.lead', {count: sum('count')}),
     add: canEdit ? entryPath : null,
+    opening: canEdit ? openingPath : null,
     outbox: canEdit ? {entry: entryPath, follow: await followAt(ctx, deps)} : null,
     tabs: centreTabs(ability, deskPath, t),
     cards: await centreCards(deps.db, counts, readerOf(ctx, deps)),

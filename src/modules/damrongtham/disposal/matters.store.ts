@@ -8,7 +8,7 @@ import {type Disposable, wipe} from '#services/disposal'
 import {barsOf} from '../concern/concern.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {visitSubject} from '../field/visit.ts'
-import {entrySubject, linkSubject} from '../link/link.ts'
+import {enclosureSubject, entrySubject, linkSubject} from '../link/link.ts'
 import {readNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNumber, matterSubject, noteSubject} from '../matter/matter.ts'
@@ -79,8 +79,9 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     [noteSubject]: idsOf(rows.notes),
     [visitSubject]: idsOf(rows.visits),
     [linkSubject]: idsOf(rows.links),
+    [enclosureSubject]: idsOf(rows.links),
     [entrySubject]: idsOf(rows.entries),
-    [disputeSubject]: idsOf(rows.disputes),
+    [disputeSubject]: ids,
     // these have papers of their own
     Telling: idsOf(rows.tellings),
     Mediation: idsOf(rows.mediations),

@@ -3,7 +3,7 @@ import type {Ability, Reader} from '#core'
 import {type Disposable, wipe} from '#services/disposal'
 import {readNumber} from '../list/list.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {delaysOf, requests} from '../permission/permission.store.ts'
+import {requests} from '../permission/permission.store.ts'
 import {requestSubject} from '../permission/permission.ts'
 import {thai} from '../telling/telling.ts'
 
@@ -32,7 +32,7 @@ export const disposablePermissions: Disposable = {
   },
   lock: (tx, id) => requests.locked(tx, id, null),
   async destroy(tx, id) {
-    const delays = await delaysOf(tx.db, [id])
+    const delays = await tx.db.selectFrom('permissionDelay').select('id').where('requestId', '=', id).execute()
     await wipe(tx, {[requestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
     await tx.db.updateTable('permissionDelay').set({why: ''}).where('requestId', '=', id).execute()
     const emptied = {

@@ -2,6 +2,7 @@ import {type Ability, type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {fileProblems} from '#services/files'
+import {noteLateEntry} from '#services/from-paper'
 import {isReceiptCode, newReceiptCode, receiptHash} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {addYears, cleanText, type Day, fiscalYearOf} from '#thai'
@@ -9,14 +10,16 @@ import {problemAt} from '#web/fields'
 import {addBars, barMentioned} from '../concern/concern.actions.ts'
 import {readConcern} from '../concern/concern.form.ts'
 import {barsOf} from '../concern/concern.store.ts'
+import {followReceipt} from '../link/follow.ts'
+import {linksFrom} from '../link/link.store.ts'
 import {numbered} from '../list/list.store.ts'
 import {readNumber} from '../list/list.ts'
 import {addNote, beginMatter, searchTextOf} from '../matter/matter.actions.ts'
-import {matters} from '../matter/matter.store.ts'
+import {isNumberTaken, matters, nextNumber} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {tieToOuting} from '../mobile/outing.actions.ts'
-import type {EntryInput, MatterInput} from './entry.fields.ts'
+import type {CorrectionInput, EntryInput, MatterInput} from './entry.fields.ts'
 import {enteredWith, entries, openedBy} from './entry.store.ts'
 import {petitionerFrom, petitionerProblems, placeIn, takenOn} from './entry.ts'
 
@@ -81,12 +84,13 @@ export async function readEntry(
 /** Registers a matter, once: the same `key` gives the same matter again. @throws Refusal forbidden; invalid */
 export async function enterMatter(
   tx: Tx,
-  {keys}: Keys,
+  deps: Deps,
   unitId: string,
   input: EntryInput,
   key?: string,
 ): Promise<{matter: MatterTable; code: string | null}> {
   const {db} = tx
+  const {keys} = deps
   tx.require('edit', matterSubject, {unitId, state: 'new'})
   await lockProvince(db, unitId)
   const code = input.code ?? newReceiptCode()
@@ -102,37 +106,70 @@ export async function enterMatter(
   // a matter about another tells of that one
   if (aboutId) await addBars(tx, matter, await barsOf(db, aboutId))
   if (key) await entries.insert(tx, {matterId: matter.id}, key)
+  // the form opens its own transaction, so its past day is not listed for it
+  await noteLateEntry(tx, deps, 'matter-received', {subjectId: matter.id, unitId}, receivedOn)
   await tieToOuting(tx, matter, input)
   return {matter, code}
 }
 
-/** The number belongs to its fiscal year, and nothing was done in a matter before it came. */
-function movedProblems({fiscalYear, toldOn, closedOn}: MatterTable, day: string | null | undefined): Problem[] {
+/** Nothing was done in a matter before it came. */
+async function movedProblems(db: Reader, {id, toldOn, closedOn}: MatterTable, day: string | null | undefined) {
   if (day === null) return [problemAt('receivedOn', 'form.required')]
   if (day === undefined) return []
-  if (fiscalYearOf(day) !== fiscalYear) return [problemAt('receivedOn', 'desk.problem.otherYear', {year: fiscalYear})]
-  return [toldOn, closedOn].some((done) => done && done < day)
+  const sentOn = (await linksFrom(db, id)).map((link) => link.sentOn)
+  return [toldOn, closedOn, ...sentOn].some((done) => done && done < day)
     ? [problemAt('receivedOn', 'desk.problem.afterDone')]
     : []
 }
 
-/** Which matter a corrected one is about, and what is wrong with the correction. */
-export async function readCorrection({db, ability, today}: Reading, matter: MatterTable, input: Partial<MatterInput>) {
+/** A number belongs to its fiscal year, so a matter that moves to another gets the next one there. */
+async function numberFor(db: Reader, matter: MatterTable, day: Day, {newNumber, reason}: Partial<CorrectionInput>) {
+  const {unitId} = matter
+  const fiscalYear = day === matter.receivedOn ? matter.fiscalYear : fiscalYearOf(day)
+  const number =
+    newNumber ?? (fiscalYear === matter.fiscalYear ? matter.number : await nextNumber(db, unitId, fiscalYear))
+  const numbering = {fiscalYear, number}
+  const problems: Problem[] = []
+  if (!differs(matter, numbering)) return {numbering, problems}
+  if (await isNumberTaken(db, {unitId, ...numbering}))
+    problems.push(problemAt('newNumber', 'centreSlip.problem.numberTaken'))
+  if (reason === null) problems.push(problemAt('reason', 'centreSlip.problem.renumbered'))
+  return {numbering, problems}
+}
+
+/** The number of a corrected matter, which one it is about, and what is wrong with the correction. */
+export async function readCorrection(
+  {db, ability, today}: Reading,
+  matter: MatterTable,
+  input: Partial<CorrectionInput>,
+) {
   const {aboutId, problems} = await aboutIn(db, ability, input, matter.id)
   const day = input.receivedOn
-  const wrongDay = day === matter.receivedOn ? [] : [...dayProblems(day, today), ...movedProblems(matter, day)]
-  return {aboutId, problems: [...wrongDay.slice(0, 1), ...problems]}
+  const wrongDay =
+    day === matter.receivedOn ? [] : [...dayProblems(day, today), ...(await movedProblems(db, matter, day))]
+  const receivedOn = day && wrongDay.length === 0 ? day : matter.receivedOn
+  const {numbering, problems: wrongNumber} = await numberFor(db, matter, receivedOn, input)
+  return {aboutId, receivedOn, numbering, problems: [...wrongDay.slice(0, 1), ...problems, ...wrongNumber]}
 }
 
 /** The trail does not hold a matter's text, so the former one is kept as a note. @throws Refusal conflict; invalid */
-export async function correctMatter(tx: Tx, keys: Keys, id: string, input: MatterInput, version: number) {
+export async function correctMatter(
+  tx: Tx,
+  keys: Keys,
+  {id, unitId}: MatterTable,
+  input: CorrectionInput,
+  version: number,
+) {
+  await lockProvince(tx.db, unitId)
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (version !== matter.version) throw conflict('refusal.changed')
-  const {aboutId, problems} = await readCorrection(tx, matter, input)
+  const {aboutId, receivedOn, numbering, problems} = await readCorrection(tx, matter, input)
   if (problems.length > 0) throw invalid(problems)
-  const changes = {...columnsFrom(input), aboutId, receivedOn: input.receivedOn ?? matter.receivedOn}
+  const changes = {...columnsFrom(input), aboutId, receivedOn, ...numbering}
   if (!differs(matter, changes)) return
-  await matters.change(tx, matter, {...changes, searchText: searchTextOf(changes)})
+  const {reason} = input
+  await matters.change(tx, matter, {...changes, searchText: searchTextOf(changes)}, 'changed', reason ? {reason} : {})
+  await followReceipt(tx, matter, receivedOn, differs(matter, numbering))
   await barMentioned(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
   if (aboutId && aboutId !== matter.aboutId) await addBars(tx, matter, await barsOf(tx.db, aboutId))
   if (changes.what !== matter.what)

@@ -1,6 +1,8 @@
 // The fields of a matter and of its petitioner. Their labels are the messages `matter.field.<name>` unless they name one.
+
 import {z} from 'zod'
 import {acceptedFiles} from '#lib/file-kinds'
+import {slipReason} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field, type Input, plainOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
@@ -30,7 +32,7 @@ export const listedFields = ({place, topic, channel, importance}: Choices) => ({
 
 const listed = listedFields({place: [], topic: [], channel: [], importance: []})
 
-export const matterFields = {
+const matterFields = {
   what: field.textarea(16_000, {rows: 5, help: 'desk.help.what'}),
   title: field.text(240, {help: 'desk.help.title', optional: true}),
   place: listed.place,
@@ -40,10 +42,21 @@ export const matterFields = {
   channel: listed.channel,
   nature: field.select(natures, 'matter.nature', {blank: null}),
   importance: listed.importance,
-  receivedOn: field.date({help: 'desk.help.receivedOn', optional: true}),
+  receivedOn: field.actDay({help: 'desk.help.receivedOn', optional: true}),
   about: field.text(30, {label: 'desk.field.about', help: 'desk.help.about', width: 'medium', optional: true}),
 }
 export type MatterInput = Input<typeof matterFields>
+
+export const correctionFields = {
+  ...matterFields,
+  newNumber: field.integer(1, 999_999, {
+    label: 'centreSlip.newNumber',
+    help: 'centreSlip.newNumberHelp',
+    optional: true,
+  }),
+  reason: field.textarea(2000, {...slipReason.widget, help: 'centreSlip.reasonHelp', optional: true}),
+}
+export type CorrectionInput = Input<typeof correctionFields>
 
 const personal = (name: string) => ({label: `desk.field.${name}`, autocomplete: 'off', optional: true}) as const
 const hasDigits = (text: string) => arabicDigits(text).replace(/\D/g, '').length >= 3

@@ -9,11 +9,12 @@ import {below, hasWrongField, matterForms, titled} from '../desk/matter-form.ts'
 import {foundByPerson, similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
 import {listsOn} from '../lists.ts'
+import {matterConsequences} from '../matter/consequences.ts'
 import {matters} from '../matter/matter.store.ts'
 import {deskPath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {correctMatter, enterMatter, readCorrection, readEntry} from './entry.actions.ts'
-import {entryFields, listedFields, matterFields, usualFields} from './entry.fields.ts'
+import {correctionFields, entryFields, listedFields, usualFields} from './entry.fields.ts'
 import {enteredWith, openedBy} from './entry.store.ts'
 import {alikePath, type Choices, choicesOf, entryPath, placeIn, placeKey} from './entry.ts'
 import {followAt, showReceipt} from './receipt.page.ts'
@@ -47,12 +48,12 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       const channel = outingOf(ctx) ? mobileChannelIn(lists) : lists.channel[0]
       return {petitionerKind: 'person', nature: 'complaint', channel, about: queryOf(ctx).about}
     },
-    page: (_, __, ctx) => ({hidden: [{name: 'mobile', value: outingOf(ctx)}]}),
     view: 'damrongtham/entry/form',
     async model(_, shown, ctx) {
       const page = await shown.page()
       return {
         ...page,
+        hidden: [{name: 'mobile', value: outingOf(ctx)}, ...page.hidden.filter(({name}) => name === 'confirmed')],
         usual: page.form.list.filter(({name}) => name in usualFields),
         seldom: page.form.list.filter(({name}) => !(name in usualFields)),
         unfolded: shown.state.values !== null || Boolean(queryOf(ctx).about),
@@ -98,7 +99,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
   })
   form('desk.correction', {
     path: below(':id', 'correction'),
-    fields: matterFields,
+    fields: correctionFields,
     adapt: async (matter) => listedFields(await choices(matter)),
     widgets: () => ({receivedOn: {optional: false, help: 'form.dateHelp'}}),
     values: async ({aboutId, ...matter}) => ({
@@ -110,7 +111,8 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => titled('desk.correction.title', t),
     check: async (input, matter, ctx) =>
       hasWrongField(input) ? (await readCorrection(reading(ctx), matter, input)).problems : [],
-    run: (tx, {id}, input, {version}) => correctMatter(tx, deps, id, input, version),
+    follows: (reader, {id}, t) => matterConsequences(deps, reader, id, t),
+    run: (tx, matter, input, {version}) => correctMatter(tx, deps, matter, input, version),
     flash: 'desk.said.corrected',
   })
 }

@@ -1,12 +1,13 @@
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
-import {addNote} from '../matter/matter.actions.ts'
+import {filesOfRecord} from '#services/files'
+import {addNote, noteMistake} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
 import {savePictures} from './pictures.ts'
 import type {VisitInput} from './visit.fields.ts'
 import {visits} from './visit.store.ts'
-import {type VisitTable, visitSubject} from './visit.ts'
+import {describeVisit, type VisitTable, visitSubject} from './visit.ts'
 
 type Keys = Pick<Deps, 'keys'>
 
@@ -38,4 +39,12 @@ export async function correctVisit(
     .map((name) => `${names[name]}: ${visit[name]}`)
   if (former.length > 0)
     await addNote(tx, {keys}, matter, {kind: 'note', words: ['บันทึกการลงพื้นที่ก่อนแก้ไข', ...former].join('\n')})
+}
+
+/** @throws Refusal not-found; forbidden */
+export async function withdrawVisit(tx: Tx, keys: Keys, {id, matterId}: VisitTable, reason: string): Promise<void> {
+  const matter = await matters.lockForUpdate(tx, matterId, 'edit', null)
+  const visit = await visits.locked(tx, id, null)
+  await noteMistake(tx, keys, matter, describeVisit(visit), await filesOfRecord(tx.db, visitSubject, id))
+  await visits.remove(tx, visit, 'entry-withdrawn', {unitId: matter.unitId, reason})
 }

@@ -6,7 +6,7 @@ import {readCoordinates} from './visit.ts'
 export const longestPlace = 240
 
 export const visitFields = {
-  visitedOn: field.date({label: 'matter.field.visitedOn'}),
+  visitedOn: field.actDay({label: 'matter.field.visitedOn'}),
   place: field.text(longestPlace),
   coordinates: field.custom(
     {kind: 'text', max: 60, help: true, optional: true},

@@ -42,6 +42,7 @@ export const visitSection: Section = async ({deps, matter, may, t}) => {
     pictures: picturesOf(files.get(id) ?? []),
     print: `${visitPath(matter.id, id)}/print`,
     edit: may.keep ? `${visitPath(matter.id, id)}/edit` : null,
+    withdraw: may.keep ? `${visitPath(matter.id, id)}/withdrawal` : null,
   }))
   return {ways: links, main: {view: 'damrongtham/field/_visits', model: {visits}, tab: 'visits'}}
 }

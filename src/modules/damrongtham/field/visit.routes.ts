@@ -2,16 +2,17 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
+import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
 import {type Ctx, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {matterForms} from '../desk/matter-form.ts'
+import {matterForms, slipPage} from '../desk/matter-form.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {isOpen} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {pictureProblems, pictureWidgets} from './pictures.ts'
-import {correctVisit, recordVisit} from './visit.actions.ts'
+import {correctVisit, recordVisit, withdrawVisit} from './visit.actions.ts'
 import {longestPlace, type VisitInput, visitFields} from './visit.fields.ts'
 import {minutesSheet} from './visit.page.ts'
 import {visitsOf} from './visit.store.ts'
@@ -19,6 +20,10 @@ import {visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'siteVisit')
+  async function load(ctx: Ctx) {
+    const matter = await openMatter(ctx, deps, 'edit')
+    return {...matter, ...(await visitOf(ctx, deps, matter.id))}
+  }
   const shared = {
     fields: visitFields,
     view: 'damrongtham/field/form',
@@ -49,10 +54,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
   })
   form('siteVisit', {
     path: `${visitPath(':id', ':visit')}/edit`,
-    async load(ctx: Ctx) {
-      const matter = await openMatter(ctx, deps, 'edit')
-      return {...matter, ...(await visitOf(ctx, deps, matter.id))}
-    },
+    load,
     ...shared,
     widgets: ({files}) => pictureWidgets(files),
     values: ({visit}) => visit,
@@ -60,6 +62,13 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     page: ({title}, t) => ({title: t('siteVisit.correct'), lead: title, verb: t('siteVisit.save')}),
     run: (tx, {visit}, input, {version}) => correctVisit(tx, deps, visit, input, version),
     flash: 'siteVisit.said.corrected',
+  })
+  form('centreSlip', {
+    path: `${visitPath(':id', ':visit')}/withdrawal`,
+    load,
+    fields: {reason: slipReason},
+    page: ({visit}, t) => slipPage('withdraw', 'note', visit.place, t),
+    run: (tx, {visit}, {reason}) => withdrawVisit(tx, deps, visit, reason),
   })
   router.get(`${visitPath(':id', ':visit')}/print`, async (ctx) => {
     const matter = await openMatter(ctx, deps)

@@ -4,7 +4,7 @@ import {filesOfRecords, removeFile} from '#services/files'
 import {hiderOf, linesOf, phraseProblems} from '#thai'
 import {problemAt} from '#web/fields'
 import {joinedTo} from '../joining/joining.store.ts'
-import {hideInLinks} from '../link/hidden.ts'
+import {dropEnclosures, hideInLinks} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -71,6 +71,7 @@ export async function hideInMatter(tx: Tx, id: string, input: Hiding): Promise<v
   await hideInLinks(tx, id, hide)
   for (const {matter, own} of all) await hideIn(tx, matter, own, hide, reason)
   for (const fileId of new Set(input.fileIds)) await removeFile(tx, fileId, reason)
+  await dropEnclosures(tx, main, input.fileIds)
 }
 
 async function hideIn(tx: Tx, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {

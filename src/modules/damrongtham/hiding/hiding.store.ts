@@ -1,7 +1,7 @@
 // The texts that other nouns keep about a matter.
 import {anyTable, type Reader, type Table, type Writer} from '#core'
 import {visitSubject} from '../field/visit.ts'
-import {entrySubject} from '../link/link.ts'
+import {enclosureSubject, entrySubject} from '../link/link.ts'
 import {noteSubject} from '../matter/matter.ts'
 
 /**
@@ -12,7 +12,7 @@ type Kind = {table: Table; by: string; through?: true; columns: string[]; files?
 
 const kinds: Kind[] = [
   {table: 'matterNote', by: 'matterId', columns: ['words'], files: noteSubject},
-  {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot']},
+  {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot', 'enclosures'], files: enclosureSubject},
   {table: 'linkEntry', by: 'linkId', through: true, columns: ['words'], files: entrySubject},
   {table: 'siteVisit', by: 'matterId', columns: ['place', 'visitors', 'found'], files: visitSubject},
   {

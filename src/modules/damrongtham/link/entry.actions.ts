@@ -1,12 +1,12 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField} from '#lib'
 import {attachAll} from '#services/files'
-import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {isUnknown} from '../matter/petitioner.ts'
 import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
-import {type LinkClock, linkClock} from './clock.ts'
+import {linkClock} from './clock.ts'
+import {changesOf} from './course.ts'
 import {acts, entryProblems, isOnPaper, mayEnter} from './entry.ts'
 import {followAgencies} from './follow.ts'
 import {agenciesOf, bodyOf} from './letter.ts'
@@ -14,40 +14,7 @@ import type {Entered} from './link.fields.ts'
 import {originOf} from './link.store.ts'
 import {entrySubject, isSameBody} from './link.ts'
 import {enter, lockLink, restand} from './lock.ts'
-import type {ActName, LinkTable} from './tables.ts'
-
-type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
-
-/**
- * Any word from the agency shows that it has the letter. It gains no time by confirming late; only the centre can enter
- * a later receipt, from a paper that proves it.
- */
-function receiptOf(name: ActName, link: LinkTable, {onDay, onPaper}: EntryDays, clock: LinkClock): Partial<LinkTable> {
-  if (link.receivedOn !== null) return {}
-  const deemedOn = link.countsFrom ?? onDay
-  const countsFrom = (name === 'receipt' && onPaper) || onDay < deemedOn ? onDay : deemedOn
-  return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
-}
-
-function changesOf(name: ActName, link: LinkTable, days: EntryDays, clock: LinkClock): Partial<LinkTable> {
-  const {onDay, dueOn} = days
-  // a paper of an earlier day, entered late, takes no reminder back
-  const news = onDay > (link.lastNewsOn ?? '')
-  const heard = {...receiptOf(name, link, days, clock), ...(news && {lastNewsOn: onDay, reminders: 0})}
-  const reportedOn = link.reportedOn ?? onDay
-  const all: Record<ActName, Partial<LinkTable>> = {
-    receipt: link.reminders === 0 ? heard : receiptOf(name, link, days, clock),
-    progress: heard,
-    answer: {...heard, state: 'answered', reportedOn},
-    'not-ours': {...heard, state: 'not-ours', reportedOn},
-    accepted: {state: 'checked'},
-    more: {state: 'sent', dueOn, lastNewsOn: onDay, reminders: 0},
-    ended: {state: 'ended'},
-    disclosed: {informant: 'needed'},
-    revealed: {},
-  }
-  return all[name]
-}
+import type {ActName} from './tables.ts'
 
 /** Enters what the agency says of a link, or what the centre makes of it. @throws Refusal forbidden, conflict, invalid */
 export async function enterAct(
@@ -78,7 +45,17 @@ export async function enterAct(
   const onDay = (onPaper || name === 'receipt' ? input.onDay : null) ?? tx.today
   const dueOn = name === 'more' ? (input.dueOn ?? clock.dueAfter(tx.today)) : null
   const accountId = name === 'revealed' ? tx.actor.accountId : null
-  const entry = {kind: name, onDay, dueOn, words: input.words, onPaper: Number(onPaper), accountId, ...right?.body}
+  const letter = (onPaper && input.letter) || null
+  const entry = {
+    kind: name,
+    letter,
+    onDay,
+    dueOn,
+    words: input.words,
+    onPaper: Number(onPaper),
+    accountId,
+    ...right?.body,
+  }
   const subjectId = await enter(tx, link, entry, changesOf(name, link, {onDay, dueOn, onPaper}, clock))
   if (act.by === 'answer')
     await attachAll(tx, uploads, {subject: entrySubject, subjectId, unitId: link.unitId, sealWith: deps.keys})

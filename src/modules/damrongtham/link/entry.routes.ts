@@ -38,6 +38,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
         const options = agencies && agencyOptions(agencies.filter(({id}) => id !== agencyId))
         return {
           onDay: dayLabel ? {label: dayLabel, optional: false} : null,
+          letter: onPaper ? {} : null,
           words: act.words ? {label: `link.act.${name}.words`, optional: act.words === 'optional'} : null,
           ...(options ? {agencyId: {label: 'link.act.not-ours.agencyId', options}} : {agencyId: null, outside: null}),
           dueOn: name === 'more' ? {optional: false} : null,

@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import type {MatterTable} from '../matter/tables.ts'
 import type {Entered} from './link.fields.ts'
 import {isLive, isWithAgency, linkSubject, mayBeNamed, namesInformant} from './link.ts'
-import type {ActName, LinkTable} from './tables.ts'
+import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
 export type Act = {
   /** What the agency does (`answer`), the centre may enter from its letter. */
@@ -48,6 +48,25 @@ export const mayEnter = (ability: Ability, {by}: Act, link: LinkTable): boolean 
 
 export const isOnPaper = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
   by === 'answer' && can(ability, 'edit', linkSubject, link)
+
+export const isAct = (kind: string): kind is ActName => kind in acts
+
+/**
+ * How this reader can put an entry right. Each side corrects only what it typed, an agency only while the centre has not
+ * checked its answer; the centre withdraws either's. A look at the informant, a numbered reminder and a merger stay.
+ */
+export function slipsOf(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
+  const {kind, onPaper} = entry
+  const isCentre = can(ability, 'edit', linkSubject, link)
+  if (!isAct(kind) || kind === 'revealed') return {correct: false, withdraw: isCentre && kind.startsWith('matter-')}
+  const {by} = acts[kind]
+  if (by !== 'answer')
+    return {correct: can(ability, by, linkSubject, link), withdraw: can(ability, by, linkSubject, link)}
+  if (isCentre) return {correct: onPaper === 1, withdraw: true}
+  const isChecked = !isLive(link) || all.some((later) => later.kind === 'more' && later.id > entry.id)
+  const isOwn = onPaper === 0 && !isChecked && can(ability, 'answer', linkSubject, link)
+  return {correct: isOwn, withdraw: isOwn}
+}
 
 export function entryProblems(
   name: ActName,

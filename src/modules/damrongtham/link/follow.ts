@@ -1,13 +1,15 @@
 // Links follow what becomes of their matter and of their agency, whoever changes these.
 
-import type {Recorded, Tx} from '#core'
+import {differs, type Recorded, type Tx} from '#core'
 import {directoryOn, type Successor, successorOf} from '#modules/personnel'
 import {forgetDispatches} from '#services/dispatch'
+import type {Day} from '#thai'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
-import {leftBehind, links, linksOf, originOf, withClosedAgencies} from './link.store.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {leftBehind, links, linksFrom, linksOf, originOf, withClosedAgencies} from './link.store.ts'
 import {isLive, isSameBody, linkSubject} from './link.ts'
-import {enter, lockLink, restand} from './lock.ts'
+import {enter, lockLink, recalled, restand} from './lock.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
 const atOnce = 500
@@ -46,6 +48,20 @@ async function moveTo(tx: Tx, link: LinkTable, matterId: string): Promise<void> 
   if (hasBoth && link.state !== 'answered') await stop(tx, link, 'matter-joined', {matterId})
   else await links.change(tx, link, {matterId}, 'followed')
   await (isOpen(matter) ? restand(tx, matterId) : followMatter(tx, link.id))
+}
+
+/** The time for sending runs from the corrected receipt, and the memorandum of an unsigned letter names the old number. */
+export async function followReceipt(
+  tx: Tx,
+  before: MatterTable,
+  receivedOn: Day,
+  isRenumbered: boolean,
+): Promise<void> {
+  for (const link of await linksFrom(tx.db, before.id)) {
+    const readyOn = link.readyOn === before.receivedOn ? receivedOn : link.readyOn
+    const changes = {readyOn, ...(isRenumbered && (await recalled(tx, link)))}
+    if (differs(link, changes)) await links.change(tx, link, changes, 'followed')
+  }
 }
 
 /** The unit that does the work of a closed one today, through however many mergers. */

@@ -1,21 +1,43 @@
 // A third person's data is hidden in the letters of a matter and in their answers too.
 
 import {differs, type Tx} from '#core'
-import {withdrawRequest} from '#services/approvals'
 import {stopDispatches} from '#services/dispatch'
+import {fileById, removeFile} from '#services/files'
+import type {MatterTable} from '../matter/tables.ts'
 import {entries, entriesOf, links, linksOf} from './link.store.ts'
-import {linkSubject} from './link.ts'
+import {enclosedIn} from './link.ts'
+import {recalled} from './lock.ts'
 
 /** Of a locked matter. A letter that awaits its signature is no longer what was submitted, and comes back. */
 export async function hideInLinks(tx: Tx, matterId: string, hide: (text: string) => string): Promise<void> {
   for (const link of await linksOf(tx.db, matterId)) {
-    const text = {title: hide(link.title).slice(0, 240), what: hide(link.what), spot: link.spot && hide(link.spot)}
+    const text = {
+      title: hide(link.title).slice(0, 240),
+      what: hide(link.what),
+      spot: link.spot && hide(link.spot),
+      enclosures: link.enclosures && hide(link.enclosures),
+    }
     const touched = (await entriesOf(tx.db, [link.id])).filter(({words: text}) => text !== null && hide(text) !== text)
     for (const entry of touched) await entries.update(tx, entry, {words: hide(entry.words ?? '')})
     if (touched.length === 0 && !differs(link, text)) continue
     if (differs(link, text)) await stopDispatches(tx.db, link.id)
-    const comesBack = link.state === 'proposed' && differs(link, text)
-    if (comesBack) await withdrawRequest(tx, linkSubject, link.id)
-    await links.change(tx, link, {...text, ...(comesBack && {state: 'returned' as const})}, 'hidden')
+    await links.change(tx, link, {...text, ...(differs(link, text) && (await recalled(tx, link)))}, 'hidden')
+  }
+}
+
+/** Takes files out of the letters of a locked matter: these copies and the copies of these originals, or all. */
+export async function dropEnclosures(
+  tx: Tx,
+  {id, joinedToId}: MatterTable,
+  fileIds: readonly string[] | 'all',
+): Promise<void> {
+  const isDropped = (pair: string[]) => fileIds === 'all' || pair.some((each) => fileIds.includes(each))
+  for (const link of await linksOf(tx.db, joinedToId ?? id)) {
+    const dropped = enclosedIn(link).filter(isDropped)
+    if (dropped.length === 0) continue
+    for (const [, copyId] of dropped) if (await fileById(tx.db, copyId)) await removeFile(tx, copyId)
+    await stopDispatches(tx.db, link.id)
+    const enclosedFiles = JSON.stringify(Object.fromEntries(enclosedIn(link).filter((pair) => !isDropped(pair))))
+    await links.change(tx, link, {enclosedFiles, ...(await recalled(tx, link))}, 'enclosed')
   }
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type Reader, type Tx} from '#core'
+import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalid, type Problem, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {renewAbilities} from '#services/accounts'
@@ -10,6 +10,8 @@ import type {MatterTable} from '../matter/tables.ts'
 import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {linkClock} from './clock.ts'
+import {asSent} from './course.ts'
+import {type Copies, enclose, readEnclosures} from './enclosure.actions.ts'
 import {followAgencies} from './follow.ts'
 import {agenciesOf, bodyOf, headOf, isExempt} from './letter.ts'
 import type {Letter} from './link.fields.ts'
@@ -23,35 +25,49 @@ type Place = {origin: MatterTable; others: LinkTable[]}
 
 /** What is wrong with a letter beside what its schema finds, and the body that it goes to. */
 export async function examine(
-  {db, today}: {db: Reader; today: Day},
+  {db, today}: {db: Deps['db']; today: Day},
   {keys}: Pick<Deps, 'keys'>,
   {origin, others}: Place,
-  input: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,
+  input: Pick<
+    Letter,
+    | 'agencyId'
+    | 'outside'
+    | 'title'
+    | 'what'
+    | 'spot'
+    | 'needed'
+    | 'namesake'
+    | 'enclosures'
+    | 'fileIds'
+    | 'filesChecked'
+  >,
 ) {
   const {agency, body, problems} = bodyOf(await agenciesOf(db, origin.unitId, today), input)
   const wrong = (field: string, key: string): Problem[] => [{field, message: {key: `link.problem.${key}`}}]
   const people = (await petitionersWith(db, keys, origin)).filter(
     ({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency',
   )
-  const {title, what, spot, namesake = false} = input
+  const {title, what, spot, enclosures, namesake = false} = input
   const isTwice = body !== null && others.some((other) => isLive(other) && isSameBody(other, body))
   const {concernsHeadOf} = await signingOf(db, origin.id, today)
   if (concernsHeadOf(body?.agencyId ?? null))
     problems.push({field: 'agencyId', message: {key: 'concern.problem.toHim'}})
+  const {copies, problems: wrongFiles} = await readEnclosures(db, keys, origin, input)
   problems.push(
+    ...wrongFiles,
     ...(body === null && input.agencyId === null ? wrong('agencyId', 'nobody') : []),
     ...(isTwice ? wrong(input.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
-    ...namingProblems({title, what, spot}, people, namesake),
+    ...namingProblems({title, what, spot, enclosures}, people, namesake),
     ...(input.needed !== null && !mayBeNamed(origin) ? wrong('needed', 'secret') : []),
   )
-  return {agency, body, problems}
+  return {agency, body, copies, problems}
 }
 
 /** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
 async function written(tx: Tx, deps: Deps, place: Place, input: Letter, was?: LinkTable) {
   const {origin} = place
   if (input.needed !== null) tx.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
-  const {agency, body, problems} = await examine(tx, deps, place, input)
+  const {agency, body, copies, problems} = await examine(tx, deps, place, input)
   if (!body || problems.length > 0) throw invalid(problems)
   const isSame = was !== undefined && isSameBody(was, body)
   const typed = was && !isSame && input.addressee === was.addressee ? null : input.addressee
@@ -59,14 +75,27 @@ async function written(tx: Tx, deps: Deps, place: Place, input: Letter, was?: Li
   const exempt = isExempt(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${body.agencyName} ${addressee}`)
   const isNeeded = input.needed !== null || (isSame && was.informant === 'needed')
   const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
-  const {title, what, spot, soFar} = input
+  const {title, what, spot, soFar, enclosures = null} = input
   // a matter that concerns somebody here goes outside to those above the province, who are not ordered
   const goesUp = body.agencyId === null && (await signingOf(tx.db, origin.id, tx.today)).isSecret
   const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || input.asked)}
-  return {...body, addressee, ...wording, title, what, spot, soFar, informant, state: 'proposed'} as const
+  return {
+    ...body,
+    addressee,
+    ...wording,
+    title,
+    what,
+    spot,
+    soFar,
+    enclosures,
+    copies,
+    informant,
+    state: 'proposed',
+  } as const
 }
 
-async function submit(tx: Tx, deps: Deps, id: string, needed: string | null): Promise<string> {
+async function submit(tx: Tx, deps: Deps, id: string, needed: string | null, copies: Copies): Promise<string> {
+  await enclose(tx, deps, await links.locked(tx, id, null), copies)
   const link = await links.locked(tx, id, null)
   if (needed !== null && link.informant === 'needed') await enter(tx, link, {kind: 'disclosed', words: needed})
   const {office, isSecret} = await signingOf(tx.db, link.matterId, tx.today)
@@ -88,10 +117,16 @@ export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input:
   const origin = await matters.lockForUpdate(tx, matterId, 'edit', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')
   const others = await linksOf(tx.db, matterId)
-  const letter = await written(tx, deps, {origin, others}, input)
+  const {copies, ...letter} = await written(tx, deps, {origin, others}, input)
   const isFirst = others.every(({sentOn}) => sentOn === null)
   const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : tx.today}
-  return submit(tx, deps, await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
+  return submit(
+    tx,
+    deps,
+    await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'),
+    input.needed,
+    copies,
+  )
 }
 
 async function lockForChange(tx: Tx, id: string, version: number, when: (link: LinkTable) => boolean) {
@@ -106,20 +141,26 @@ async function lockForChange(tx: Tx, id: string, version: number, when: (link: L
 /** Corrects a letter that is not signed yet, and submits it anew. */
 export async function correctLetter(tx: Tx, deps: Deps, id: string, version: number, input: Letter) {
   const {link, ...place} = await lockForChange(tx, id, version, isDraft)
-  const letter = await written(tx, deps, place, input, link)
+  const {copies, ...letter} = await written(tx, deps, place, input, link)
   if (link.state === 'proposed') await withdrawRequest(tx, linkSubject, id)
   await links.change(tx, link, letter, 'corrected')
-  return submit(tx, deps, id, input.needed)
+  return submit(tx, deps, id, input.needed, copies)
 }
 
 /** Sends what an agency gave back to the right one. @returns the id of the new link */
 export async function passOn(tx: Tx, deps: Deps, id: string, version: number, input: Letter): Promise<string> {
   const {link, origin, others} = await lockForChange(tx, id, version, ({state}) => state === 'not-ours')
-  const letter = await written(tx, deps, {origin, others: [...others, link]}, input)
+  const {copies, ...letter} = await written(tx, deps, {origin, others: [...others, link]}, input)
   await links.change(tx, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link
   const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? tx.today}
-  return submit(tx, deps, await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'), input.needed)
+  return submit(
+    tx,
+    deps,
+    await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'),
+    input.needed,
+    copies,
+  )
 }
 
 /** A letter gets its number when it is signed, so that none is lost to a draft. */
@@ -135,11 +176,9 @@ export async function letterEnded(tx: Tx, id: string, {state, on, signature}: En
   const {link} = await lockLink(tx, id)
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
   if (state !== 'approved') return links.change(tx, link, {state: 'returned'}, 'returned')
-  const clock = await linkClock(deps, tx.db)
-  const countsFrom = clock.deemedOn(on)
-  const days = {sentOn: on, lastNewsOn: on, countsFrom, dueOn: clock.dueAfter(countsFrom)}
+  const sent = asSent(on, await linkClock(deps, tx.db))
   const signed = {...(await numbered(tx, link, on)), signature: JSON.stringify(signature)}
-  await links.change(tx, link, {state: 'sent', ...signed, ...days}, 'sent')
+  await links.change(tx, link, {...sent, ...signed}, 'sent')
   await restand(tx, link.matterId)
   await followAgencies(tx)
 }

@@ -1,12 +1,14 @@
 // The Service Link letter by mail: always without the informant, whom the agency reads on the page, on record.
+
 import {can, translator} from '#core'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
 import {issuedEnclosure, lastEdition} from '#services/documents'
+import {filesOfRecord} from '#services/files'
 import {barsOf} from '../concern/concern.store.ts'
 import {mentionsIn} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {links, originOf} from './link.store.ts'
-import {isWithAgency, linkMatter, linkPath, linkSubject} from './link.ts'
+import {enclosureSubject, isWithAgency, linkMatter, linkPath, linkSubject} from './link.ts'
 
 const thai = translator('th')
 
@@ -36,9 +38,15 @@ export const linkMail: Dispatching = {
         const petitioners = await petitionersWith(db, keys, origin)
         const safe = (text: string) =>
           mentionsIn(text, petitioners).some(({isCertain}) => isCertain) ? thai('print.withheld') : text
-        const fill = {title: safe(link.title), what: safe(link.what), spot: safe(link.spot ?? '')}
+        const fill = {
+          title: safe(link.title),
+          what: safe(link.what),
+          spot: safe(link.spot ?? ''),
+          enclosures: safe(link.enclosures ?? ''),
+        }
         const {main} = await issuedEnclosure(db, linkMatter, id, {fill})
-        return {subject: label, enclosures: [{title: label, main}], href: linkPath(id)}
+        const files = await filesOfRecord(db, enclosureSubject, id)
+        return {subject: label, enclosures: [{title: label, main}], files, href: linkPath(id)}
       },
     }
     return document.edition > 0 ? [document] : []

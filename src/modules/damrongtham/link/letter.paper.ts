@@ -11,7 +11,7 @@ import {linkClock} from './clock.ts'
 import {letterEnded} from './letter.actions.ts'
 import {headOf} from './letter.ts'
 import {entriesOf, entryById, linkById, originOf} from './link.store.ts'
-import {linkMatter, linkPath, linkSubject, namesInformant} from './link.ts'
+import {enclosedIn, linkMatter, linkPath, linkSubject, namesInformant} from './link.ts'
 import {signingOf} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
@@ -58,6 +58,7 @@ export const letterForm: DocumentTemplate = {
       title: withheld('title', ''),
       letter: link.letter,
       date: link.sentOn && longDay(link.sentOn),
+      enclosed: enclosedLine(link),
       reference: matterNumber(origin),
       received: longDay(origin.receivedOn) + hour,
       spot: link.spot && withheld('spot', ''),
@@ -99,9 +100,33 @@ export const reminderForm: DocumentTemplate = {
   unkept: unarchivedIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
 }
 
-/** Tells one wording of a letter from another. */
-const markOf = ({addressee, asked, title, what, spot, soFar, informant}: LinkTable): string =>
-  hash('sha256', JSON.stringify([addressee, asked, title, what, spot, soFar, informant]))
+function enclosedLine(link: LinkTable): string | null {
+  const {length} = enclosedIn(link)
+  const parts = [
+    link.enclosures && withheld('enclosures', ''),
+    length > 0 && `ภาพถ่ายหรือเอกสารประกอบเรื่อง จำนวน ${length} รายการ`,
+  ]
+  return parts.filter(Boolean).join(' และ') || null
+}
+
+/** Tells one wording of a letter from another. One without enclosures keeps the mark under which it was submitted. */
+const markOf = ({
+  addressee,
+  asked,
+  title,
+  what,
+  spot,
+  soFar,
+  informant,
+  enclosures,
+  enclosedFiles,
+}: LinkTable): string =>
+  hash(
+    'sha256',
+    JSON.stringify([addressee, asked, title, what, spot, soFar, informant]) +
+      (enclosures ?? '') +
+      (enclosedFiles ?? ''),
+  )
     .slice(0, 12)
     .toUpperCase()
 

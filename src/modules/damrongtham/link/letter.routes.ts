@@ -1,17 +1,28 @@
 // One form for a new letter, for its correction, and for sending on what came back.
 
 import {can, type Deps, type Translate} from '#core'
+import {fileName, fileSize} from '#services/files'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {hasWrongField} from '../desk/matter-form.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {enclosable, hidesSomebody} from './enclosure.actions.ts'
 import {correctLetter, examine, passOn, proposeLetter} from './letter.actions.ts'
 import {agenciesOf} from './letter.ts'
 import {agencyOptions, type Letter, letterFields} from './link.fields.ts'
 import {entriesOf, linksOf, originOf} from './link.store.ts'
-import {isDraft, isSendable, linkPath, linkSubject, mayBeNamed, newLinkPath} from './link.ts'
+import {
+  enclosedIn,
+  isDraft,
+  isEarlierLetter,
+  isSendable,
+  linkPath,
+  linkSubject,
+  mayBeNamed,
+  newLinkPath,
+} from './link.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {signingOf} from './signer.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
@@ -46,7 +57,14 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     async widgets({origin}: Occasion, _: Translate, {method, state}: Ctx) {
       const options = agencyOptions(await agenciesOf(db, origin.unitId, clock.today()))
       const isHead = can(state.caller.ability, 'settle', linkSubject, {unitId: origin.unitId, hidden: 0})
+      const files = (await enclosable(db, origin)).map((file) => ({
+        value: file.id,
+        label: fileName(deps, file),
+        help: fileSize(file.size),
+      }))
       return {
+        fileIds: files.length > 0 ? {options: files, help: 'link.form.filesHelp'} : null,
+        filesChecked: files.length > 0 && (await hidesSomebody(db, deps.keys, origin)) ? {} : null,
         agencyId: {label: 'link.form.agencyId', optional: false, options},
         namesake: method === 'POST' ? {} : null,
         needed: isHead && informantOf(origin) === 'blank' ? {} : null,
@@ -69,7 +87,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       if (!hasWrongField(input)) return []
       const others = (await linksOf(db, link?.matterId ?? origin.id)).filter(({id}) => name === 'on' || id !== link?.id)
       const {agencyId = null, outside = null, title = '', what = '', spot = null, namesake} = input
-      const letter = {agencyId, outside, title, what, spot, namesake, needed: null}
+      const letter = {...input, agencyId, outside, title, what, spot, namesake, needed: null}
       return (await examine({db, today: clock.today()}, deps, {origin, others}, letter)).problems
     },
     redirect: linkPath,
@@ -79,7 +97,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     load: ofMatter,
     async values({origin}) {
       // a further agency is told what the one before it was told
-      const last = (await linksOf(db, origin.id)).at(-1)
+      const last = (await linksOf(db, origin.id)).findLast((link) => !isEarlierLetter(link))
       return last ? textOf(last) : {title: origin.title, what: origin.what, spot: placeOf(origin), soFar: 'not-yet'}
     },
     run: (tx, {origin}, letter) => proposeLetter(tx, deps, origin.id, letter),
@@ -111,7 +129,10 @@ export function letterRoutes(router: Routes, deps: Deps): void {
 const informantOf = (origin: MatterTable) =>
   !mayBeNamed(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
 
-const textOf = ({title, what, spot, soFar}: LinkTable) => ({title, what, spot, soFar})
+function textOf(link: LinkTable) {
+  const {title, what, spot, soFar, enclosures} = link
+  return {title, what, spot, soFar, enclosures, fileIds: enclosedIn(link).map(([originalId]) => originalId)}
+}
 
 const bodyValues = ({agencyId, agencyName}: Pick<EntryTable, 'agencyId' | 'agencyName'>) =>
   agencyId === null ? {outside: agencyName} : {agencyId}

@@ -1,5 +1,8 @@
 // The fields of a letter to an agency, and of what is entered on its link.
-import {field, type Input} from '#web'
+
+import {slipReason} from '#services/from-paper'
+import {field, type Input, type Versioned} from '#web'
+import {tickedIds} from '../desk/matter-form.ts'
 
 const bodyFields = {
   agencyId: field.reference({optional: true}),
@@ -16,19 +19,29 @@ export const letterFields = {
   title: field.text(240),
   spot: field.text(500, {optional: true}),
   what: field.textarea(20_000, {help: 'link.form.whatHelp', rows: 8}),
+  enclosures: field.text(500, {help: 'link.form.enclosuresHelp', optional: true}),
+  fileIds: tickedIds('link.field.enclosedFiles'),
+  filesChecked: field.checkbox({label: 'link.form.filesChecked', help: 'link.form.filesCheckedHelp', optional: true}),
   namesake: field.checkbox({label: 'link.form.namesake', help: 'link.form.namesakeHelp'}),
   soFar: field.radios(['not-yet', 'told', 'advised'], 'link.soFar'),
   needed: field.textarea(2000, {help: 'link.form.neededHelp', rows: 2, optional: true}),
 }
 /** `namesake`: a part of a petitioner's name in the text means somebody else, or is an everyday word. */
-export type Letter = Omit<Input<typeof letterFields>, 'namesake'> & {namesake?: boolean}
+export type Letter = Omit<Input<typeof letterFields>, Seldom> & Partial<Pick<Input<typeof letterFields>, Seldom>>
+type Seldom = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked'
 
 /** Each kind of entry shows some of them. */
 export const entryFields = {
-  onDay: field.date({optional: true}),
+  onDay: field.actDay({optional: true}),
+  letter: field.text(100, {label: 'link.form.paperNumber', width: 'medium', optional: true}),
   words: field.textarea(8000, {optional: true}),
   ...bodyFields,
   dueOn: field.date({optional: true}),
   files: field.files({label: 'link.form.files'}),
 }
-export type Entered = Omit<Input<typeof entryFields>, 'files'>
+export type Entered = Omit<Input<typeof entryFields>, 'files' | 'letter'> & {letter?: string | null}
+
+const {agencyId: _agencyId, outside: _outside, ...correctable} = entryFields
+
+export const entryCorrectionFields = {...correctable, remove: tickedIds('centreSlip.removeFiles'), reason: slipReason}
+export type EntryCorrection = Versioned<typeof entryCorrectionFields>

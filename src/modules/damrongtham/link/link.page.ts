@@ -1,11 +1,19 @@
-import {type Ability, can, type Translate} from '#core'
+import {type Ability, can, type Deps, type Translate} from '#core'
 import {decisionPath} from '#services/approvals'
-import type {ShownFile} from '#services/files'
+import {filesFor, type ShownFile} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
 import type {ActionLink} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {actNames, acts, isOnPaper, mayEnter} from './entry.ts'
-import {isDraft, linkPath, linkSubject, namesInformant} from './link.ts'
+import {actNames, acts, isOnPaper, mayEnter, slipsOf} from './entry.ts'
+import {
+  enclosureSubject,
+  isDraft,
+  isEarlierLetter,
+  linkEntryPath,
+  linkPath,
+  linkSubject,
+  namesInformant,
+} from './link.ts'
 import type {PendingApproval} from './signer.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
@@ -52,23 +60,42 @@ export const entryItem = (entry: EntryTable, files: Map<string, ShownFile[]>, t:
   onDay: entry.onDay,
   by: entry.kind in acts ? t(entry.onPaper ? 'link.fromPaper' : 'link.by', {name: entry.recordedByName}) : null,
   words: entry.words,
+  paperNumber: entry.onPaper ? entry.letter : null,
   dueOn: entry.kind === 'more' ? entry.dueOn : null,
   agency: entry.agencyName,
   letter: entry.kind === 'reminder' ? `${linkPath(entry.linkId)}/reminders/${entry.nth}` : null,
   files: files.get(entry.id) ?? [],
 })
 
+export function slipLinks(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
+  const {correct, withdraw} = slipsOf(ability, link, entry, all)
+  const path = linkEntryPath(link.id, entry.id)
+  return {correct: correct ? `${path}/correction` : null, withdraw: withdraw ? `${path}/withdrawal` : null}
+}
+
 export const fact = (label: string, value: string | null, note: string | null = null, href: string | null = null) =>
   value === null ? [] : [{label, value, note, href}]
 
 /** What the letter says. */
-export const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
+const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
   ...fact(t('link.field.addressee'), link.addressee, link.asked ? t('link.worded.request') : null),
   ...fact(t('link.field.title'), link.title),
+  ...fact(t('link.field.enclosures'), link.enclosures),
   ...fact(t('link.field.spot'), link.spot),
   ...fact(t('link.field.soFar'), t(`link.soFar.${link.soFar}`)),
   ...fact(t('link.field.informant'), t(`link.informant.${namesInformant(link, origin) ? link.informant : 'blank'}`)),
 ]
+
+/** For the view `damrongtham/link/_letter`. */
+export const letterModel = async (deps: Deps, link: LinkTable, origin: MatterTable, t: Translate) => ({
+  facts: letterFacts(link, origin, t),
+  what: link.what,
+  files: await enclosedFiles(deps, link, t),
+  print: isEarlierLetter(link) ? null : `${linkPath(link.id)}/print`,
+})
+
+export const enclosedFiles = async (deps: Deps, link: LinkTable, t: Translate) =>
+  link.enclosedFiles && link.state !== 'ended' ? filesFor(deps, enclosureSubject, link.id, t) : []
 
 export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reader) {
   const day = (name: string, is: Day | null, note: string | null = null) =>

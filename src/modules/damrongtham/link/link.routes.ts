@@ -15,12 +15,32 @@ import {linkClock} from './clock.ts'
 import {entryRoutes} from './entry.routes.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {actionsOf, dayFacts, entryItem, fact, isInner, letterFacts, noticeOf} from './link.page.ts'
+import {
+  actionsOf,
+  dayFacts,
+  enclosedFiles,
+  entryItem,
+  fact,
+  isInner,
+  letterModel,
+  noticeOf,
+  slipLinks,
+} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
-import {entrySubject, isWithAgency, linkBadge, linkPath, linkSubject, linksPath, namesInformant} from './link.ts'
+import {
+  entrySubject,
+  isEarlierLetter,
+  isWithAgency,
+  linkBadge,
+  linkPath,
+  linkSubject,
+  linksPath,
+  namesInformant,
+} from './link.ts'
 import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {pendingApproval} from './signer.ts'
+import {slipRoutes} from './slip.routes.ts'
 import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, deps: Deps): void {
@@ -31,6 +51,7 @@ export function linkRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx, deps))
   letterRoutes(router, deps)
   entryRoutes(router, deps)
+  slipRoutes(router, deps)
 }
 
 /** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
@@ -83,9 +104,9 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next),
     line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,
-    text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkPath(id)}/print`},
+    text: await letterModel(deps, link, origin, t),
     informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
-    entries: entries.map((entry) => entryItem(entry, files, t)),
+    entries: entries.map((entry) => ({...entryItem(entry, files, t), ...slipLinks(caller.ability, link, entry, all)})),
     facts: [
       ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterPath(matter.id)) : []),
       ...fact(t('link.field.agencyName'), link.agencyName),
@@ -100,6 +121,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await openLink(ctx, deps)
+  if (isEarlierLetter(link)) throw notFound()
   const {ability, actor} = ctx.state.caller
   const [origin, entries] = await Promise.all([originOf(deps.db, link), entriesOf(deps.db, [link.id])])
   const isRevealed =
@@ -108,10 +130,21 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
     namesInformant(link, origin) &&
     entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === deps.clock.today())
   const may = isRevealed || (await tellsAgency(ctx, deps, link, origin))
-  const since = link.state === 'ended' ? [{text: translatorFor(ctx)('link.notice.ended'), href: null}] : []
+  const t = translatorFor(ctx)
+  const toPrint = (await enclosedFiles(deps, link, t)).map(({name, href}) => ({
+    text: t('link.printFile', {name}),
+    href,
+  }))
+  const since = link.state === 'ended' ? [{text: t('link.notice.ended'), href: null}] : toPrint
   const identity = may ? identityOf(deps.keys, await petitionerOf(deps.db, origin.id)) : null
   const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
-  const fill = {...informant, title: link.title, what: link.what, spot: link.spot ?? ''}
+  const fill = {
+    ...informant,
+    title: link.title,
+    what: link.what,
+    spot: link.spot ?? '',
+    enclosures: link.enclosures ?? '',
+  }
   await showIssued(ctx, deps, letterForm, link.id, {may: () => false, fill, since})
 }
 

@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {filesForMany} from '#services/files'
 import type {PanelsFor} from '#web'
 import type {Section} from '../matter/section.ts'
-import {actionsOf, entryItem, isInner, letterFacts} from './link.page.ts'
+import {actionsOf, entryItem, isInner, letterModel} from './link.page.ts'
 import {entriesOf, links, linksOf, originOf} from './link.store.ts'
 import {entrySubject, isLive, isSendable, linkBadge, linkPath, newLinkPath} from './link.ts'
 import {pendingApproval} from './signer.ts'
@@ -54,9 +54,10 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
   return {main: {view: 'damrongtham/link/_links', model, tab: 'links'}, ways: [...awaited, ...first]}
 }
 
-export const letterPanel: PanelsFor = async ({db}, {ability}, of, lang) => {
+export const letterPanel: PanelsFor = async (deps, {ability}, of, lang) => {
+  const {db} = deps
   const link = await links.one(db, ability, of.id)
   if (!link) return []
-  const facts = letterFacts(link, await originOf(db, link), translator(lang))
-  return [{view: 'damrongtham/link/_letter', model: {facts, what: link.what, print: `${linkPath(link.id)}/print`}}]
+  const model = await letterModel(deps, link, await originOf(db, link), translator(lang))
+  return [{view: 'damrongtham/link/_letter', model}]
 }

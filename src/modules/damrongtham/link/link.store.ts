@@ -1,7 +1,7 @@
 import {type Ability, canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {openStates} from '../matter/matter.ts'
-import {centreStates, entrySubject, linkMatter, linkPath, linkSubject} from './link.ts'
+import {centreStates, enclosureSubject, entrySubject, linkMatter, linkPath, linkSubject} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 declare module '#core' {
@@ -22,9 +22,9 @@ export const links = entity('link', {
   seenBy: 'open',
   historyReadBy: 'read',
   name: namesFrom('link', ({letter, agencyName}) => letter ?? agencyName),
-  long: ['title', 'what', 'spot'],
+  long: ['title', 'what', 'spot', 'enclosures'],
   unlogged: ['originId', 'year', 'number', 'signature'],
-  say: {exempt: yes, asked: yes, past: yes, hidden: yes},
+  say: {exempt: yes, asked: yes, past: yes, hidden: yes, enclosedFiles: (json) => Object.keys(JSON.parse(json)).length},
   page: {
     label: 'link.one',
     messages: 'link',
@@ -70,6 +70,12 @@ const seen = (db: Reader, ability: Ability) =>
 
 export const linkRecords: Record<string, RecordKind> = {
   ...links.record,
+  [enclosureSubject]: {
+    label: 'link.field.enclosedFiles',
+    // a letter that was taken back may have gone to the wrong agency
+    readable: (db, ability) =>
+      canSome(ability, 'open', linkSubject) ? seen(db, ability).where('state', '<>', 'ended').select('link.id') : null,
+  },
   [entrySubject]: {
     label: 'link.entryRecord',
     readable: (db, ability) =>
@@ -87,6 +93,10 @@ export const originOf = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
 
 export const linksOf = (db: Reader, matterId: string) =>
   db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
+
+/** Those that were written for a matter, wherever it has been joined. */
+export const linksFrom = (db: Reader, originId: string) =>
+  db.selectFrom('link').selectAll().where('originId', '=', originId).orderBy('id').execute()
 
 export const entryById = (db: Reader, id: string) =>
   db.selectFrom('linkEntry').selectAll().where('id', '=', id).executeTakeFirst()

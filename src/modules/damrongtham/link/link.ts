@@ -7,6 +7,8 @@ import type {LinkState, LinkTable} from './tables.ts'
 
 export const linkSubject = 'Link'
 export const entrySubject = 'LinkEntry'
+/** Of the files that go with a letter, by the id of its link. */
+export const enclosureSubject = 'LinkEnclosure'
 /** Its kind among the papers for decision. */
 export const linkMatter = 'service-link'
 /** Who may sign it, in the order in which they are asked. */
@@ -14,6 +16,7 @@ export const signingOffices = ['head-of-office', 'deputy-governor', 'governor'] 
 
 export const linksPath = `${deskPath}/links`
 export const linkPath = (id: string): string => `${linksPath}/${id}`
+export const linkEntryPath = (linkId: string, id: string): string => `${linkPath(linkId)}/entries/${id}`
 export const newLinkPath = (matterId: string): string => `${matterPath(matterId)}/links/new`
 
 const draftStates: readonly LinkState[] = ['proposed', 'returned']
@@ -25,6 +28,8 @@ export const isDraft = ({state}: Pick<LinkTable, 'state'>): boolean => draftStat
 export const isLive = ({state}: Pick<LinkTable, 'state'>): boolean => liveStates.includes(state)
 export const isWithAgency = ({state}: Pick<LinkTable, 'state'>): boolean => state === 'sent' || state === 'answered'
 
+/** Its letter was not written here: the matter came with the opening balance. */
+export const isEarlierLetter = ({sentOn, signature}: LinkTable): boolean => sentOn !== null && signature === null
 export const isOverdue = ({state, dueOn}: Pick<LinkTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'sent' && dueOn !== null && dueOn < today
 
@@ -64,3 +69,6 @@ export function linkBadge(link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'
   const tone = state === 'checked' ? 'good' : isLive(link) ? 'attention' : 'neutral'
   return {tone, label: t(`link.state.${state}`)}
 }
+
+/** The ids of each enclosed file's original and of its copy. */
+export const enclosedIn = ({enclosedFiles}: LinkTable) => Object.entries<string>(JSON.parse(enclosedFiles ?? '{}'))

@@ -3,6 +3,7 @@
 import {differs, type NewRow, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {withdrawRequest} from '#services/approvals'
+import {stopDispatches} from '#services/dispatch'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
 import {entries, linkById, links, linksOf} from './link.store.ts'
@@ -24,11 +25,19 @@ export async function restand(tx: Tx, matterId: string): Promise<void> {
   if (isOpen(matter) && differs(matter, standing)) await matters.change(tx, matter, standing, 'linked')
 }
 
+/** Takes back a letter that awaits its signature and is no longer what was submitted. @returns the change to its link */
+export async function recalled(tx: Tx, link: LinkTable): Promise<Partial<LinkTable>> {
+  if (link.state !== 'proposed') return {}
+  await withdrawRequest(tx, linkSubject, link.id)
+  return {state: 'returned'}
+}
+
 type Entered = Pick<EntryTable, 'kind'> & Partial<NewRow<'linkEntry'>>
 
 /** Adds an entry to a locked link, with what it changes there, as one event. @returns the entry's id */
 export async function enter(tx: Tx, link: LinkTable, entry: Entered, changes: Partial<LinkTable> = {}) {
   if (isDraft(link) && changes.state === 'ended') await withdrawRequest(tx, linkSubject, link.id)
+  if (changes.state === 'ended') await stopDispatches(tx.db, link.id)
   const changed = differs(link, changes) ? await links.update(tx, link, changes) : {}
   const row = {linkId: link.id, onDay: tx.today, onPaper: 0, ...entry}
   return entries.add(tx, row, entry.kind, {...changed, unitId: link.unitId})

@@ -29,6 +29,10 @@ export type LinkTable = Recorded & {
   title: string
   what: string
   spot: string | null
+  /** What goes with it on paper, as the officer lists it. */
+  enclosures: string | null
+  /** The files that go with it, as JSON: the id of each copy by that of its original. */
+  enclosedFiles: string | null
   soFar: 'not-yet' | 'told' | 'advised'
   /** Whether the agency learns who brought the matter, and why. */
   informant: 'blank' | 'agreed' | 'needed'
@@ -78,7 +82,7 @@ export type EntryTable = Recorded & {
   onPaper: number
   /** Which reminder of this link it is. */
   nth: number | null
-  /** A reminder's number in the register of outgoing letters; null for one from before they had numbers. */
+  /** The number of the agency's letter, or that of a reminder in the register of outgoing letters. */
   letter: string | null
   dueOn: Day | null
   /** The right addressee, or the successor. */

@@ -1,6 +1,14 @@
 import type {Deps, NewRow, Tx} from '#core'
 import {lockProvince} from '#modules/personnel'
-import {attachAll, type CleanedUpload, cleanUploads, setUncleanAside} from '#services/files'
+import {
+  attachAll,
+  type CleanedUpload,
+  cleanUploads,
+  copyFiles,
+  type FileTable,
+  removeFile,
+  setUncleanAside,
+} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {fiscalYearOf, searchText} from '#thai'
 import type {Upload} from '#web'
@@ -11,14 +19,15 @@ import {matterSubject, noteSubject} from './matter.ts'
 import {type Identity, isUnknown, petitionerSubject, sealedIdentity} from './petitioner.ts'
 import type {MatterTable, NoteTable} from './tables.ts'
 
-export type Entry = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'>
+export type Entry = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'> & {number?: number}
 
 /** Write it whenever one of these changes. */
 export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' | 'spot'>): string =>
   searchText(title, spot ?? '', what.slice(0, 2000))
 
 /**
- * Registers a matter under the next number of its fiscal year. Whether the caller may is asked before.
+ * Registers a matter under the next number of its fiscal year, unless it has one.
+ * Whether the caller may is asked before.
  * It is closed at once to those whom it `concerns` or, where nobody has said so, to those whom its text mentions.
  * @returns it, and the receipt code, which is not stored
  */
@@ -36,7 +45,7 @@ export async function beginMatter(
   const {unitId} = entry
   await lockProvince(tx.db, unitId)
   const fiscalYear = fiscalYearOf(entry.receivedOn)
-  const number = await nextNumber(tx.db, unitId, fiscalYear)
+  const number = entry.number ?? (await nextNumber(tx.db, unitId, fiscalYear))
   const id = await matters.add(
     tx,
     null,
@@ -80,4 +89,17 @@ export async function addNote(
   if (kind === 'added') await barMentioned(tx, {id, unitId}, text)
   await attachAll(tx, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
   return subjectId
+}
+
+/** The trail holds no texts or files, so those of a withdrawn entry move into a note, which stays inside the office. */
+export async function noteMistake(
+  tx: Tx,
+  deps: Pick<Deps, 'keys'>,
+  matter: MatterTable,
+  text: string,
+  files: FileTable[] = [],
+) {
+  const subjectId = await addNote(tx, deps, matter, {kind: 'mistaken', words: text})
+  await copyFiles(tx, deps.keys, files, {subject: noteSubject, subjectId, unitId: matter.unitId})
+  for (const {id} of files) await removeFile(tx, id)
 }

@@ -2,7 +2,14 @@ import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {formatDay, type Lang} from '#thai'
 import {stagesOf} from '#web'
-import {type MatterState, matterCrumbs, matterNumber, stateBadge} from './matter.ts'
+import {
+  isWithdrawableNote,
+  type MatterState,
+  matterCrumbs,
+  matterNumber,
+  noteWithdrawalPath,
+  stateBadge,
+} from './matter.ts'
 import type {Reading, Section} from './section.ts'
 import type {MatterTable, NoteTable} from './tables.ts'
 
@@ -33,7 +40,7 @@ function matterStages({state, receivedOn, closedOn}: MatterTable, lang: Lang, t:
   })
 }
 
-export function matterPage({matter, lang, t}: Reading, {added, notes, files, noteFiles}: Beside) {
+export function matterPage({matter, may, lang, t}: Reading, {added, notes, files, noteFiles}: Beside) {
   const fact = (name: string, value: string | null) =>
     value ? [{label: t(`matter.field.${name}`), value, href: null, note: null}] : []
   const day = (name: 'receivedOn' | 'firstReceivedOn' | 'toldOn' | 'firstToldOn' | 'closedOn') =>
@@ -67,6 +74,7 @@ export function matterPage({matter, lang, t}: Reading, {added, notes, files, not
         onDay,
         words: text,
         by: recordedByName,
+        withdraw: may.keep && isWithdrawableNote(kind) ? noteWithdrawalPath(matter.id, id) : null,
         files: noteFiles.get(id) ?? [],
       })),
     facts: [

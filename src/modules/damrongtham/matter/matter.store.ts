@@ -1,3 +1,4 @@
+import {type SqlBool, sql} from 'kysely'
 import {canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
 import {matterNumber, matterPath, matterSubject, noteSubject} from './matter.ts'
 
@@ -81,6 +82,16 @@ export async function nextNumber(db: Reader, unitId: string, fiscalYear: number)
     .executeTakeFirst()
   return (last?.number ?? 0) + 1
 }
+
+/** For every query that counts or judges matters. */
+export const isGenuine = sql<SqlBool>`coalesce(matter.outcome, '') <> 'mistaken'`
+
+export const isNumberTaken = async (db: Reader, key: {unitId: string; fiscalYear: number; number: number}) =>
+  (await db
+    .selectFrom('matter')
+    .select('id')
+    .where((where) => where.and(key))
+    .executeTakeFirst()) !== undefined
 
 export const notesOf = (db: Reader, matterId: string) =>
   db.selectFrom('matterNote').selectAll().where('matterId', '=', matterId).orderBy('id', 'desc').execute()

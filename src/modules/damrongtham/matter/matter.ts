@@ -53,7 +53,8 @@ export const answerClock = (matter: Days) => ({
 })
 
 export const outcomes = ['solved', 'advised', 'not-solved', 'withdrawn', 'in-court', 'referred', 'rejected'] as const
-export type Outcome = (typeof outcomes)[number]
+/** `mistaken`: it should never have been entered, and is neither counted nor judged. */
+export type Outcome = (typeof outcomes)[number] | 'mistaken'
 
 export const stateBadge = ({state, outcome}: {state: MatterState; outcome: Outcome | null}, t: Translate) => ({
   tone: outcome === 'solved' ? 'good' : !isOpen({state}) ? 'neutral' : state === 'sent' ? 'info' : 'attention',
@@ -64,3 +65,9 @@ export const matterCrumbs = (matter: {id: string; number: number; fiscalYear: nu
   {label: t('matter.many'), href: mattersPath},
   {label: matterNumber(matter), href: matterPath(matter.id)},
 ]
+
+/** What a petitioner added is his own, and a reopening is undone by closing. */
+export const isWithdrawableNote = (kind: string): boolean => ['note', 'told', 'sorted', 'closed'].includes(kind)
+
+export const noteWithdrawalPath = (matterId: string, id: string): string =>
+  `${matterPath(matterId)}/notes/${id}/withdrawal`

@@ -70,7 +70,7 @@ export type PetitionerTable = {
 /** A dated line in a matter. Its words are `matter.kind.<kind>`; the petitioner reads only those that he was `told`. */
 export type NoteTable = Recorded & {
   matterId: string
-  kind: 'note' | 'added' | 'told' | 'sorted' | 'closed' | 'reopened'
+  kind: 'note' | 'added' | 'told' | 'sorted' | 'closed' | 'reopened' | 'mistaken'
   onDay: Day
   words: string
 }

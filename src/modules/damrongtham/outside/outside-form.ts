@@ -79,3 +79,8 @@ export function outsideForm(
     ],
   }
 }
+
+export const districtOf = ({district, subdistrict}: RowInput, {places}: Lists) =>
+  places.find(
+    (place) => (district ?? place.district) === place.district && place.subdistricts.includes(subdistrict ?? ''),
+  )?.district

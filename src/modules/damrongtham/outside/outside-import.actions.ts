@@ -15,7 +15,7 @@ import {indexesOf} from '../matter/petitioner.ts'
 import {putNumber} from './outside.actions.ts'
 import {headingsIn, layoutOf, mattersLike, numbersKeyed} from './outside.store.ts'
 import {keyOf, type Outside, requireEditableProvince, systemPath} from './outside.ts'
-import {type Field, outsideForm, type RowInput, rowInput} from './outside-form.ts'
+import {districtOf, type Field, outsideForm, type RowInput, rowInput} from './outside-form.ts'
 
 /** @throws Refusal not-found */
 export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}: About): Promise<Intake<Field>> {
@@ -131,11 +131,6 @@ function isSame(input: RowInput, matter: Like, {keys}: Deps): boolean {
   if (comparable.some((name) => row[name] !== matter[name])) return false
   return comparable.some((name) => name.endsWith('Index')) || searchText(input.title ?? '') === searchText(matter.title)
 }
-
-const districtOf = ({district, subdistrict}: RowInput, {places}: Lists) =>
-  places.find(
-    (place) => (district ?? place.district) === place.district && place.subdistricts.includes(subdistrict ?? ''),
-  )?.district
 
 function checkNew(input: RowInput, {today, lists}: Known, wrong: Wrong): void {
   if (!input.title && !input.what) wrong('title', 'forNew')

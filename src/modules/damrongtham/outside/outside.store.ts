@@ -1,4 +1,5 @@
 import {type Ability, entity, type Reader, visible, withEvents, withoutIndex} from '#core'
+import {isGenuine} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {Headings, Outside} from './outside.ts'
 
@@ -72,7 +73,7 @@ const waiting = (db: Reader, ability: Ability, {unitId, systemName}: Outside) =>
     .where('matter.destroyedOn', 'is', null)
     .where((where) =>
       where.or([
-        where.and([where('there.id', 'is', null), where('matter.state', '!=', 'joined')]),
+        where.and([where('there.id', 'is', null), where('matter.state', '!=', 'joined'), isGenuine]),
         where('there.keyedVersion', '!=', where.ref('matter.version')),
       ]),
     )

@@ -1,8 +1,9 @@
 // The fields of a manual, and of a request at the counter.
+import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
-import {field, type Input, plainOptions} from '#web'
+import {field, type Input, plainOptions, type Versioned} from '#web'
 import {choices, words} from '#web/fields'
-import {dayWithin} from '../counter/step.ts'
+import {dayWithin, letter, longText} from '../counter/step.ts'
 
 const mostLines = 40
 
@@ -32,3 +33,29 @@ export const requestFields = (documents: string[], today: Day | null) => ({
   supplyBy: field.date({optional: true, help: true}),
 })
 export type RequestInput = Input<ReturnType<typeof requestFields>>
+
+const laterDay = field.omissible(field.actDay())
+
+/** Those of a step that was not taken are left out. */
+export const requestCorrectionFields = {
+  applicant: field.text(240),
+  contact: field.textarea(500, {rows: 2, help: 'centreSlip.contactHelp', optional: true}),
+  receivedOn: field.actDay(),
+  supplyBy: field.omissible(field.date()),
+  completeOn: laterDay,
+  decidedOn: laterDay,
+  grounds: longText({optional: true}),
+  toldOn: laterDay,
+  letter,
+  reason: slipReason,
+}
+export type RequestCorrection = Versioned<typeof requestCorrectionFields>
+
+export const delayCorrectionFields = {
+  why: longText({}),
+  expectedOn: field.date({optional: true}),
+  explainedOn: field.actDay(),
+  letter,
+  reason: slipReason,
+}
+export type DelayCorrection = Versioned<typeof delayCorrectionFields>

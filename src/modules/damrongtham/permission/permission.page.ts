@@ -2,13 +2,16 @@ import type {Translate} from '#core'
 import {type Keys, unseal} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {dueCallout} from '../counter/law.ts'
+import {slipPaths} from '../counter/slip.ts'
 import {linksOf} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {requestSteps} from './permission.steps.ts'
 import {
   type Case,
   contactPurpose,
+  delayCorrectionPath,
   duesOfRequest,
+  hasResultLetter,
   listIn,
   manualPath,
   manualsPath,
@@ -95,17 +98,16 @@ export function requestPage(
     facts: Object.entries(facts).flatMap(([name, value]) =>
       value ? [{label: t(`permission.field.${name}`), value}] : [],
     ),
+    slips: keeps ? slipPaths(path) : null,
     ticks: listIn(manual.papers).map((name) => ({
       name,
       badge: lacking.includes(name)
         ? {tone: 'attention', label: t('permission.lacks')}
         : {tone: 'good', label: t('permission.has')},
     })),
-    papers: [
-      documentLink('note'),
-      ...(request.toldOn && request.decision !== 'withdrawn' ? [documentLink('result')] : []),
-    ],
-    delays: delays.map(({explainedOn, why}, at) => ({
+    papers: [documentLink('note'), ...(hasResultLetter(request) ? [documentLink('result')] : [])],
+    delays: delays.map(({id, explainedOn, why}, at) => ({
+      correct: keeps ? delayCorrectionPath(request.id, id) : null,
       explainedOn,
       why,
       papers: [documentLink('delay', `?round=${at + 1}`)],

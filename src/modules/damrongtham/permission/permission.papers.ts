@@ -63,7 +63,7 @@ function note(request: RequestTable, manual: ManualTable): [Leaf] {
 
 function result(request: RequestTable, manual: ManualTable): [Leaf] | null {
   const {decision, decidedOn, toldOn, grounds, supplyBy} = request
-  if (!toldOn || !decidedOn || decision === 'withdrawn') return null
+  if (!toldOn || !decidedOn || decision === 'withdrawn' || decision === 'mistaken') return null
   const opening = `ตามที่ท่านได้ยื่น${requestPhrase(request, manual)} นั้น`
   const body =
     decision === 'returned'

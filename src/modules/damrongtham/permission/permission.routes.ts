@@ -38,6 +38,7 @@ import {
   requestSubject,
   requestsPath,
 } from './permission.ts'
+import {slipRoutes} from './slip.routes.ts'
 import type {ManualTable, RequestTable} from './tables.ts'
 
 const one = requestPath(':id')
@@ -45,6 +46,7 @@ const pageSize = 50
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
+  slipRoutes(router, deps)
   listRoutes(router, deps, {path: requestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(one, (ctx) => showRequest(ctx, deps))
   router.get(`${one}/papers/:paper`, (ctx) => showDocument(ctx, deps))

@@ -69,6 +69,7 @@ export const delaysOf = (db: Reader, ids: readonly string[]) =>
     .selectFrom('permissionDelay')
     .selectAll()
     .where('requestId', 'in', ['', ...ids])
+    .where('withdrawnOn', 'is', null)
     .orderBy('id')
     .execute()
 
@@ -106,14 +107,24 @@ export async function requestsUnderWay(db: Reader, ability: Ability) {
     .where(visible(ability, 'edit', requestSubject, 'permissionRequest'))
   const [rows, explained] = await Promise.all([
     open.selectAll().execute(),
-    db.selectFrom('permissionDelay').selectAll().where('requestId', 'in', open.select('id')).orderBy('id').execute(),
+    db
+      .selectFrom('permissionDelay')
+      .selectAll()
+      .where('requestId', 'in', open.select('id'))
+      .where('withdrawnOn', 'is', null)
+      .orderBy('id')
+      .execute(),
   ])
   const of = Map.groupBy(explained, ({requestId}) => requestId)
   return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
 }
 
 export function requestsToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
-  const all = db.selectFrom('permissionRequest').selectAll().orderBy('id')
+  const all = db
+    .selectFrom('permissionRequest')
+    .selectAll()
+    .where((where) => where('decision', 'is', null).or('decision', '<>', 'mistaken'))
+    .orderBy('id')
   if ('ids' in which) return all.where('id', 'in', ['', ...which.ids]).execute()
   return all
     .where('id', '>', which.after ?? '')

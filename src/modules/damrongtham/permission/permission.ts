@@ -10,6 +10,8 @@ export const manualSubject = 'PermissionManual'
 
 export const requestsPath = `${deskPath}/permissions`
 export const requestPath = (id: string): string => `${requestsPath}/requests/${id}`
+export const delayCorrectionPath = (id: string, delayId: string): string =>
+  `${requestPath(id)}/delays/${delayId}/correction`
 export const manualsPath = `${requestsPath}/manuals`
 export const manualPath = (id: string): string => `${manualsPath}/${id}`
 export const publicManualsPath = '/tell/manuals'
@@ -19,6 +21,9 @@ export const listIn = (json: string): string[] => JSON.parse(json)
 export const contactPurpose = (requestId: string): string => `applicant ${requestId}`
 
 export type Case = {request: RequestTable; manual: ManualTable; delays: readonly DelayTable[]; law: Law; today: Day}
+
+export const hasResultLetter = ({toldOn, decision}: RequestTable): boolean =>
+  toldOn !== null && decision !== 'withdrawn' && decision !== 'mistaken'
 
 export const isLate = ({request: {state, dueOn}, today}: Pick<Case, 'request' | 'today'>): boolean =>
   state === 'complete' && dueOn !== null && dueOn < today

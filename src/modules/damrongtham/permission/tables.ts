@@ -45,7 +45,7 @@ export type RequestTable = Recorded & {
   /** By the manual. */
   dueOn: Day | null
   decidedOn: Day | null
-  decision: 'granted' | 'refused' | 'returned' | 'withdrawn' | null
+  decision: 'granted' | 'refused' | 'returned' | 'withdrawn' | 'mistaken' | null
   grounds: string | null
   toldOn: Day | null
   letter: string | null
@@ -58,5 +58,7 @@ export type DelayTable = Recorded & {
   explainedOn: Day
   why: string
   expectedOn: Day | null
+  /** It was entered by mistake. The row stays for the paper that was issued under its id. */
+  withdrawnOn: Day | null
   letter: string | null
 }

@@ -5,6 +5,7 @@ import {newReceiptCode, receiptHash} from '#services/portal'
 import {problemAt} from '#web/fields'
 import type {ContactInput} from '../entry/entry.fields.ts'
 import {identityParts, petitionerFrom, petitionerProblems} from '../entry/entry.ts'
+import {dropEnclosures} from '../link/hidden.ts'
 import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {
@@ -77,6 +78,9 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: C
   // what a lost key has sealed stays until something is typed in its place
   if (identity || was) await petitioners.update(tx, row, identity ? sealedIdentity(keys, id, identity) : noIdentity)
   await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
+  // the files were chosen while he had less to hide
+  if (columns.mayShare < matter.mayShare || (isUnknown(columns) && !isUnknown(matter)))
+    await dropEnclosures(tx, matter, 'all')
   if (!isUnknown(columns)) return
   await sealStoredFiles(tx, keys, matter)
   await hideFromAgencies(tx, keys, matter)

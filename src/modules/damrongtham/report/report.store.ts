@@ -4,6 +4,7 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Action, type Reader, translator, visible, withoutIndex} from '#core'
 import {unrecordedOf} from '#services/settings'
 import type {Day} from '#thai'
+import {isGenuine} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {centreRecords} from '../records-begin.store.ts'
 import type {Group, Period, PlaceGroup} from './report.ts'
@@ -22,6 +23,7 @@ const standingAt = (db: Reader, among: Expression<SqlBool>, {until}: Period) =>
     .selectFrom('matter')
     .innerJoin('matterStanding as standing', 'standing.matterId', 'matter.id')
     .where(withoutIndex(among))
+    .where(isGenuine)
     .where('matter.receivedOn', '<=', until)
     .where('standing.fromDay', '<=', until)
     .where('standing.toDay', '>=', until)
@@ -78,6 +80,7 @@ export async function countByAgency(db: Reader, ability: Ability, {from, until}:
     .where('receivedOn', '<=', until)
     .where('state', 'not in', ['handed-over', 'joined'])
     .where('agencyId', 'is not', null)
+    .where(isGenuine)
     .select(['agencyId', 'topic', 'state', 'outcome', count])
     .groupBy(['agencyId', 'topic', 'state', 'outcome'])
     .execute()
@@ -91,6 +94,7 @@ export const endedIn = (db: Reader, provinceId: string, {from, until}: Period) =
     .select(['nature', 'receivedOn', 'toldOn', 'closedOn'])
     .where('unitId', '=', provinceId)
     .where('state', '=', 'closed')
+    .where(isGenuine)
     .where('closedOn', '>=', from)
     .where('closedOn', '<=', until)
     .execute()

@@ -1,5 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
+import type {Day} from '#thai'
 import {addBars} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {drops} from '../consumer/consumer.ts'
@@ -15,7 +16,7 @@ import type {Closing} from './telling.fields.ts'
 import {resultOf} from './telling.store.ts'
 import {closedBy, endsOf, type TellingChannel, thai, whyOnlyWithdrawn} from './telling.ts'
 
-export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null}
+export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null; closedOn?: Day | null}
 
 const needsNoText = (outcome: Outcome, hasResult: boolean) =>
   outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
@@ -39,7 +40,13 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing
       `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : whyOnlyWithdrawn(matter)}`,
     )
   const isMediated = ['invitation', 'record', 'agreement'].includes((await disputeAwaits(tx.db, id)) ?? '')
+  const {closedOn} = input
   const problems = [
+    ...problemIf(
+      'closedOn',
+      'telling.problem.day',
+      !!closedOn && (closedOn > tx.today || closedOn < matter.receivedOn),
+    ),
     // the sub-committee is owed what mediation did not settle
     ...problemIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
     ...endingProblems(input, (await resultOf(tx.db, id)) !== undefined),
@@ -50,14 +57,28 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: Closing
 }
 
 /** Closes a locked matter. `way`: he is told now. */
-export async function end(tx: Tx, deps: Deps, matter: MatterTable, ending: Ending, channel: TellingChannel | null) {
+export async function end(
+  tx: Tx,
+  deps: Deps,
+  matter: MatterTable,
+  ending: Ending,
+  channel: TellingChannel | null,
+  more: {reason?: string} = {},
+) {
   const {outcome, elsewhere} = ending
   const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const own = await redactFor(tx, deps, matter, text)
   // it leaves its group, but is still about the same people
   if (matter.state === 'joined') await addBars(tx, matter, await barsOf(tx.db, matter.id))
-  if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(tx, deps.keys, matter)
-  await matters.change(tx, matter, {state: 'closed', outcome, closedOn: tx.today, joinedToId: null}, 'closed')
+  if ((outcome === 'withdrawn' || outcome === 'mistaken') && matter.state !== 'joined')
+    await passLeadOn(tx, deps.keys, matter)
+  await matters.change(
+    tx,
+    matter,
+    {state: 'closed', outcome, closedOn: ending.closedOn ?? tx.today, joinedToId: null},
+    'closed',
+    more,
+  )
   if (drops.includes(outcome)) await takeFromCommittees(tx, matter.id)
   if (text === '') return
   const result = await resultOf(tx.db, matter.id)
@@ -76,4 +97,11 @@ export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: {words
   await lapseResultsOf(tx, id)
   await addNote(tx, deps, matter, {kind: 'reopened', words: input.words})
   await matters.change(tx, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
+}
+
+/** Ends a matter that should never have been entered. It keeps its number. @throws Refusal not-found; forbidden; conflict */
+export async function withdrawMatter(tx: Tx, deps: Deps, id: string, reason: string, version: number): Promise<void> {
+  const matter = await matters.lockForUpdate(tx, id, 'settle', version)
+  if (matter.outcome === 'mistaken') throw conflict('centreSlip.problem.withdrawn')
+  await end(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
 }

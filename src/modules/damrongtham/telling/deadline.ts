@@ -1,11 +1,14 @@
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import {deadlines} from '#modules/compliance'
 import type {Day} from '#thai'
 import {answerClock} from '../matter/matter.ts'
 import {tellingRule} from './telling.ts'
 
 /** The last day on which the petitioner of a matter is answered in time. */
-export async function answerDeadline(deps: Deps): Promise<(matter: Parameters<typeof answerClock>[0]) => Day | null> {
-  const {dueOn} = await deadlines(deps, deps.db, {answer: tellingRule})
+export async function answerDeadline(
+  deps: Deps,
+  db: Reader = deps.db,
+): Promise<(matter: Parameters<typeof answerClock>[0]) => Day | null> {
+  const {dueOn} = await deadlines(deps, db, {answer: tellingRule})
   return (matter) => dueOn('answer', {receivedOn: answerClock(matter).from})
 }

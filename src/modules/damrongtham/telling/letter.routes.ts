@@ -15,7 +15,9 @@ import {copyPath, letterPath} from './telling.ts'
 
 export function letterRoutes(router: Routes, deps: Deps): void {
   router.get(letterPath(':id', ':telling'), async (ctx) => {
-    await showIssued(ctx, deps, tellingLetter, (await letterAt(ctx, deps, 'read')).tellingId)
+    const {tellingId, withdrawnOn} = await letterAt(ctx, deps, 'read')
+    const since = withdrawnOn ? [{text: translatorFor(ctx)('matter.kind.mistaken'), href: null}] : []
+    await showIssued(ctx, deps, tellingLetter, tellingId, {since})
   })
   router.get(copyPath(':id', ':telling'), async (ctx, next) => (await showCopy(ctx, deps)) || next())
   matterForms(
@@ -38,8 +40,8 @@ export function letterRoutes(router: Routes, deps: Deps): void {
 async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
   const matter = await openMatter(ctx, deps, action)
   const telling = await tellingForLetter(deps.db, String(ctx.params.telling))
-  if (telling?.matterId !== matter.id) throw notFound()
-  return {...matter, tellingId: telling.id}
+  if (telling?.matterId !== matter.id || (telling.withdrawnOn && action === 'edit')) throw notFound()
+  return {...matter, tellingId: telling.id, withdrawnOn: telling.withdrawnOn}
 }
 
 /** In place of the form. @returns false unless he has just given his reason */

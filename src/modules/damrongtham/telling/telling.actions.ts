@@ -79,18 +79,24 @@ export async function writeTelling(
   // its version moves on in any case, so that a second tab is told
   await matters.update(tx, await matters.locked(tx, matterId, null), {toldOn: first(matter.toldOn)})
   for (const joined of alone ? [] : await joinedTo(tx.db, matterId))
-    await passOn(tx, deps, joined.id, {what: told.what, onDay: told.onDay, stands, words: textOf(joined.id)})
+    await passOn(tx, deps, joined.id, {what: told.what, onDay: told.onDay, stands, words: textOf(joined.id)}, id)
 }
 
 type Passed = Pick<TellingTable, 'what' | 'onDay' | 'stands'> & {words: string}
 
 /** Puts a telling of the leading matter on the page of a joined one, where it stays when that is parted. */
-export async function passOn(tx: Tx, deps: Deps, matterId: string, {what, onDay, stands, words: text}: Passed) {
+export async function passOn(
+  tx: Tx,
+  deps: Deps,
+  matterId: string,
+  {what, onDay, stands, words: text}: Passed,
+  copyOfId: string | null = null,
+) {
   const matter = await matters.locked(tx, matterId, null)
   const isOpenResult = stands === 1 && (await resultOf(tx.db, matterId)) === undefined
   if (!isOpenResult && (await wasTold(tx.db, matterId, text))) return
   const noteId = await addNote(tx, deps, matter, {kind: 'told', words: text, onDay})
-  const row = {matterId, noteId, what, way: 'page' as const, onDay, stands: Number(isOpenResult)}
+  const row = {matterId, noteId, what, way: 'page' as const, onDay, stands: Number(isOpenResult), copyOfId}
   await tellings.add(tx, row, 'told', {unitId: matter.unitId})
   if (matter.toldOn === null) await matters.change(tx, matter, {toldOn: onDay}, 'told')
 }

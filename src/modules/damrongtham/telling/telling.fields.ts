@@ -1,5 +1,8 @@
 // The fields of telling, asking and closing. Sorting shares some.
+
 import type {Translate} from '#core'
+import {slipReason} from '#services/from-paper'
+import type {Day} from '#thai'
 import {field, type Option, type Versioned} from '#web'
 import {outcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -23,7 +26,7 @@ export const tellingFields = {
   words: field.textarea(longest + 2000, {...fieldLabels('telling'), optional: true}),
   alone: field.checkbox({label: 'telling.alone', help: 'telling.aloneHelp', optional: true}),
   way: field.radios(tellingChannels, 'matter.replyWay', {label: 'matter.field.replyWay'}),
-  onDay: field.date({label: 'telling.onDay'}),
+  onDay: field.actDay({label: 'telling.onDay'}),
   letter: field.text(120, {label: 'matter.field.toldLetter', help: 'telling.letterHelp', optional: true}),
 }
 /** `alone`: it is not for those whose matters are joined to his. */
@@ -34,9 +37,18 @@ export const askingFields = {
   words: field.textarea(longest, {...fieldLabels('asking'), optional: true}),
 }
 
+export const correctionFields = {
+  onDay: field.omissible(tellingFields.onDay),
+  letter: tellingFields.letter,
+  helped: field.select([...helpedAnswers, 'unreached'], 'matter.helped', {optional: true}),
+  reason: slipReason,
+}
+export type TellingCorrection = Versioned<typeof correctionFields>
+
 export const closingFields = {
   outcome: field.radios(outcomes, 'matter.outcome'),
   words: field.textarea(longest, {...fieldLabels('closing'), optional: true}),
   elsewhere: field.textarea(1000, {label: 'closing.elsewhere', help: 'closing.elsewhereHelp', rows: 2, optional: true}),
+  closedOn: field.actDay({help: 'closing.dayHelp', optional: true}),
 }
-export type Closing = Versioned<typeof closingFields>
+export type Closing = Omit<Versioned<typeof closingFields>, 'closedOn'> & {closedOn?: Day | null}

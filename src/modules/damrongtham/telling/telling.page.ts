@@ -4,12 +4,12 @@ import {disputeAwaits} from '../consumer/under-way.ts'
 import {below} from '../desk/matter-form.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
 import {isLive} from '../link/link.ts'
-import {answerClock, isOpen} from '../matter/matter.ts'
+import {answerClock, isOpen, noteWithdrawalPath} from '../matter/matter.ts'
 import type {ActionLink, Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {answerDeadline} from './deadline.ts'
 import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
-import {closedBy, copyPath, endsOf, letterPath, type TellingTable, tellable, thai} from './telling.ts'
+import {closedBy, copyPath, correctionPath, endsOf, letterPath, type TellingTable, tellable, thai} from './telling.ts'
 
 /** Why it was closed, where that has not been told yet. */
 export async function closingText({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
@@ -47,13 +47,15 @@ export const tellingSection: Section = async ({deps, matter, may, t}) => {
   const model = {
     dueOn: dueOf?.(matter) ?? null,
     joined: joined.length,
-    told: told.map(({id: tellingId, what, way, onDay, helped}) => ({
-      what: t(`matter.told.${what}`),
+    told: told.map(({id: tellingId, what, way, onDay, helped, noteId, withdrawnOn}) => ({
+      what: t(withdrawnOn ? 'matter.kind.mistaken' : `matter.told.${what}`),
       way: t(`matter.replyWay.${way}`),
       onDay,
       helped: helped && t(`matter.helped.${helped}`),
       letter: way === 'letter' ? letterPath(id, tellingId) : null,
-      copy: way === 'letter' && may.keep ? copyPath(id, tellingId) : null,
+      copy: way === 'letter' && may.keep && !withdrawnOn ? copyPath(id, tellingId) : null,
+      correct: may.keep && !withdrawnOn && (way !== 'page' || what === 'result') ? correctionPath(id, tellingId) : null,
+      withdraw: may.keep && !withdrawnOn ? noteWithdrawalPath(id, noteId) : null,
     })),
   }
   const result = told.find(({stands}) => stands === 1)
@@ -74,7 +76,7 @@ function tellingActionsOf(
   isBusy: boolean,
 ): [string, boolean][] {
   const {state, replyWay, toldOn, outcome} = matter
-  const isAtEnd = state === 'checked' || (state === 'closed' && outcome !== 'withdrawn')
+  const isAtEnd = state === 'checked' || (state === 'closed' && outcome !== 'withdrawn' && outcome !== 'mistaken')
   const owesWord = replyWay !== 'none' && (isAtEnd ? !result : isOpen(matter) && state !== 'new' && toldOn === null)
   const isDone = (state === 'ours' && !isBusy) || (state === 'checked' && !owesWord)
   const isUnasked = result !== undefined && (result.helped === null || result.helped === 'unreached')
@@ -84,6 +86,7 @@ function tellingActionsOf(
     ['closing', endsOf(matter).length > 0 && (settles || closedBy(matter) === 'edit'), isDone],
     ['reopening', state === 'closed' && settles, false],
     ['noting', true, false],
+    ['mistake', settles && outcome !== 'mistaken', false],
   ]
   return all.filter(([, isOffered]) => isOffered).map(([name, , next]) => [name, next])
 }

@@ -8,6 +8,7 @@ import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
 import {letterRoutes} from './letter.routes.ts'
+import {slipRoutes} from './slip.routes.ts'
 import {note, noteHelped, replyChannelsOf, tell} from './telling.actions.ts'
 import {askingFields, closingFields, fieldLabels, replyChannelOptions, tellingFields} from './telling.fields.ts'
 import {usualText} from './telling.page.ts'
@@ -63,7 +64,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     fields: closingFields,
     widgets(matter, t) {
       const options = optionsOf(endsOf(matter), 'matter.outcome', t)
-      if (options.length === 0) return {...textOnly, outcome: null, elsewhere: null}
+      if (options.length === 0) return {...textOnly, outcome: null, elsewhere: null, closedOn: null}
       if (options.length > 1) return {outcome: {options}}
       return {outcome: {options, help: `closing.problem.${whyOnlyWithdrawn(matter)}`}, elsewhere: null}
     },
@@ -85,6 +86,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, {words, files}) => note(tx, deps, id, words, files),
   })
   letterRoutes(router, deps)
+  slipRoutes(router, deps)
 }
 
 /** What he typed comes back even when somebody else has done it meanwhile. */

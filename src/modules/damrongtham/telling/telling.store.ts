@@ -2,6 +2,7 @@ import type {ExpressionBuilder} from 'kysely'
 import {type Ability, type Database, type Reader, visible, withEvents} from '#core'
 import type {RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
+import {isGenuine} from '../matter/matter.store.ts'
 import {matterSubject, openStates} from '../matter/matter.ts'
 import type {NoteTable} from '../matter/tables.ts'
 import {thai} from './telling.ts'
@@ -12,11 +13,21 @@ export const tellings = withEvents('telling', {
   of: 'matterId',
   own: ['recordedAt', 'recordedByName'],
   as: {what: 'told', way: 'replyWay', letter: 'toldLetter'},
-  unlogged: ['noteId', 'stands'],
+  unlogged: ['noteId', 'stands', 'copyOfId'],
 })
 
 export const tellingsOf = (db: Reader, matterIds: string[]) =>
   db.selectFrom('telling').selectAll().where('matterId', 'in', matterIds).orderBy('id').execute()
+
+/** A telling, and what of it was put on the pages of joined matters, also of those that were parted since. */
+export const withCopies = (db: Reader, id: string) =>
+  db
+    .selectFrom('telling')
+    .selectAll()
+    .where((where) => where('id', '=', id).or('copyOfId', '=', id))
+    .where('withdrawnOn', 'is', null)
+    .orderBy('id')
+    .execute()
 
 /** The result that he was told, unless it has been overtaken. */
 export const resultOf = (db: Reader, matterId: string) =>
@@ -127,6 +138,7 @@ export const unanswered = (db: Reader, ability: Ability, since: Day, most: numbe
     .select(['note.kind', 'note.onDay'])
     .where('note.kind', 'in', ['added', 'closed'])
     .where('note.onDay', '>=', since)
+    .where(isGenuine)
     .where((where) => {
       const later = where
         .selectFrom('matterNote as later')
@@ -164,6 +176,7 @@ export function mattersToJudge(db: Reader, which: Parameters<RuleSubject['facts'
       ).as('hasReason'),
     )
     .where('state', 'not in', ['joined', 'handed-over'])
+    .where(isGenuine)
     .orderBy('id')
   if ('ids' in which) return query.where('id', 'in', which.ids).execute()
   return query

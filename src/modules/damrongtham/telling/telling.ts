@@ -15,12 +15,17 @@ export type TellingTable = {
   matterId: string
   noteId: string
   what: 'progress' | 'result'
-  way: TellingChannel
+  /** `unknown`: it came with the opening balance. */
+  way: TellingChannel | 'unknown'
   onDay: Day
   letter: string | null
   /** It is the result, until the matter is taken up again or ends otherwise. */
   stands: number
   helped: Helped | null
+  /** The telling of the leading matter that it repeats. */
+  copyOfId: string | null
+  /** It was entered by mistake. The row stays for the paper that was issued under its id. */
+  withdrawnOn: Day | null
   recordedAt: string
   recordedByName: string
 }
@@ -39,6 +44,8 @@ export const longest = 8000
 export const thai: Translate = (key, values) => translator('th')(key, values)
 
 export const copyPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/copy`
+export const correctionPath = (matterId: string, id: string): string =>
+  `${matterPath(matterId)}/telling/${id}/correction`
 export const letterPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/print`
 
 /** What may be told now. The result of a matter that an agency has is not known before its answer was checked. */

@@ -1,0 +1,30 @@
+import type {Reader, Translate} from '#core'
+import type {Consequence} from '#web'
+import {dayConsequence} from '../matter/consequences.ts'
+import {stateBadge} from '../matter/matter.ts'
+import {matterById} from '../tell/tell.store.ts'
+import {entriesOf, linkById} from './link.store.ts'
+
+/** `isInside`: the reader is of the centre. An agency learns nothing of the matter or of the centre's own entries. */
+export async function linkConsequences(
+  db: Reader,
+  id: string,
+  isInside: boolean,
+  t: Translate,
+): Promise<Consequence[]> {
+  const link = await linkById(db, id)
+  if (!link) return []
+  const own = [
+    {label: t('centreSlip.linkState'), value: t(`link.state.${link.state}`)},
+    ...(['receivedOn', 'dueOn', 'reportedOn'] as const).map((name) =>
+      dayConsequence(`link.field.${name}`, link[name], t),
+    ),
+  ]
+  if (!isInside) return own
+  const kinds = (await entriesOf(db, [id])).reverse().map(({kind}) => t(`link.kind.${kind}`))
+  return [
+    ...own,
+    {label: t('link.entries'), value: kinds.join(', ') || null},
+    {label: t('centreSlip.matterState'), value: stateBadge(await matterById(db, link.matterId), t).label},
+  ]
+}

@@ -1,0 +1,66 @@
+// What its entries make of a link: one by one as they come, or all anew after a slip.
+import type {Day} from '#thai'
+import type {LinkClock} from './clock.ts'
+import {acts, isAct} from './entry.ts'
+import type {ActName, EntryTable, LinkTable} from './tables.ts'
+
+type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
+
+/**
+ * Any word from the agency shows that it has the letter. It gains no time by confirming late; only the centre can enter
+ * a later receipt, from a paper that proves it.
+ */
+function receiptOf(name: ActName, link: LinkTable, {onDay, onPaper}: EntryDays, clock: LinkClock): Partial<LinkTable> {
+  if (link.receivedOn !== null) return {}
+  const deemedOn = link.countsFrom ?? onDay
+  const countsFrom = (name === 'receipt' && onPaper) || onDay < deemedOn ? onDay : deemedOn
+  return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
+}
+
+export function changesOf(name: ActName, link: LinkTable, days: EntryDays, clock: LinkClock): Partial<LinkTable> {
+  const {onDay, dueOn} = days
+  // a paper of an earlier day, entered late, takes no reminder back
+  const news = onDay > (link.lastNewsOn ?? '')
+  const heard = {...receiptOf(name, link, days, clock), ...(news && {lastNewsOn: onDay, reminders: 0})}
+  const reportedOn = link.reportedOn ?? onDay
+  const all: Record<ActName, Partial<LinkTable>> = {
+    receipt: link.reminders === 0 ? heard : receiptOf(name, link, days, clock),
+    progress: heard,
+    answer: {...heard, state: 'answered', reportedOn},
+    'not-ours': {...heard, state: 'not-ours', reportedOn},
+    accepted: {state: 'checked'},
+    more: {state: 'sent', dueOn, lastNewsOn: onDay, reminders: 0},
+    ended: {state: 'ended'},
+    disclosed: {informant: 'needed'},
+    revealed: {},
+  }
+  return all[name]
+}
+
+/** A link whose letter has just gone out. */
+export function asSent(sentOn: Day, clock: LinkClock) {
+  const countsFrom = clock.deemedOn(sentOn)
+  return {state: 'sent', sentOn, lastNewsOn: sentOn, countsFrom, dueOn: clock.dueAfter(countsFrom)} as const
+}
+
+function replayed(link: LinkTable, {kind, onDay, dueOn, onPaper}: EntryTable, clock: LinkClock): Partial<LinkTable> {
+  if (kind === 'reminder') return {reminders: link.reminders + 1}
+  if (kind === 'dissolved') return {state: 'not-ours', lastNewsOn: onDay}
+  if (!isAct(kind)) return kind === 'moved' ? {} : {state: 'ended'}
+  return acts[kind].inner ? {} : changesOf(kind, link, {onDay, dueOn, onPaper: onPaper === 1}, clock)
+}
+
+/**
+ * The state and days that follow from a link's entries, the oldest first. `lapsed`: the centre's checks of an answer that
+ * is no longer there.
+ */
+export function courseOf(start: LinkTable, entries: readonly EntryTable[], clock: LinkClock) {
+  const link: LinkTable = {...start, receivedOn: null, reportedOn: null, reminders: 0}
+  const lapsed: EntryTable[] = []
+  for (const entry of entries) {
+    if ((entry.kind === 'accepted' || entry.kind === 'more') && link.state === 'sent') lapsed.push(entry)
+    else Object.assign(link, replayed(link, entry, clock))
+  }
+  const {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders} = link
+  return {course: {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders}, lapsed}
+}

@@ -1,0 +1,76 @@
+// A letter that went to an agency before its matter was entered here.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, invalidField} from '#lib'
+import {markFromPaper, type PaperAct} from '#services/from-paper'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import {matterNumber} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {thai} from '../telling/telling.ts'
+import {linkClock} from './clock.ts'
+import {linkConsequences} from './consequences.ts'
+import {asSent} from './course.ts'
+import {headOf, isExempt} from './letter.ts'
+import {entriesOf, linkById, links} from './link.store.ts'
+import {linkSubject} from './link.ts'
+import {enter, lockLink, restand} from './lock.ts'
+import {recomputeLink} from './slip.actions.ts'
+import type {LinkTable} from './tables.ts'
+
+type Earlier = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
+
+/** The agency reads a link, so it gets nothing of the matter's text, which nobody has checked for names. @returns its id */
+export async function recordEarlierLetter(tx: Tx, deps: Deps, matter: MatterTable, earlier: Earlier): Promise<string> {
+  const {id: matterId, unitId} = matter
+  const {agencyId, agencyName, sentOn, letter} = earlier
+  const addressee = agencyId ? await headOf(deps, tx.db, agencyId) : agencyName
+  const exempt = Number(isExempt(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${agencyName} ${addressee}`))
+  const row = {
+    ...earlier,
+    ...asSent(sentOn, await linkClock(deps, tx.db)),
+    // reminders on paper are not known, so silence counts from today
+    lastNewsOn: tx.today,
+    ...{unitId, matterId, originId: matterId, readyOn: matter.receivedOn, addressee, exempt, asked: exempt},
+    ...{past: 0, hidden: 0, reminders: 0},
+    title: thai('matter.title', {number: matterNumber(matter)}),
+    what: thai('openMatters.seeLetter'),
+    soFar: 'not-yet',
+    informant: 'blank',
+  } as const
+  const subjectId = await links.add(tx, 'edit', row, 'sent')
+  await markFromPaper(
+    tx,
+    deps,
+    'link-sent',
+    {subjectId, unitId},
+    {doneOn: sentOn, paperNumber: letter, signer: null, scans: []},
+  )
+  await restand(tx, matterId)
+  return subjectId
+}
+
+export const linkSent: PaperAct = {
+  label: 'openMatters.sent',
+  subject: linkSubject,
+  async mayKeep(db, ability, {subjectId}) {
+    const link = await linkById(db, subjectId)
+    return link !== undefined && can(ability, 'edit', linkSubject, link)
+  },
+  async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
+    const {link} = await lockLink(tx, subjectId)
+    const [day] = (await entriesOf(tx.db, [link.id])).map(({onDay}) => onDay).sort()
+    if (doneOn < link.readyOn) throw invalidField('doneOn', 'counter.notBefore', {day: link.readyOn})
+    if (day && doneOn > day) throw invalidField('doneOn', 'counter.notAfter', {day})
+    if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
+    await links.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'corrected')
+    await recomputeLink(tx, deps, link.id)
+  },
+  async withdraw(tx, {subjectId}, reason) {
+    const {link} = await lockLink(tx, subjectId)
+    if (link.receivedOn !== null) throw conflict('centreSlip.problem.hasEntries')
+    const unsent = {state: 'ended', sentOn: null, letter: null, countsFrom: null, dueOn: null} as const
+    await enter(tx, link, {kind: 'ended', words: reason}, unsent)
+    await restand(tx, link.matterId)
+  },
+  follows: (db, {subjectId}, t) => linkConsequences(db, subjectId, true, t),
+}

@@ -1,0 +1,22 @@
+// What is worked out anew when a slip is put right, as the forms show it before saving.
+import type {Deps, Reader, Translate} from '#core'
+import type {Day} from '#thai'
+import type {Consequence} from '#web'
+import {matterById} from '../tell/tell.store.ts'
+import {answerDeadline} from '../telling/deadline.ts'
+import {matterNumber, stateBadge} from './matter.ts'
+
+export const dayConsequence = (label: string, day: Day | null, t: Translate): Consequence => ({
+  label: t(label),
+  value: day && t('centreSlip.day', {day}),
+})
+
+export async function matterConsequences(deps: Deps, db: Reader, id: string, t: Translate): Promise<Consequence[]> {
+  const matter = await matterById(db, id)
+  return [
+    {label: t('matter.field.number'), value: matterNumber(matter)},
+    {label: t('centreSlip.matterState'), value: stateBadge(matter, t).label},
+    dayConsequence('telling.dueOn', (await answerDeadline(deps, db))(matter), t),
+    dayConsequence('matter.field.toldOn', matter.toldOn, t),
+  ]
+}

@@ -1,0 +1,71 @@
+// The table of the matters that were open when the office began with Mukda: its columns, and what a row must hold.
+import type {z} from 'zod'
+import type {Problem} from '#lib'
+import {type Column, vocabularyOf} from '#lib/tables'
+import type {Day} from '#thai'
+import {optionalChoice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import type {Lists} from '../lists.ts'
+import {mattersPath, petitionerKinds} from '../matter/matter.ts'
+import {districtOf, outsideForm, rowInput} from '../outside/outside-form.ts'
+import {thai} from '../telling/telling.ts'
+
+export const openingPath = `${mattersPath}/import`
+
+export const openingRow = rowInput.extend({
+  receivedOn: thaiDate(),
+  title: requiredText(240),
+  address: optionalText(500),
+  petitionerKind: optionalChoice(petitionerKinds),
+  toldOn: optionalThaiDate(),
+  agencyId: optionalText(26),
+  outside: optionalText(200),
+  letter: optionalText(100),
+  sentOn: optionalThaiDate(),
+  answeredOn: optionalThaiDate(),
+  answer: optionalText(8000),
+})
+export type OpeningRow = z.infer<typeof openingRow>
+
+export function openingColumns(lists: Lists, agencies: Column['kind']): Column[] {
+  const kinds = petitionerKinds.map((value) => ({value, label: thai(`matter.petitionerKind.${value}`)}))
+  const shared = outsideForm('', null, lists).columns.filter(({field}) => field !== 'reference' && field !== 'ours')
+  return [
+    {field: 'reference', heading: 'เลขที่เรื่อง', also: ['เลขที่รับเรื่อง', 'เลขรับ'], kind: 'code'},
+    ...shared.map((column) => (['receivedOn', 'title'].includes(column.field) ? {...column, needed: true} : column)),
+    {field: 'address', heading: 'ที่อยู่ผู้ร้อง', also: ['ที่อยู่'], kind: 'text'},
+    {
+      field: 'petitionerKind',
+      heading: 'ประเภทผู้ร้อง',
+      kind: {...vocabularyOf('centre-petitioner', kinds), inLine: () => []},
+    },
+    {field: 'toldOn', heading: 'วันที่แจ้งผู้ร้อง', also: ['วันที่ตอบผู้ร้อง'], kind: 'day'},
+    {field: 'agencyId', heading: 'หน่วยงานที่ส่งต่อ', also: ['หน่วยงาน', 'หน่วยงานที่รับผิดชอบ'], kind: agencies},
+    {field: 'outside', heading: 'หน่วยงานนอกทะเบียน', kind: 'text'},
+    {field: 'letter', heading: 'เลขที่หนังสือส่ง', also: ['เลขที่หนังสือ'], kind: 'code'},
+    {field: 'sentOn', heading: 'วันที่ส่งต่อ', also: ['วันที่ส่ง', 'ลงวันที่'], kind: 'day'},
+    {field: 'answeredOn', heading: 'วันที่รายงานผล', kind: 'day'},
+    {field: 'answer', heading: 'ผลที่รายงาน', kind: 'lines'},
+  ]
+}
+
+/** What contradicts itself in a row. */
+export function rowProblems(row: OpeningRow, lists: Lists, today: Day): Problem[] {
+  const {receivedOn, agencyId, outside, letter, sentOn, answeredOn, answer} = row
+  const together = (parts: object, isNeeded = Object.values(parts).some(Boolean)) =>
+    Object.entries(parts).flatMap(([name, value]) => (isNeeded && !value ? problemAt(name, 'form.required') : []))
+  const days = (['receivedOn', 'toldOn', 'sentOn', 'answeredOn'] as const).flatMap((name) => {
+    const day = row[name]
+    const earliest = (name === 'answeredOn' && sentOn) || receivedOn
+    if (day && day > today) return problemAt(name, 'counter.notAfter', {day: today})
+    return day && day < earliest ? problemAt(name, 'counter.notBefore', {day: earliest}) : []
+  })
+  return [
+    ...days,
+    ...together(
+      {agencyId: agencyId ?? outside, letter, sentOn},
+      [agencyId, outside, letter, sentOn, answeredOn].some(Boolean),
+    ),
+    ...together({answeredOn, answer}),
+    ...(row.subdistrict && !districtOf(row, lists) ? [problemAt('subdistrict', 'outside.problem.elsewhere')] : []),
+  ]
+}

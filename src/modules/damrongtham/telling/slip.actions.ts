@@ -1,0 +1,53 @@
+// Tellings and notes that were mistyped, or put on the wrong matter.
+import type {Deps, Tx} from '#core'
+import {conflict} from '#lib'
+import {archiveIssued} from '#services/documents'
+import {matters, notes} from '../matter/matter.store.ts'
+import {isWithdrawableNote} from '../matter/matter.ts'
+import type {NoteTable} from '../matter/tables.ts'
+import {tellingLetter} from './letter.ts'
+import type {TellingCorrection} from './telling.fields.ts'
+import {tellings, tellingsOf, withCopies} from './telling.store.ts'
+import type {TellingTable} from './telling.ts'
+
+type Change = {telling: Partial<TellingTable>; note: Partial<NoteTable>; verb: string; reason: string}
+
+/** Changes a telling with its note, and works out anew when its petitioner first heard. */
+async function changeTelling(tx: Tx, row: TellingTable, {telling, note, verb, reason}: Change): Promise<void> {
+  const matter = await matters.locked(tx, row.matterId, null)
+  const more = {unitId: matter.unitId, reason}
+  const changed = await notes.update(tx, await notes.locked(tx, row.noteId, null), note)
+  await tellings.change(tx, row, telling, verb, {...changed, ...more})
+  const days = (await tellingsOf(tx.db, [matter.id])).flatMap(({onDay, withdrawnOn}) => (withdrawnOn ? [] : onDay))
+  // a telling by the HR group has no row here
+  if (matter.toldOn && matter.toldOn < row.onDay) days.push(matter.toldOn)
+  await matters.change(tx, matter, {toldOn: days.sort()[0] ?? null}, 'changed', more)
+}
+
+/** No petitioner reads it any more. @throws Refusal not-found; forbidden; conflict */
+export async function withdrawNote(tx: Tx, {id, matterId}: NoteTable, reason: string): Promise<void> {
+  const {unitId} = await matters.lockForUpdate(tx, matterId, 'edit', null)
+  const row = await notes.locked(tx, id, null)
+  if (!isWithdrawableNote(row.kind)) throw conflict('centreSlip.problem.withdrawn')
+  const note = {kind: 'mistaken'} as const
+  const own = (await tellingsOf(tx.db, [matterId])).find(({noteId}) => noteId === id)
+  if (!own) return notes.change(tx, row, note, 'entry-withdrawn', {unitId, reason})
+  const telling = {withdrawnOn: tx.today, stands: 0, helped: null}
+  for (const each of await withCopies(tx.db, own.id))
+    await changeTelling(tx, each, {telling, note, verb: 'entry-withdrawn', reason})
+}
+
+/** @throws Refusal not-found; forbidden; conflict */
+export async function correctTelling(tx: Tx, deps: Deps, {id, matterId}: TellingTable, input: TellingCorrection) {
+  await matters.lockForUpdate(tx, matterId, 'edit', input.version)
+  const own = await tellings.locked(tx, id, null)
+  if (own.withdrawnOn) throw conflict('centreSlip.problem.withdrawn')
+  const {letter, helped, reason} = input
+  const onDay = input.onDay ?? own.onDay
+  for (const each of await withCopies(tx.db, id)) {
+    const telling = each.id === id ? {onDay, letter, helped} : {onDay}
+    await changeTelling(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
+  }
+  if (own.way === 'letter' && (onDay !== own.onDay || letter !== own.letter))
+    await archiveIssued(tx, deps, tellingLetter, id, {on: onDay, reason})
+}

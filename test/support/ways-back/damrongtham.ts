@@ -1,0 +1,34 @@
+import type {WayBack} from './way-back.ts'
+
+const matter = '/damrongtham/matters/:id'
+const link = '/damrongtham/links/:id'
+const request = '/damrongtham/permissions/requests/:id'
+
+export const damrongthamWaysBack: Record<string, WayBack> = {
+  centre_report: ['/damrongtham/reports/sending'],
+  consumer_dispute: [`${matter}/consumer/:step`, `${matter}/consumer/correction`, `${matter}/consumer/mistake`],
+  dispatch: ['/dispatch/:subject/:id/mails/:mail/withdrawal'],
+  // the HR group sends the docket to the centre, where the matter gets its number back
+  handover: ['/integrity/dockets/:id/steps/new/:kind'],
+  link: [`${link}/correct`, `${link}/ended`, '/recorded-later/:id/correction', '/recorded-later/:id/withdrawal'],
+  link_entry: [`${link}/entries/:entry/correction`, `${link}/entries/:entry/withdrawal`],
+  matter: [`${matter}/correction`, `${matter}/mistake`, `${matter}/reopening`, `${matter}/parting`],
+  matter_bar: [`${matter}/concern`],
+  matter_entry: {derived: 'It holds the key of the form, so that a matter that is sent twice is registered once.'},
+  matter_note: [`${matter}/notes/:note/withdrawal`, `${matter}/hiding`],
+  matter_standing: {derived: 'It follows every change of its matter.'},
+  mediation: [`${matter}/consumer/meetings/:meeting/correction`, `${matter}/consumer/mistake`],
+  outing: ['/damrongtham/mobile/:id/edit', '/damrongtham/mobile/:id/result', '/damrongtham/mobile/:id/cancellation'],
+  outing_matter: [`${matter}/outing`],
+  outside_layout: ['/damrongtham/outside/columns'],
+  outside_number: [`${matter}/outside`],
+  permission_delay: [`${request}/delays/:delay/correction`, `${request}/mistake`],
+  permission_manual: [
+    '/damrongtham/permissions/manuals/:id/edition',
+    '/damrongtham/permissions/manuals/:id/withdrawal',
+  ],
+  permission_request: [`${request}/correction`, `${request}/mistake`],
+  petitioner: [`${matter}/contact`, `${matter}/code`],
+  site_visit: [`${matter}/visits/:visit/edit`, `${matter}/visits/:visit/withdrawal`],
+  telling: [`${matter}/telling/:telling/correction`, `${matter}/notes/:note/withdrawal`],
+}
