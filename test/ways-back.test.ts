@@ -11,7 +11,10 @@ const ways: Record<string, WayBack> = Object.assign({}, ...lists.flatMap((list) 
 const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
 
 test('every table of the office’s records has a way back from a slip, or a reason why it has none', (t) => {
-  t.deepEqual(tables.filter((table) => !(table in ways || housekeeping.has(table))), [])
+  t.deepEqual(
+    tables.filter((table) => !(table in ways || housekeeping.has(table))),
+    [],
+  )
 })
 
 test('each listed way back names a table, and forms that exist', (t) => {

@@ -3,11 +3,11 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {anyTable, type Table} from '#core'
-import {optionalModules} from '#services/settings'
 import {checkAll} from '#modules/compliance'
 import {shippedUnits} from '#modules/personnel'
 import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
+import {optionalModules} from '#services/settings'
 import {approvedOnPaper} from '../support/audit-paper.ts'
 import {samples} from '../support/files.ts'
 import {fieldwork, findingHeadings, oldFindings, planItems} from '../support/moving-in/audit.ts'
@@ -46,12 +46,11 @@ type Typed = Record<string, string | string[]>
 
 async function type(page: Page, typed: Typed, file?: typeof scan) {
   const form = page.locator('main form.form').last()
-  for (const [name, value] of Object.entries(typed)) for (const each of [value].flat()) await put(page, form.locator(`[name="${name}"]`), each)
+  for (const [name, value] of Object.entries(typed))
+    for (const each of [value].flat()) await put(page, form.locator(`[name="${name}"]`), each)
   if (file) await form.locator('input[type=file]').last().setInputFiles(file)
-  if (process.env.SHOT) await shot(page, 'a') //SHOT
   return form.locator('button[type=submit]').first()
 }
-async function shot(page: Page, n: string) { for (const width of [375, 1280]) { await page.setViewportSize({width, height: 800}); await page.screenshot({path: `/tmp/shots/${String(sent.length + (n === 'a' ? 1 : 0)).padStart(2, '0')}${n}-${width}.png`, fullPage: true}) } } //SHOT
 
 /** Fills in the page's form and sends it. @returns the path to which it leads */
 async function send(page: Page, typed: Typed = {}, file?: typeof scan): Promise<string> {
@@ -59,7 +58,6 @@ async function send(page: Page, typed: Typed = {}, file?: typeof scan): Promise<
   await Promise.all([page.waitForNavigation(), button.click()])
   const errors = await page.locator('.form-errors').allInnerTexts()
   if (errors.length > 0) throw new Error(`${page.url()}: ${errors}`)
-  if (process.env.SHOT) await shot(page, 'b') //SHOT
   return new URL(page.url()).pathname
 }
 
@@ -101,6 +99,16 @@ async function grant(admin: Page, name: string, role: string): Promise<void> {
   await send(admin, {role, unitId: province, reason: 'คำสั่งจังหวัดที่ 5/2570'})
 }
 
+async function tieToFile(admin: Page, name: string): Promise<void> {
+  await admin.goto('/accounts')
+  await admin.getByRole('link', {name}).click()
+  await follow(admin, '/person')
+  await admin.locator('main').getByRole('searchbox').fill(name.replace('นาย', ''))
+  await admin.keyboard.press('Enter')
+  await admin.locator('tbody button').click()
+  await admin.waitForURL(({pathname}) => !pathname.endsWith('/person'))
+}
+
 async function invite(admin: Page, role: string, name: string): Promise<Page> {
   await send(await open(admin, '/accounts', '/accounts/new'), {accountName: role, name})
   const link = await admin.getByLabel('ลิงก์ใช้ครั้งเดียว').inputValue()
@@ -118,7 +126,13 @@ const named: Person[] = [
   {firstName: 'สำรอง', surname: 'มั่นคง', positionTitle: 'รองผู้ว่าราชการจังหวัด', ...executive, positionLevel: 'ต้น'},
   {firstName: 'อำนวย', surname: 'การดี', positionTitle: 'หัวหน้าสำนักงานจังหวัด', unit: provincialOffice, ...director},
   {firstName: 'มั่งมี', surname: 'ทรัพย์ดี', positionTitle: 'คลังจังหวัด', ...director},
-  {firstName: 'เที่ยง', surname: 'ตรวจดี', positionTitle: 'นักวิชาการตรวจสอบภายใน', unit: provincialOffice, group: 'หน่วยงานตรวจสอบภายใน'},
+  {
+    firstName: 'เที่ยง',
+    surname: 'ตรวจดี',
+    positionTitle: 'นักวิชาการตรวจสอบภายใน',
+    unit: provincialOffice,
+    group: 'หน่วยงานตรวจสอบภายใน',
+  },
 ]
 
 async function importOfficials(hr: Page): Promise<void> {
@@ -157,10 +171,17 @@ async function enterCommittee(secretary: Page) {
 }
 
 async function enterAgreement(hr: Page) {
-  const path = await send(await open(hr, '/agreements', '/agreements/new?year=2570'), {kind: 'governor.agency', unitId: agency})
+  const path = await send(await open(hr, '/agreements', '/agreements/new?year=2570'), {
+    kind: 'governor.agency',
+    unitId: agency,
+  })
   await send(await open(hr, path, '/imports/indicators'), {}, table(indicators))
   await press(hr, '/application')
-  await send(await open(hr, path, '/from-paper'), {doneOn: '15/10/2569', paperNumber: '12/2569', signer: governor}, scan)
+  await send(
+    await open(hr, path, '/from-paper'),
+    {doneOn: '15/10/2569', paperNumber: '12/2569', signer: governor},
+    scan,
+  )
   return path
 }
 
@@ -176,8 +197,20 @@ async function enterCase(hr: Page) {
   await open(hr, '/integrity/complaints', '/complaints/new')
   const path = await send(hr, {...complaint, accused: nameOf(10), what: 'ไม่มาปฏิบัติราชการหลายครั้ง', signed: 'no'})
   await takeStep(hr, path, 'post-stated', {administration: 'provincial', source: 'ก.พ. 7'})
-  await takeStep(hr, path, 'screened', {onDay: '4/9/2569', signer: governor, marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'}, scan)
-  await takeStep(hr, path, 'grounds-decided', {onDay: '10/9/2569', signer: governor, grounds: 'serious', words: 'มีหลักฐานการลงเวลา'}, scan)
+  await takeStep(
+    hr,
+    path,
+    'screened',
+    {onDay: '4/9/2569', signer: governor, marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'},
+    scan,
+  )
+  await takeStep(
+    hr,
+    path,
+    'grounds-decided',
+    {onDay: '10/9/2569', signer: governor, grounds: 'serious', words: 'มีหลักฐานการลงเวลา'},
+    scan,
+  )
   const committee = {chair: nameOf(11), members: nameOf(12), secretary: nameOf(13), qualified: nameOf(13)}
   const order = {onDay: '21/9/2569', signer: governor, letter: '2101/2569', words: 'ละทิ้งหน้าที่', qualification: 'degree'}
   await takeStep(hr, path, 'inquiry-ordered', {...order, ...committee}, scan)
@@ -189,6 +222,7 @@ async function moveIn() {
   const hr = await invite(admin, 'hr-head', 'นางสุดา ทะเบียนดี')
   await importOfficials(hr)
   const auditor = await invite(admin, 'chief-auditor', 'นายเที่ยง ตรวจดี')
+  await tieToFile(admin, 'นายเที่ยง ตรวจดี')
   const secretary = await invite(admin, 'committee-secretary', secretaryName)
   const engagement = await enterAudits(auditor)
   const meeting = await enterCommittee(secretary)
@@ -206,37 +240,135 @@ async function correct(page: Page, link: Link, typed: Typed): Promise<void> {
 }
 
 /** For each module: who mistypes, how he enters the slip, how he puts it right, and what is stored then. */
-type Slip = {by: Page; enter(page: Page): Promise<unknown>; link: Link; typed: Typed; stored: [Table, column: string, value: unknown]}
+type Slip = {
+  by: Page
+  enter(page: Page): Promise<unknown>
+  link: Link
+  typed: Typed
+  stored: [Table, column: string, value: unknown]
+}
 
-const slipsIn = ({admin, hr, auditor, secretary, engagement, meeting, agreement, docket}: Office): Record<string, Slip> => ({
-
-personnel: {by: hr, enter: (page) => sendAt(page, '/personnel/liaison/letters/new', {number: 'นร 1008/ว 21', title: 'สำรวจอัตรากำลัง', datedOn: '20/1/2570'}), link: '/change', typed: {number: 'นร 1008/ว 12'}, stored: ['commissionLetter', 'number', 'นร 1008/ว 12']},
-audit: {by: auditor, enter: (page) => page.goto(engagement), link: `${engagement}/correction`, typed: {noticeLetter: 'ยส 0017.5/60', reason}, stored: ['engagement', 'noticeLetter', 'ยส 0017.5/60']},
-quality: {by: auditor, enter: (page) => sendAt(page, '/audit/quality/assessors/new', {name: 'นางประเมิณ ผลดี', office: 'จังหวัดร้อยเอ็ด'}), link: '/edit', typed: {name: 'นางประเมิน ผลดี'}, stored: ['assessor', 'name', 'นางประเมิน ผลดี']},
-committee: {by: secretary, enter: (page) => page.goto(meeting), link: '/correction', typed: {place: 'ห้องประชุม 2', reason}, stored: ['meeting', 'place', 'ห้องประชุม 2']},
-performance: {by: hr, enter: (page) => page.goto(agreement), link: '/correction', typed: {paperNumber: '21/2569', reason}, stored: ['paperRecord', 'paperNumber', '21/2569']},
-integrity: {by: hr, enter: (page) => takeStep(page, docket, 'order-served', {onDay: '22/9/2569', way: 'hand'}, scan), link: /steps\/\w+\/correction/, typed: {onDay: '25/9/2569', reason}, stored: ['docketStep', 'onDay', '2026-09-25']},
-duties: {by: hr, enter: (page) => sendAt(page, '/duties/measures/result?year=2569', {iit: '90', eit: '90', oit: '90', total: '9'}), link: '/result?year=2569', typed: {total: '90'}, stored: ['itaResult', 'total', 9000]},
-development: {by: hr, enter: (page) => sendAt(page, '/duties/development/edit', {aims: 'พัฒนาสมรรถนะ', budget: '50000', approvedOn: '25/10/2569'}), link: /development\/edit/, typed: {approvedOn: '15/10/2569'}, stored: ['developmentYear', 'approvedOn', '2026-10-15']},
-control: {by: secretary, async enter(page) {
-  await grant(admin, secretaryName, 'control-secretary')
-  await sendAt(page, '/duties/control/reports/new', {dueOn: '15/2/2570'})
-}, link: '/call', typed: {dueOn: '25/2/2570'}, stored: ['controlReport', 'dueOn', '2027-02-25']},
-privacy: {by: secretary, async enter(page) {
-  await grant(admin, secretaryName, 'privacy-officer')
-  const applicant = {applicant: 'นายสิทธิ ขอดู', contact: 'ยโสธร', identifiedBy: 'บัตรประชาชน', words: 'ขอแก้ที่อยู่'}
-  await sendAt(page, '/duties/privacy/requests/new', {kind: 'correct', from: 'public', ...applicant, receivedOn: '12/1/2570'})
-}, link: '/receipt', typed: {receivedOn: '21/1/2570', reason}, stored: ['dataRequest', 'receivedOn', '2027-01-21']},
-damrongtham: {by: secretary, async enter(page) {
-  await grant(admin, secretaryName, 'centre-officer')
-  await page.goto('/damrongtham/matters/new')
-  await page.locator('details:has([name="receivedOn"]) > summary').click()
-  await send(page, {name: 'นางดี ใจงาม', phone: '0812345678', what: 'สะพานชำรุด', receivedOn: '20/1/2569'})
-  await page.getByText('เดือนและปีถูกต้องหรือไม่').waitFor()
-  await send(page)
-  await open(page, '/damrongtham/matters', /matters\/\w{26}$/)
-}, link: '/correction', typed: {receivedOn: '20/1/2570', reason}, stored: ['matter', 'receivedOn', '2027-01-20']},
-
+const slipsIn = ({
+  admin,
+  hr,
+  auditor,
+  secretary,
+  engagement,
+  meeting,
+  agreement,
+  docket,
+}: Office): Record<string, Slip> => ({
+  personnel: {
+    by: hr,
+    enter: (page) =>
+      sendAt(page, '/personnel/liaison/letters/new', {
+        number: 'นร 1008/ว 21',
+        title: 'สำรวจอัตรากำลัง',
+        datedOn: '20/1/2570',
+      }),
+    link: '/change',
+    typed: {number: 'นร 1008/ว 12'},
+    stored: ['commissionLetter', 'number', 'นร 1008/ว 12'],
+  },
+  audit: {
+    by: auditor,
+    enter: (page) => page.goto(engagement),
+    link: `${engagement}/correction`,
+    typed: {noticeLetter: 'ยส 0017.5/60', reason},
+    stored: ['engagement', 'noticeLetter', 'ยส 0017.5/60'],
+  },
+  quality: {
+    by: auditor,
+    enter: (page) => sendAt(page, '/audit/quality/assessors/new', {name: 'นางประเมิณ ผลดี', office: 'จังหวัดร้อยเอ็ด'}),
+    link: '/edit',
+    typed: {name: 'นางประเมิน ผลดี'},
+    stored: ['assessor', 'name', 'นางประเมิน ผลดี'],
+  },
+  committee: {
+    by: secretary,
+    enter: (page) => page.goto(meeting),
+    link: '/correction',
+    typed: {place: 'ห้องประชุม 2', reason},
+    stored: ['meeting', 'place', 'ห้องประชุม 2'],
+  },
+  performance: {
+    by: hr,
+    enter: (page) => page.goto(agreement),
+    link: '/correction',
+    typed: {paperNumber: '21/2569', reason},
+    stored: ['paperRecord', 'paperNumber', '21/2569'],
+  },
+  integrity: {
+    by: hr,
+    enter: (page) => takeStep(page, docket, 'order-served', {onDay: '22/9/2569', way: 'hand'}, scan),
+    link: /steps\/\w+\/correction/,
+    typed: {onDay: '25/9/2569', reason},
+    stored: ['docketStep', 'onDay', '2026-09-25'],
+  },
+  duties: {
+    by: hr,
+    enter: (page) => sendAt(page, '/duties/measures/result?year=2569', {iit: '90', eit: '90', oit: '90', total: '9'}),
+    link: '/result?year=2569',
+    typed: {total: '90'},
+    stored: ['itaResult', 'total', 9000],
+  },
+  development: {
+    by: hr,
+    enter: (page) =>
+      sendAt(page, '/duties/development/edit', {aims: 'พัฒนาสมรรถนะ', budget: '50000', approvedOn: '25/10/2569'}),
+    link: /development\/edit/,
+    typed: {approvedOn: '15/10/2569'},
+    stored: ['developmentYear', 'approvedOn', '2026-10-15'],
+  },
+  control: {
+    by: secretary,
+    async enter(page) {
+      await grant(admin, secretaryName, 'control-secretary')
+      await sendAt(page, '/duties/control/reports/new', {dueOn: '15/2/2570'})
+    },
+    link: '/call',
+    typed: {dueOn: '25/2/2570'},
+    stored: ['controlReport', 'dueOn', '2027-02-25'],
+  },
+  privacy: {
+    by: secretary,
+    async enter(page) {
+      await grant(admin, secretaryName, 'privacy-officer')
+      const applicant = {applicant: 'นายสิทธิ ขอดู', contact: 'ยโสธร', identifiedBy: 'บัตรประชาชน', words: 'ขอแก้ที่อยู่'}
+      await sendAt(page, '/duties/privacy/requests/new', {
+        kind: 'correct',
+        from: 'public',
+        ...applicant,
+        receivedOn: '12/1/2570',
+      })
+    },
+    link: '/receipt',
+    typed: {receivedOn: '21/1/2570', reason},
+    stored: ['dataRequest', 'receivedOn', '2027-01-21'],
+  },
+  damrongtham: {
+    by: secretary,
+    async enter(page) {
+      await grant(admin, secretaryName, 'centre-officer')
+      await page.goto('/damrongtham/matters/new')
+      await page.locator('details:has([name="receivedOn"]) > summary').click()
+      // this form is sent by its script, which keeps a matter while there is no line
+      const button = await type(page, {
+        name: 'นางดี ใจงาม',
+        phone: '0812345678',
+        what: 'สะพานชำรุด',
+        receivedOn: '20/1/2569',
+      })
+      await button.click()
+      await page.getByText('เดือนและปีถูกต้องหรือไม่').first().waitFor()
+      await button.click()
+      await page.getByText('20 มกราคม พ.ศ. 2569').waitFor()
+      await open(page, '/damrongtham/matters', /matters\/\w{26}$/)
+    },
+    link: '/correction',
+    typed: {receivedOn: '20/1/2570', reason},
+    stored: ['matter', 'receivedOn', '2027-01-20'],
+  },
 })
 
 async function breaches() {
@@ -248,7 +380,12 @@ async function breaches() {
 
 test.serial('Yasothon moves in with its true days in at most 45 forms, and puts its slips right', async (t) => {
   const {deps} = house()
-  const rowsOf = (table: Table) => anyTable(deps.db).selectFrom(table as 'any').selectAll().orderBy('id').execute()
+  const rowsOf = (table: Table) =>
+    anyTable(deps.db)
+      .selectFrom(table as 'any')
+      .selectAll()
+      .orderBy('id')
+      .execute()
   const jobs = startJobs(deps, {pollMs: 50})
   t.teardown(() => jobs.stop())
   const office = await moveIn()
@@ -268,7 +405,6 @@ test.serial('Yasothon moves in with its true days in at most 45 forms, and puts 
 
   await office.auditor.goto('/recorded-later?over=30')
   t.regex(await office.auditor.locator('tbody tr', {hasText: '25 ก.ย. 2569'}).innerText(), /\b122\b/)
-  if (process.env.SHOT) await shot(office.auditor, 'late') //SHOT
 
   const slips = slipsIn(office)
   t.deepEqual(Object.keys(slips).sort(), ['personnel', ...optionalModules].sort())
@@ -280,4 +416,5 @@ test.serial('Yasothon moves in with its true days in at most 45 forms, and puts 
     await correct(page, link, typed)
     t.true(await isRight(), module)
   }
+  t.like(await rowsOf('matter'), {length: 1, 0: {fiscalYear: 2570}})
 })

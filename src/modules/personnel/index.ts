@@ -1,36 +1,30 @@
 // The personnel register: units, positions, officials with their files, orders and certificates.
 
-import {type Ability, canSome, type Module} from '#core'
+import type {Module} from '#core'
 import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {unlessCopiesHeld} from '#services/jobs'
 import {counting} from '#services/live-pages'
-import {registersPath} from '#services/registers'
 import {abilities, exportOfficialsJob} from './abilities.ts'
 import {certificateAbilities} from './certificate/certificate.abilities.ts'
 import {certificateRecord} from './certificate/certificate.record.ts'
-import {certificatesPath} from './certificate/certificate.ts'
 import {entryRecords} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
 import {importAbilities} from './import/import.abilities.ts'
 import {imports} from './import/import.store.ts'
-import {importJobs, importsPath} from './import/import.ts'
-import {comparisons, letters, liaisonAbilities, liaisonPath, sectionsFor} from './liaison/liaison.ts'
-import {scopeOf} from './official/list/list.ts'
-import {ownPath} from './official/official.ts'
+import {importJobs} from './import/import.ts'
+import {comparisons, letters, liaisonAbilities} from './liaison/liaison.ts'
+import {nav} from './nav.ts'
 import {forgetCounts, writeBuckets} from './official/search/index.ts'
 import {offeredOrders} from './order/draft/draft.offer.ts'
 import {orderAbilities} from './order/order.abilities.ts'
 import {orderRecords} from './order/order.record.ts'
-import {applyOrdersJob, orderMatter, ordersPath} from './order/order.ts'
+import {applyOrdersJob, orderMatter} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
 import {requestRecord} from './owner/correction-request.record.ts'
-import {requestsPath} from './owner/correction-request.ts'
-import {establishmentPath} from './position/establishment.ts'
 import {positionAbilities} from './position/position.abilities.ts'
 import {positions} from './position/position.store.ts'
-import {positionsPath} from './position/position.ts'
 import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {records} from './records.ts'
@@ -105,9 +99,6 @@ export const recordTraining = lazy(async () => (await import('./entry/training-r
 export const readUnits = async (bytes: Uint8Array) => (await import('./unit/unit-table.ts')).readUnits(bytes)
 export const importUnits = lazy(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)
 export const seedUnits = lazy(async () => (await import('./unit/unit-seed.actions.ts')).seedUnits)
-
-/** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
-const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').units?.length !== 0
 
 const importJob = (verb: keyof typeof importJobs) =>
   lazy(async () => (await import('./import/import.jobs.ts')).jobs[verb])
@@ -194,58 +185,5 @@ export const personnel: Module = {
     },
     {hears: ['Order'], listen: async () => (await import('./liaison/keying.store.ts')).forgetOrdersToKey()},
   ],
-  nav: [
-    {
-      label: 'personnel.nav.officials',
-      href: '/personnel/officials',
-      under: [certificatesPath, requestsPath, importsPath],
-      group: 'people',
-      order: 1,
-      shows: (ability, actor) => reachesUnits(ability) || actor.kind !== 'account',
-    },
-    {
-      label: 'order.nav',
-      href: ordersPath,
-      group: 'people',
-      order: 2,
-      shows: (ability) => canSome(ability, 'read', 'Order'),
-    },
-    {
-      label: 'personnel.nav.units',
-      href: '/personnel/units',
-      group: 'people',
-      order: 4,
-      shows: (ability) => reachesUnits(ability) || canSome(ability, 'import', 'Unit'),
-    },
-    {
-      label: 'personnel.nav.positions',
-      href: positionsPath,
-      under: [establishmentPath],
-      group: 'people',
-      order: 3,
-      shows: (ability) => canSome(ability, 'read', 'Position'),
-    },
-    {
-      label: 'liaison.nav',
-      href: liaisonPath,
-      group: 'people',
-      order: 7,
-      shows: (ability) => sectionsFor(ability).length > 0,
-    },
-    // these settings are here and not with the registers, because the numbers belong to orders and certificates
-    {
-      label: 'register.nav',
-      href: registersPath,
-      group: 'office',
-      order: 2,
-      shows: (ability) => canSome(ability, 'read', 'Register'),
-    },
-    {
-      label: 'personnel.nav.own',
-      href: ownPath,
-      group: 'work',
-      order: 5,
-      shows: (_ability, actor) => actor.officialId !== null,
-    },
-  ],
+  nav,
 }

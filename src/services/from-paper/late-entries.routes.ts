@@ -43,7 +43,7 @@ async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over}: R
 const actText = async ({modules}: Deps, act: string, t: Translate): Promise<string> =>
   modules.some(({paperActs}) => paperActs?.[act]) ? t((await paperAct(modules, act)).label) : eventText(act, t)
 
-/** Of a record that the auditor may not read he learns the kind, the gap and who typed it, but not which it is. */
+/** Of a record that the auditor may not read he learns the kind, the days and who typed it, but not which it is. */
 async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
   const entries = await entriesFor(deps, ability, range)
   const open = entries.filter(({isOpen}) => isOpen)
@@ -55,8 +55,8 @@ async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) 
       href: (isOpen && kind?.href?.(entry.subjectId)) || '',
       name: (isOpen && names.get(entry.subjectId)) || t(kind?.label ?? 'paperRecord.one'),
       under: entry.withdrawnOn ? t('paperRecord.withdrawnOn', {act, day: entry.withdrawnOn}) : act,
-      doneOn: isOpen ? entry.doneOn : null,
-      recordedOn: isOpen ? entry.recordedOn : null,
+      doneOn: entry.doneOn,
+      recordedOn: entry.recordedOn,
       days: gapOf(entry),
       recordedBy: entry.recordedByName,
       // the scan of any other late entry is with its record

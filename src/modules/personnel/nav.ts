@@ -1,0 +1,70 @@
+import {type Ability, canSome} from '#core'
+import {registersPath} from '#services/registers'
+import type {NavEntry} from '#web'
+import {certificatesPath} from './certificate/certificate.ts'
+import {importsPath} from './import/import.ts'
+import {liaisonPath, sectionsFor} from './liaison/liaison.ts'
+import {scopeOf} from './official/list/list.ts'
+import {ownPath} from './official/official.ts'
+import {ordersPath} from './order/order.ts'
+import {requestsPath} from './owner/correction-request.ts'
+import {establishmentPath} from './position/establishment.ts'
+import {positionsPath} from './position/position.ts'
+
+/** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
+const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').units?.length !== 0
+
+export const nav: NavEntry[] = [
+  {
+    label: 'personnel.nav.officials',
+    href: '/personnel/officials',
+    under: [certificatesPath, requestsPath, importsPath],
+    group: 'people',
+    order: 1,
+    shows: (ability, actor) => reachesUnits(ability) || actor.kind !== 'account',
+  },
+  {
+    label: 'order.nav',
+    href: ordersPath,
+    group: 'people',
+    order: 2,
+    shows: (ability) => canSome(ability, 'read', 'Order'),
+  },
+  {
+    label: 'personnel.nav.units',
+    href: '/personnel/units',
+    group: 'people',
+    order: 4,
+    shows: (ability) => reachesUnits(ability) || canSome(ability, 'import', 'Unit'),
+  },
+  {
+    label: 'personnel.nav.positions',
+    href: positionsPath,
+    under: [establishmentPath],
+    group: 'people',
+    order: 3,
+    shows: (ability) => canSome(ability, 'read', 'Position'),
+  },
+  {
+    label: 'liaison.nav',
+    href: liaisonPath,
+    group: 'people',
+    order: 7,
+    shows: (ability) => sectionsFor(ability).length > 0,
+  },
+  // these settings are here and not with the registers, because the numbers belong to orders and certificates
+  {
+    label: 'register.nav',
+    href: registersPath,
+    group: 'office',
+    order: 2,
+    shows: (ability) => canSome(ability, 'read', 'Register'),
+  },
+  {
+    label: 'personnel.nav.own',
+    href: ownPath,
+    group: 'work',
+    order: 5,
+    shows: (_ability, actor) => actor.officialId !== null,
+  },
+]
