@@ -15,6 +15,8 @@ export type ListPlace = {
   /** The path of the form for a new record, if the reader may add one. */
   add?: string | null
   addLabel?: string
+  /** A second, less usual way to add one. */
+  otherAdd?: {label: string; href: string} | null
   tabs?: object[] | null
   tabsLabel?: string
   /** The tabs are fiscal years, and are shown as the control for the year. */
@@ -27,6 +29,7 @@ const nothing = {
   export: null,
   add: null,
   addLabel: null,
+  otherAdd: null,
   tabs: null,
   tabsLabel: null,
   tabsAreYears: false,

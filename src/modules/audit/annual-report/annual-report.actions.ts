@@ -1,11 +1,11 @@
 import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {type Ended, propose} from '#services/approvals'
+import {decisionsOf, type Ended, propose} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import type {AnnualReportText} from './annual-report.fields.ts'
 import {annualReports} from './annual-report.store.ts'
-import {annualReportMatter, missingOf} from './annual-report.ts'
+import {annualReportMatter, isFromPaper, missingOf} from './annual-report.ts'
 import {annualReportDocument} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
@@ -66,5 +66,15 @@ export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promi
 export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Promise<void> {
   const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'noted') throw conflict('auditSlip.problem.notNoted')
+  if (isFromPaper(row)) throw conflict('decision.earlier.onRecord')
   await annualReports.change(tx, row, {state: 'draft', document: null, figures: null}, 'revised', {reason})
+}
+
+/** Takes back a signature that was recorded wrongly. @throws Refusal conflict: it was sent back, or is being amended */
+export async function reopenAnnualReport(tx: Tx, id: string): Promise<void> {
+  const row = await annualReports.locked(tx, id, null)
+  if (row.state !== 'noted' || isFromPaper(row)) throw conflict('decision.problem.tookEffect')
+  const [, ...earlier] = await decisionsOf(tx.db, 'AnnualAuditReport', id)
+  const notedOn = earlier.some(({state}) => state === 'noted') ? row.notedOn : null
+  await annualReports.change(tx, row, {state: 'proposed', notedOn, decisionId: null}, 'decision-undone')
 }

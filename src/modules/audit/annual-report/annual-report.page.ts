@@ -51,12 +51,16 @@ export const annualReportList = (deps: Deps) =>
       label: 'annualReport.new.title',
       allows: (ability) => canSome(ability, 'draft', 'AnnualAuditReport'),
     },
-    place: ({ability, t}) => workTabs('annualReports', ability, t),
+    place: ({ability, t}) => ({
+      ...workTabs('annualReports', ability, t),
+      otherAdd: canSome(ability, 'propose', 'AnnualAuditReport')
+        ? {label: t('annualReport.fromPaper.title'), href: annualReportPath('from-paper')}
+        : null,
+    }),
   })
 
 export type AnnualReportRead = {
   row: AnnualAuditReportTable
-  figures: Figures
   papers: ApprovalRef[]
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
@@ -75,8 +79,20 @@ const bars = (rows: readonly Counted[]) => {
 
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 
+/** The page without figures and text, which is all there is of a report from paper. */
+export const annualReportFrame = ({row, papers, panels, history}: AnnualReportRead, t: Translate) => ({
+  title: nameOf(row, t),
+  crumbs: [...aboveReports(t), {label: nameOf(row, t), href: null}],
+  badge: badgeOf(row, t),
+  papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
+  panels,
+  history: history.events,
+  allHistory: history.all,
+})
+
 /** `/audit/annual-reports/:id` */
-export function annualReportPage({row, figures, papers, panels, history}: AnnualReportRead, reader: PageReader) {
+export function annualReportPage(read: AnnualReportRead, figures: Figures, reader: PageReader) {
+  const {row} = read
   const {ability, lang, t} = reader
   const path = annualReportPath(row.id)
   const draft = row.state === 'draft'
@@ -96,9 +112,7 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
     note: null,
   }))
   return {
-    title: nameOf(row, t),
-    crumbs: [...aboveReports(t), {label: nameOf(row, t), href: null}],
-    badge: badgeOf(row, t),
+    ...annualReportFrame(read, t),
     lead: figures.gap ? `${lead} ${t('engagement.gap')}` : lead,
     missing: missing.join(', ') || null,
     facts: [
@@ -141,9 +155,5 @@ export function annualReportPage({row, figures, papers, panels, history}: Annual
       draft && missing.length === 0 && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/proposal` : null,
     revise: row.state === 'noted' && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/revision` : null,
     print: `${path}/print`,
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
-    panels,
-    history: history.events,
-    allHistory: history.all,
   }
 }

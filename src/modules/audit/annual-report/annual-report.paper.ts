@@ -7,9 +7,9 @@ import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
-import {annualReportEnded} from './annual-report.actions.ts'
+import {annualReportEnded, reopenAnnualReport} from './annual-report.actions.ts'
 import {annualReportById} from './annual-report.store.ts'
-import {annualReportMatter, annualReportPath} from './annual-report.ts'
+import {annualReportMatter, annualReportPath, isFromPaper} from './annual-report.ts'
 import {annualReportDocument} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
@@ -19,7 +19,8 @@ export const annualReportSheet = memorandum({
   back: annualReportPath,
   async draw(db, id, today, deps) {
     const row = await annualReportById(db, id)
-    return row ? {unitId: row.unitId, title: titleOf(row), document: await documentToday(deps, db, row, today)} : null
+    if (!row || isFromPaper(row)) return null
+    return {unitId: row.unitId, title: titleOf(row), document: await documentToday(deps, db, row, today)}
   },
 })
 
@@ -31,6 +32,7 @@ export const annualReportApproval: ApprovalKind = {
   draw: drawAnnualReport,
   printed: annualReportSheet,
   ended: annualReportEnded,
+  reopen: reopenAnnualReport,
 }
 
 /** The paper as it was proposed. There is none before that. */

@@ -6,19 +6,30 @@ import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {recordAnnualReport} from '../from-paper/annual-report.actions.ts'
+import {notedFields} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal} from '../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {fiscalYear} from '../universe/auditable.ts'
 import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
 import {textFields} from './annual-report.fields.ts'
-import {aboveReports, annualReportList, annualReportPage, nameOf} from './annual-report.page.ts'
+import {aboveReports, annualReportFrame, annualReportList, annualReportPage, nameOf} from './annual-report.page.ts'
 import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
-import {annualReportPath, annualReportsPath, type Figures, typedParts} from './annual-report.ts'
+import {
+  annualReportPath,
+  annualReportsPath,
+  type Figures,
+  isFirstDraft,
+  isFromPaper,
+  typedParts,
+} from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 const one = `${annualReportsPath}/:id`
+
+const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear'}, fiscalYear())
 
 const group = {messages: 'annualReport', keyOf: (name: string) => `annualReport.${name}`}
 
@@ -28,7 +39,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     path: `${annualReportsPath}/new`,
     postTo: annualReportsPath,
     load: loadOwnUnit(deps, 'draft', 'AnnualAuditReport'),
-    fields: {year: field.custom({kind: 'select', label: 'audit.fiscalYear'}, fiscalYear())},
+    fields: {year: yearField},
     async widgets(_, t, ctx) {
       const now = fiscalYearOf(deps.clock.today())
       const reports = await visibleAnnualReports(deps.db, ctx.state.caller.ability)
@@ -40,6 +51,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     flash: 'annualReport.said.begun',
     created: true,
   })
+  fromPaperForm(router, deps)
   router.get(one, (ctx) => showReport(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
     const {id, state} = await loadById(deps, annualReports, 'read')(ctx)
@@ -84,18 +96,37 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+function fromPaperForm(router: Routes, deps: Deps): void {
+  formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('fromPaper', {
+    path: annualReportPath('from-paper'),
+    load: loadOwnUnit(deps, 'propose', 'AnnualAuditReport'),
+    fields: {year: yearField, ...notedFields},
+    async widgets(_, t, ctx) {
+      const now = fiscalYearOf(deps.clock.today())
+      const taken = (await visibleAnnualReports(deps.db, ctx.state.caller.ability)).filter((row) => !isFirstDraft(row))
+      const years = [now - 1, now - 2, now - 3].filter((year) => !taken.some((row) => row.fiscalYear === year))
+      return {year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))}}
+    },
+    run: (tx, unitId, input) => recordAnnualReport(tx, deps, unitId, input),
+    redirect: annualReportPath,
+    created: true,
+  })
+}
+
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await loadById(deps, annualReports, 'read')(ctx)
   const {id, unitId, fiscalYear} = row
   const data = {
     row,
-    figures: row.figures
-      ? (JSON.parse(row.figures) as Figures)
-      : await figuresOf(deps, deps.db, unitId, fiscalYear, deps.clock.today()),
     papers: await approvalRefs(deps.db, 'AnnualAuditReport', id),
     panels: await panelsOf(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
     history: await timelineFor(deps, caller, 'AnnualAuditReport', id, lang),
   }
-  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, readerOf(ctx, deps)))
+  if (isFromPaper(row))
+    return show(ctx, deps, 'audit/annual-report/on-paper', annualReportFrame(data, translatorFor(ctx)))
+  const figures = row.figures
+    ? (JSON.parse(row.figures) as Figures)
+    : await figuresOf(deps, deps.db, unitId, fiscalYear, deps.clock.today())
+  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, readerOf(ctx, deps)))
 }

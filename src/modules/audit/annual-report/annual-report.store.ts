@@ -18,3 +18,11 @@ export const visibleAnnualReports = (db: Reader, ability: Ability): Promise<Annu
 /** For a document, so without checking what the reader may see. */
 export const annualReportById = (db: Reader, id: string): Promise<AnnualAuditReportTable | undefined> =>
   db.selectFrom('annualAuditReport').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const annualReportOfYear = (db: Reader, unitId: string, year: number) =>
+  db
+    .selectFrom('annualAuditReport')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', year)
+    .executeTakeFirst()

@@ -23,6 +23,12 @@ export const typedParts = ['overview', ...lawParts] as const
 export const missingOf = (row: Pick<AnnualAuditReportTable, (typeof lawParts)[number]>) =>
   lawParts.filter((part) => (row[part] ?? '') === '')
 
+/** A report that went up from here keeps its document; one from paper has only its scan. */
+export const isFromPaper = ({state, document}: AnnualAuditReportTable): boolean =>
+  state === 'noted' && document === null
+
+export const isFirstDraft = ({state, notedOn}: AnnualAuditReportTable): boolean => state === 'draft' && notedOn === null
+
 export type Counted = {label: string; count: number}
 
 /** The age of open findings, in days since their issue. Words `annualReport.age.<age>`. */

@@ -2,6 +2,8 @@
 import type {LivePage} from '#services/live-pages'
 import {formatNumber} from '#thai'
 import {auditUnits} from '../auditor/auditor.store.ts'
+import {annualReportOfYear} from './annual-report.store.ts'
+import {isFromPaper} from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 const tables = {
@@ -11,6 +13,9 @@ const tables = {
 
 export const auditResults: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const unit = (await auditUnits(db)).find((each) => each.provinceId === provinceId)
+  const report = unit && (await annualReportOfYear(db, unit.id, fiscalYear))
+  // the records hold at most a part of a year that was reported on paper
+  if (report && isFromPaper(report)) return null
   const figures = unit && (await figuresOf(deps, db, unit.id, fiscalYear, on))
   if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null
   return [

@@ -3,7 +3,7 @@ import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
 import {awaitAll, type Database, type Reader} from '#core'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {auditorsToJudgeOn, auditUnits, recordsOf} from '../auditor/auditor.store.ts'
-import type {AtReport} from '../engagement/at-report.ts'
+import {type AtReport, isReportedOnPaper} from '../engagement/at-report.ts'
 import {latestAnswer} from '../finding/answer/answer.store.ts'
 import {notWithdrawn} from '../finding/follow-up/follow-up.store.ts'
 import {chartersConducted, plansConducted} from './planning.store.ts'
@@ -133,6 +133,8 @@ function frozen(text: string | null): AtReport | null {
   if (text === null) return null
   const known = readings.get(text)
   if (known) return known
+  // how the work behind a report on paper was done is not recorded
+  if (isReportedOnPaper({atReport: text})) return null
   const report = JSON.parse(text) as AtReport
   if (readings.size < 1000) readings.set(text, report)
   return report

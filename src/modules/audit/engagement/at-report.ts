@@ -44,11 +44,23 @@ export const atReportOf = ({engagement, objectives, papers, impairments, disclos
 const isSelfReviewed = ({preparerId, reviewerId}: Counted['papers'][number]): boolean =>
   reviewerId !== null && reviewerId === preparerId
 
+/** Of a report on paper only the team is known, and the working papers if any were typed. The rest is not recorded. */
+export const atPaperReportOf = ({papers, impairments}: Pick<Counted, 'papers' | 'impairments'>) => ({
+  onPaper: true,
+  auditorsWithinLookBack: auditorsWithinLookBack({impairments}),
+  impairmentsUndisclosed: impairmentsUndisclosed({impairments}),
+  ...(papers.length > 0 && {workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length}),
+})
+
+export const isReportedOnPaper = ({atReport}: Pick<EngagementTable, 'atReport'>): boolean =>
+  JSON.parse(atReport ?? '{}').onPaper === true
+
 /** The frozen facts. Null on any day before the report went up. */
 export function readAtReport(
   {reportSubmittedOn, atReport}: Pick<EngagementTable, 'reportSubmittedOn' | 'atReport'>,
   day: Day,
-): AtReport | null {
+): Partial<AtReport> | null {
   if (atReport === null || reportSubmittedOn === null || reportSubmittedOn > day) return null
-  return JSON.parse(atReport) as AtReport
+  const {onPaper: _, ...facts} = JSON.parse(atReport)
+  return facts
 }

@@ -16,6 +16,7 @@ import {distributions, distributionsOf} from '../report/distribution.store.ts'
 import {sentWithStep} from '../report/distribution.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {members, membersOf} from '../team/team.store.ts'
+import {isReportedOnPaper} from './at-report.ts'
 import {dayOfState} from './correction.ts'
 import {recordStep} from './engagement.actions.ts'
 import type {Correctable} from './engagement.fields.ts'
@@ -39,6 +40,7 @@ export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
     signer: approval?.name ?? null,
     // a start from paper is corrected at its mark, which shows the day too
     startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
+    reportSubmittedOn: isReportedOnPaper(row) ? row.reportSubmittedOn : null,
     draftLetter: sentWithStep(sent, 'draft-report')?.letter ?? null,
   }
   const names = (Object.keys(correctableFields) as (keyof Correctable)[]).filter(

@@ -14,7 +14,7 @@ export type EngagementFacts = {
   inApprovedPlan: boolean
   serious: SeriousFinding | null
   /** Frozen with the report; before that, the present facts. */
-  atReport: AtReport | undefined
+  atReport: Partial<AtReport> | undefined
 }
 
 type EngagementRow = EngagementTable & {agencyName: string}

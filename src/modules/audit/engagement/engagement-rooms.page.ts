@@ -5,6 +5,7 @@ import type {PageReader} from '#web'
 import {gapsOf, standingOf} from '../matrix/matrix.ts'
 import {programmeApproval} from '../programme/programme.ts'
 import {inspects} from '../team/inspected.ts'
+import {isReportedOnPaper} from './at-report.ts'
 import {engagementPath, hasReached, isConsulting} from './engagement.ts'
 import {isIncomplete, isOpen} from './gates.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
@@ -77,7 +78,8 @@ function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilde
   return rowOf('papers', t(`engagement.room.${key}`, {count, reviewed, notes}), done ? 'good' : 'neutral')
 }
 
-function findingsLink({findings}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function findingsLink({engagement, findings}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+  if (isReportedOnPaper(engagement)) return rowOf('findings', t('auditPaper.inScan'))
   const count = findings.filter(({state}) => state !== 'withdrawn').length
   const incomplete = findings.filter(isIncomplete).length
   return incomplete > 0
@@ -85,7 +87,8 @@ function findingsLink({findings}: EngagementFile, {t}: PageReader, rowOf: LinkBu
     : rowOf('findings', t('engagement.room.findingsNote', {count, open: findings.filter(isOpen).length}))
 }
 
-function reportLink({small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function reportLink({engagement, small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+  if (isReportedOnPaper(engagement)) return rowOf('report', t('auditPaper.act.noted'), 'good')
   const latest = small.report.at(-1)
   return rowOf('report', latest ? t(`report.state.${latest.words ?? 'draft'}`) : t('engagement.room.reportNone'))
 }

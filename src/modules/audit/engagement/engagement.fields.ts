@@ -49,6 +49,7 @@ export const correctableFields = {
   draftIssuedOn: stepDay('draftIssuedOn'),
   draftLetter: letter('auditSlip.field.draftLetter'),
   responseDueOn: field.omissible(field.date({label: 'engagement.fact.responseDueOn', usualWithin: 330})),
+  reportSubmittedOn: stepDay('reportSubmittedOn'),
   closedOn: stepDay('closedOn'),
 }
 export type Correctable = Input<typeof correctableFields>

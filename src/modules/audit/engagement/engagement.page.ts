@@ -4,7 +4,9 @@ import type {TimelineEvent} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton, type Panel} from '#web'
+import {fromPaperMenu} from '../from-paper/menu.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
+import {isReportedOnPaper} from './at-report.ts'
 import {slipMenu} from './correction.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
@@ -47,13 +49,10 @@ const forms: Partial<Record<EngagementState, string>> = {
   closed: '/closure',
 }
 
-/**
- * These steps are taken on the pages of the programme and the report, where the whole team takes part. All others are
- * for the head alone.
- */
+/** The whole team takes these steps, on the pages of the programme and the report. All others are the head's alone. */
 const byTheTeam = new Set<EngagementState>(['programme-approved', 'final-report', 'follow-up'])
 
-const followedUp = new Set<EngagementState>(['follow-up', 'closed'])
+const isFollowedUp = (row: EngagementTable) => ['follow-up', 'closed'].includes(row.state) && !isReportedOnPaper(row)
 
 type EngagementPageData = {
   engagement: EngagementRow
@@ -76,11 +75,10 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
       ? []
       : [{label: t('engagement.print.notice'), href: `${path}/notice/print`, icon: 'printer'}]),
     {label: t('engagement.print.plan'), href: `${path}/plan/print`, icon: 'printer'},
-    ...(followedUp.has(engagement.state) && can(ability, 'inspect', 'Finding', {unitId: engagement.unitId})
+    ...(isFollowedUp(engagement) && can(ability, 'inspect', 'Finding', {unitId: engagement.unitId})
       ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
       : []),
   ]
-  const underWay = {label: t('auditPaper.underWay.title'), href: `${path}/from-paper`, icon: 'pencil'}
   const cancel = may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null
   return {
     title: engagement.title,
@@ -114,7 +112,7 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
     cancel,
     menu: [
       ...prints,
-      ...(may('lead') && engagement.state === 'planned' && !isConsulting(engagement) ? [underWay] : []),
+      ...(may('lead') ? fromPaperMenu(file, t) : []),
       ...(can(ability, 'lead', 'Engagement', engagement) ? slipMenu(engagement, t) : []),
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],

@@ -6,6 +6,7 @@ import {missingParts} from '../finding/finding.ts'
 import {awaitsAnswer} from '../finding/follow-up/follow-up.ts'
 import {isInDoubt} from '../matrix/matrix.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
+import {isReportedOnPaper} from './at-report.ts'
 import {type Block, engagementPath, isConsulting} from './engagement.ts'
 import {type EngagementFile, teamOf} from './read-engagement.ts'
 import type {EngagementState} from './tables.ts'
@@ -110,13 +111,19 @@ const gates: Partial<Record<EngagementState, Gate>> = {
             '/findings',
           ),
           ...unless(
-            file.small.distribution.some(({whoName}) => whoName === 'report'),
+            isReportedOnPaper(file.engagement) || file.small.distribution.some(({whoName}) => whoName === 'report'),
             file,
             'notDistributed',
             '/distribution',
           ),
         ],
 }
+
+/** Only an audit that came from paper, and has no findings here, may pass the remaining gates by a scan. */
+export const mayReportFromPaper = ({engagement, signOffs, findings}: EngagementFile): boolean =>
+  engagement.state === 'fieldwork' &&
+  signOffs.some(({way}) => way === 'paper') &&
+  findings.every(({state}) => state === 'withdrawn')
 
 type Finding = EngagementFile['findings'][number]
 

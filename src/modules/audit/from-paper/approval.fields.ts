@@ -1,5 +1,6 @@
 import type {Translate} from '#core'
 import {approvalFields} from '#services/approvals'
+import {paperFields, requiredScans} from '#services/from-paper'
 import {field, type Versioned} from '#web'
 import {problemAt} from '#web/fields'
 
@@ -12,6 +13,18 @@ export const publishedFields = {
 export const planPaperFields = {
   ...publishedFields,
   riskAssessedOn: field.actDay({help: true, optional: true, usualWithin: 500}),
+}
+
+export const notedFields = {
+  ...paperFields,
+  doneOn: field.date({label: 'auditPaper.field.notedOn', usualWithin: 330}),
+  scans: requiredScans,
+}
+
+export const reportedFields = {
+  fieldworkEndedOn: field.date({label: 'report.fieldworkEndedOn', usualWithin: 330}),
+  reportSubmittedOn: field.date({label: 'report.submittedOn', usualWithin: 330}),
+  ...notedFields,
 }
 
 export type Approval = Versioned<typeof approvalFields>

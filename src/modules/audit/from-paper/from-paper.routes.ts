@@ -1,4 +1,4 @@
-// The tables of opening balances, and an audit that was under way before it was typed.
+// The tables of opening balances, and an audit that was under way or reported before it was typed.
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
@@ -10,6 +10,8 @@ import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
+import {mayReportFromPaper} from '../engagement/gates.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {findings} from '../finding/finding.store.ts'
 import {findingPath, findingsPath} from '../finding/finding.ts'
 import {boardCrumb, crumbsFromBoard} from '../finding/finding-forms.ts'
@@ -20,11 +22,13 @@ import {nameOf} from '../plan/annual-audit-plan.page.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {type LoadedPlan, loadPlan, requireDraft} from '../plan/plan-forms.ts'
 import {requireAuditors} from '../set-up.ts'
+import {reportedFields} from './approval.fields.ts'
 import {recordUnderWay, underWayFields} from './engagement.actions.ts'
 import {exampleFinding, findingsIntake} from './finding-import.actions.ts'
 import {answerFields, progressFields, recordAnswer, recordProgress, withdrawMistaken} from './letter.actions.ts'
 import {mostOpeningRows} from './opening-table.ts'
 import {exampleItem, planItemsIntake} from './plan-import.actions.ts'
+import {recordReported} from './report.actions.ts'
 
 const group = {messages: 'auditPaper', keyOf: (name: string) => `auditPaper.${name}`}
 const fields = {file: tableUpload('audit.import.file', mostOpeningRows)}
@@ -33,6 +37,7 @@ const fields = {file: tableUpload('audit.import.file', mostOpeningRows)}
 export function fromPaperRoutes(router: Routes, deps: Deps): void {
   letterRoutes(router, deps)
   exampleRoutes(router, deps)
+  reportedRoutes(router, deps)
   formGroup<LoadedPlan>(router, deps, {
     ...group,
     load: loadPlan(deps, 'draft'),
@@ -69,6 +74,20 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
       run: (tx, {id}, input, {version}) => recordUnderWay(tx, deps, id, {...input, version}),
     },
   )
+}
+
+function reportedRoutes(router: Routes, deps: Deps): void {
+  formGroup<EngagementRow>(router, deps, {...group, above: engagementCrumbs})('reported', {
+    path: `${engagementPath(':id')}/report/from-paper`,
+    load: loadEngagement(deps, 'lead'),
+    async requireOpen(row) {
+      const file = await readEngagementFile(deps.db, row, deps.clock.today())
+      if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')
+    },
+    fields: reportedFields,
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => recordReported(tx, deps, id, {...input, version}),
+  })
 }
 
 /** Their rows name no agency, so one that is left in is refused. */

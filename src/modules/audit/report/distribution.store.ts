@@ -12,3 +12,7 @@ export const distributions = withEvents('distribution', {
 /** In the order they were recorded. */
 export const distributionsOf = (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   db.selectFrom('distribution').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
+
+/** The entries that rest on the governor's decision. */
+export const reportsSent = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
+  (await distributionsOf(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')

@@ -5,6 +5,7 @@ import {slipReason} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
+import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
 import {auditProposal} from '../paper-refs.ts'
@@ -23,8 +24,8 @@ type Reported = Awaited<ReturnType<typeof withReport>>
 
 const page = ({title}: Reported) => ({lead: title})
 
-function requireDraft({report}: Reported): void {
-  if (report && report.state !== 'draft') throw conflict('report.problem.notADraft')
+function requireDraft({report, atReport}: Reported): void {
+  if (isReportedOnPaper({atReport}) || (report && report.state !== 'draft')) throw conflict('report.problem.notADraft')
 }
 
 export function reportFormRoutes(router: Routes, deps: Deps): void {

@@ -3,7 +3,7 @@ import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {agencies} from '../agencies.ts'
-import {atReportOf} from '../engagement/at-report.ts'
+import {atReportOf, isReportedOnPaper} from '../engagement/at-report.ts'
 import {engagementFor} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
@@ -30,7 +30,7 @@ async function draftOf(tx: Tx, engagementId: string, action: 'work' | 'propose')
   const engagement = await engagementFor(tx, engagementId, action, null)
   await requireTeam(tx, engagement)
   const [latest] = await reportsOf(tx.db, engagementId)
-  if (latest && latest.state !== 'draft') throw conflict('report.problem.notADraft')
+  if (isReportedOnPaper(engagement) || (latest && latest.state !== 'draft')) throw conflict('report.problem.notADraft')
   return {engagement, report: latest && (await reports.locked(tx, latest.id, null))}
 }
 

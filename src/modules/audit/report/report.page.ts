@@ -1,14 +1,14 @@
 import {type Action, can, type Translate} from '#core'
 import {stateBadge as decisionBadge, decisionPath, isIssuedState} from '#services/approvals'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
+import type {PageReader, Panel} from '#web'
 import {confirmButton} from '#web'
 import {reportTones} from '../approval.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {findingsOfPath} from '../finding/finding.ts'
+import {findingsOfPath, findingsPath} from '../finding/finding.ts'
 import {findingsOfEngagement} from '../finding/finding-list.page.ts'
 import {gapsShown} from '../matrix/matrix-panels.page.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
@@ -119,6 +119,15 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     })),
   }
 }
+
+/** The same address for a report from paper: its mark and scan, and nothing that was typed here. */
+export const paperReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
+  title: reader.t('report.one'),
+  tabs: engagementTabs(engagement, reader, 'report'),
+  crumbs: [...crumbsTo(engagement, reader.t), {label: reader.t('report.one'), href: null}],
+  panels: panels.filter(({view}) => view === 'from-paper/_panel'),
+  importFindings: can(reader.ability, 'lead', 'Engagement', engagement) ? `${findingsPath}/import` : null,
+})
 
 /** What became of the proposed orders. */
 const ordersStand = (report: EngagementReportTable | undefined) =>

@@ -4,10 +4,12 @@ import type {Reader} from '#core'
 import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {memorandum} from '../memorandum.ts'
+import {reopenReport} from './reopen.actions.ts'
 import {reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, reportMatter, reportPath} from './report.ts'
@@ -30,13 +32,14 @@ export const reportApproval: ApprovalKind = {
   printed: reportSheet,
   since: editionsSince,
   ended: reportEnded,
+  reopen: reopenReport,
 }
 
 /** The latest edition: as it was proposed or, before that, as it is now. */
 async function drawReport(db: Reader, engagementId: string): Promise<ApprovalRequest | null> {
   const engagement = await engagementById(db, engagementId)
   const [report] = await reportsOf(db, engagementId)
-  if (!engagement || !report) return null
+  if (!engagement || !report || isReportedOnPaper(engagement)) return null
   const unitName = (await auditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
   const more = report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''
   const about = isConsulting(engagement) ? 'รายงานผลการให้คำปรึกษา' : 'รายงานผลการตรวจสอบ'

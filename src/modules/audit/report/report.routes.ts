@@ -1,8 +1,9 @@
 import type {Deps} from '#core'
 import {contentOf, decisionsOf} from '#services/approvals'
 import {showDocument, showIssued} from '#services/documents'
-import {type Ctx, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, panelsOf, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
+import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
@@ -13,7 +14,7 @@ import {memoToGovernor} from '../memorandum.ts'
 import {approvalRefs} from '../paper-refs.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {draftReportLetter} from './draft-letter.page.ts'
-import {reportPage} from './report.page.ts'
+import {paperReportPage, reportPage} from './report.page.ts'
 import {reportSheet} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {isDecided, reportPath} from './report.ts'
@@ -32,6 +33,10 @@ export function reportRoutes(router: Routes, deps: Deps): void {
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const engagement = await inspectedEngagement(ctx, deps)
+  if (isReportedOnPaper(engagement)) {
+    const panels = await panelsOf(deps, ctx.state.caller, {subject: 'Engagement', id: engagement.id}, ctx.state.lang)
+    return show(ctx, deps, 'audit/report/on-paper', paperReportPage(engagement, panels, readerOf(ctx, deps)))
+  }
   const today = deps.clock.today()
   const file = await readEngagementFile(db, engagement, today)
   const reports = await reportsOf(db, engagement.id)

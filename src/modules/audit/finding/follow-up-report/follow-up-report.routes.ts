@@ -7,6 +7,7 @@ import {type Ctx, field, formModel, parseFields, queryOf, type Routes, readerOf,
 import {problemAt} from '#web/fields'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
+import {isReportedOnPaper} from '../../engagement/at-report.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath} from '../../engagement/engagement.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
@@ -45,6 +46,8 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
   const units = await unitsInspected(deps.db, ctx.state.caller.ability)
   if (!row || !units.includes(row.unitId)) throw notFound()
+  // its findings are not tied to it, so the sheet would say that it had none
+  if (isReportedOnPaper(row)) throw notFound()
   const found = await findingsReported(deps.db, {engagementId: id})
   const sheet = await sheetOf(deps, row.unitId, (unitName) => {
     const of = {unitName, day: deps.clock.today(), engagement: row.title}

@@ -1,0 +1,42 @@
+// An annual report that the governor noted on paper. Only its scan says what he read, so no request or document is made.
+import {can, type Deps, type Tx} from '#core'
+import {invalidField} from '#lib'
+import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import {type Day, fiscalYearOf} from '#thai'
+import {beginAnnualReport} from '../annual-report/annual-report.actions.ts'
+import {annualReportById, annualReportOfYear, annualReports} from '../annual-report/annual-report.store.ts'
+import {isFirstDraft} from '../annual-report/annual-report.ts'
+
+function assertYearBegun(year: number, doneOn: Day): void {
+  if (fiscalYearOf(doneOn) < year) throw invalidField('doneOn', 'auditPaper.problem.beforeYear', {year})
+}
+
+/** It takes the place of a draft of that year. @throws Refusal forbidden; invalid */
+export async function recordAnnualReport(tx: Tx, deps: Deps, unitId: string, {year, ...paper}: Paper & {year: number}) {
+  if (year >= fiscalYearOf(tx.today)) throw invalidField('year', 'form.choiceUnknown')
+  assertYearBegun(year, paper.doneOn)
+  const id = (await annualReportOfYear(tx.db, unitId, year))?.id ?? (await beginAnnualReport(tx, unitId, year))
+  const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
+  if (!isFirstDraft(row)) throw invalidField('year', 'annualReport.problem.there', {year})
+  await annualReports.change(tx, row, {state: 'noted', notedOn: paper.doneOn}, 'noted', {after: {day: paper.doneOn}})
+  await markFromPaper(tx, deps, 'annual-report-noted', {subjectId: id, unitId}, paper)
+  return id
+}
+
+export const annualReportNoted: PaperAct = {
+  label: 'auditPaper.act.noted',
+  subject: 'AnnualAuditReport',
+  mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AnnualAuditReport', entry),
+  async correct(tx, {subjectId}, {doneOn}) {
+    const row = await annualReports.locked(tx, subjectId, null)
+    assertYearBegun(row.fiscalYear, doneOn)
+    await annualReports.update(tx, row, {notedOn: doneOn})
+  },
+  async withdraw(tx, {subjectId}, reason) {
+    const row = await annualReports.locked(tx, subjectId, null)
+    await annualReports.change(tx, row, {state: 'draft', notedOn: null}, 'decision-undone', {reason})
+  },
+  follows: async (db, {subjectId}, t) => [
+    {label: t('audit.state.title'), value: t(`audit.state.${(await annualReportById(db, subjectId))?.state}`)},
+  ],
+}

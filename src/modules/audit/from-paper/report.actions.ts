@@ -1,0 +1,68 @@
+// An audit that was finished and reported on paper. Only the scan is its report, so no request or document is made.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, invalid, invalidField} from '#lib'
+import {markFromPaper, noteLateEntry, type PaperAct} from '#services/from-paper'
+import type {Versioned} from '#web'
+import {problemAt} from '#web/fields'
+import {atPaperReportOf} from '../engagement/at-report.ts'
+import {engagementFor, recordStep} from '../engagement/engagement.actions.ts'
+import {engagementById, engagements} from '../engagement/engagement.store.ts'
+import {mayReportFromPaper} from '../engagement/gates.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {reportsSent} from '../report/distribution.store.ts'
+import type {reportedFields} from './approval.fields.ts'
+
+const steps = [
+  ['draft-report', 'fieldworkEndedOn', 'startedOn'],
+  ['final-report', 'reportSubmittedOn', 'fieldworkEndedOn'],
+  ['follow-up', 'doneOn', 'reportSubmittedOn'],
+] as const
+
+/** @throws Refusal conflict: it was begun or worked out here; invalid, with all days at once */
+export async function recordReported(tx: Tx, deps: Deps, id: string, input: Versioned<typeof reportedFields>) {
+  const row = await engagementFor(tx, id, 'lead', input.version)
+  const file = await readEngagementFile(tx.db, row, tx.today)
+  if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')
+  const problems = steps.flatMap(([, name, previous]) => {
+    const day = {...row, ...input}[previous]
+    if (input[name] > tx.today) return problemAt(name, 'audit.problem.notYet')
+    return day && input[name] < day ? problemAt(name, 'engagement.problem.beforeLastStep', {day}) : []
+  })
+  if (problems.length > 0) throw invalid(problems)
+  for (const [state, name] of steps) await recordStep(tx, id, state, input[name], null)
+  const {fieldworkEndedOn, reportSubmittedOn, doneOn} = input
+  const days = {fieldworkEndedOn, reportSubmittedOn}
+  const atReport = JSON.stringify(atPaperReportOf(file))
+  const changes = {...days, reportDecidedOn: doneOn, atReport, state: 'follow-up'} as const
+  await engagements.change(tx, row, changes, 'report-noted', {after: {...days, day: doneOn}})
+  const on = {subjectId: id, unitId: row.unitId}
+  await markFromPaper(tx, deps, 'audit-report-noted', on, input)
+  for (const [state, name] of steps.slice(0, 2)) await noteLateEntry(tx, deps, `engagement-${state}`, on, input[name])
+}
+
+const unreported = {fieldworkEndedOn: null, reportSubmittedOn: null, reportDecidedOn: null, atReport: null}
+
+export const reportNoted: PaperAct = {
+  label: 'auditPaper.act.noted',
+  subject: 'Engagement',
+  mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
+  async correct(tx, {subjectId}, {doneOn}) {
+    const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)
+    const submitted = row.reportSubmittedOn ?? doneOn
+    if (doneOn < submitted) throw invalidField('doneOn', 'engagement.problem.beforeLastStep', {day: submitted})
+    const sent = (await reportsSent(tx.db, subjectId)).map(({sentOn}) => sentOn)
+    const later = [...sent, row.closedOn].find((day) => day !== null && day < doneOn)
+    if (later) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: later})
+    await recordStep(tx, subjectId, 'follow-up', doneOn, null)
+    await engagements.update(tx, row, {reportDecidedOn: doneOn})
+  },
+  async withdraw(tx, {subjectId}, reason) {
+    const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)
+    if (row.state !== 'follow-up' || (await reportsSent(tx.db, subjectId)).length > 0)
+      throw conflict('auditPaper.problem.notLast')
+    await engagements.change(tx, row, {...unreported, state: 'fieldwork'}, 'decision-undone', {reason})
+  },
+  follows: async (db, {subjectId}, t) => [
+    {label: t('audit.state.title'), value: t(`engagement.state.${(await engagementById(db, subjectId))?.state}`)},
+  ],
+}

@@ -1,0 +1,191 @@
+import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
+import {auditResults} from '#modules/audit/annual-report/live.ts'
+import {checkAll} from '#modules/compliance'
+import {auditOffice} from '../../support/audit-office.ts'
+import {fill, marksOf, scan} from '../../support/audit-paper.ts'
+import {problemsOf, read, send} from '../../support/audit-plans.ts'
+import {audited, past} from '../../support/findings.ts'
+import {auditMovesIn, fieldwork} from '../../support/moving-in/audit.ts'
+import {type Answered, answered, sentUp} from '../../support/reports.ts'
+
+const reason = 'พิมพ์ผิด'
+const noted = {doneOn: '21/12/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/61'}
+const reported = {...noted, fieldworkEndedOn: '30/11/2569', reportSubmittedOn: '15/12/2569'}
+const proposal = {route: 'governor', note: ''}
+const annualForm = '/audit/annual-reports/from-paper'
+const sending = {others: 'สตง.', letter: 'ยส 1/9', sentOn: '15/1/2570', way: 'letter'}
+
+/** Sends forms as the head of the unit, each expecting a status. */
+const sender =
+  (t: ExecutionContext, {chief}: Pick<Answered, 'chief'>) =>
+  async (status: number, path: string, fields: Record<string, string>, files: (typeof scan)[] = []) => {
+    const sent = await fill(chief.client, path, fields, files)
+    t.is(sent.status, status, `${path}: ${problemsOf(sent.text)}`)
+    return sent.location ?? sent.text
+  }
+
+async function movedIn(t: ExecutionContext) {
+  const office = await auditOffice(t, {today: '2027-01-25'})
+  const {engagement} = await auditMovesIn(office.chief.client, 'สำนักงานคลังจังหวัดมุกดาหาร')
+  const row = () => office.deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
+  return {...office, engagement, row, form: `${engagement}/report/from-paper`, post: sender(t, office)}
+}
+
+test('last year’s report from paper shows only its scan, and is corrected and withdrawn at its mark', async (t) => {
+  const {deps, chief, auditor, post, row} = await movedIn(t)
+  await past(deps, (db) => db.updateTable('annualAuditPlan').set({fiscalYear: 2569}).execute())
+  const {provinceId} = await row()
+  const published = () =>
+    auditResults({deps, db: deps.db, provinceId, fiscalYear: 2569, on: '2027-01-25', t: translator('th')})
+  const stored = () => deps.db.selectFrom('annualAuditReport').selectAll().executeTakeFirst()
+  const paper = {...noted, year: '2569'}
+  t.true((await chief.client.get('/audit/annual-reports')).text.includes(annualForm))
+  t.is((await fill(auditor.client, annualForm, paper)).status, 403)
+  await post(422, annualForm, paper)
+  for (const wrong of [{year: '2570'}, {doneOn: '1/9/2568'}, {doneOn: '1/2/2570'}])
+    await post(422, annualForm, {...paper, ...wrong}, [scan])
+  t.truthy(await published())
+  const report = await post(303, annualForm, paper, [scan])
+  t.is(await published(), null)
+  t.is((await read(chief, report)).figures, undefined)
+  t.regex((await chief.client.get(report)).text, /หนังสือ\.pdf/)
+  t.is((await chief.client.get(`${report}/print`)).status, 404)
+  await post(422, annualForm, paper, [scan])
+  await post(409, `${report}/revision`, {reason})
+  const [{correct = '', withdraw = ''} = {}] = await marksOf(chief.client, report)
+  await post(422, correct, {...noted, doneOn: '1/9/2568', reason})
+  await post(303, correct, {...noted, doneOn: '20/11/2569', reason})
+  t.like(await stored(), {state: 'noted', notedOn: '2026-11-20'})
+  await post(303, withdraw, {reason})
+  t.like(await stored(), {state: 'draft', notedOn: null})
+  t.is(await post(303, annualForm, paper, [scan]), report)
+})
+
+test('an audit reported on paper counts as done by its true days, and what was never typed is no breach', async (t) => {
+  const {deps, chief, engagement, form, post} = await movedIn(t)
+  await post(303, `${engagement}/report/edit`, {summary: 'ร่างที่พิมพ์ไว้', rating: ''})
+  t.true((await chief.client.get(engagement)).text.includes(form))
+  await post(422, form, reported)
+  for (const name of ['fieldworkEndedOn', 'reportSubmittedOn', 'doneOn'])
+    for (const day of ['1/11/2569', '1/2/2570']) await post(422, form, {...reported, [name]: day}, [scan])
+  await post(303, form, reported, [scan])
+  await post(409, form, reported, [scan])
+  await post(409, `${engagement}/report/edit`, {summary: 'แก้', rating: '', version: '1'})
+  await post(409, `${engagement}/report/proposal`, proposal)
+  const {text} = await chief.client.get(`${engagement}/report`)
+  t.regex(text, /ยส 0017.5\/61/)
+  t.notRegex(text, /ร่างที่พิมพ์ไว้/)
+  for (const sheet of ['report', 'follow-up'])
+    t.is((await chief.client.get(`${engagement}/${sheet}/print`)).status, 404)
+  await checkAll(deps, {full: true})
+  const results = await deps.db.selectFrom('ruleResult').selectAll().where('subject', '=', 'engagement').execute()
+  t.like(Object.fromEntries(results.map(({ruleId, outcome}) => [ruleId.split('/')[1], outcome])), {
+    'audit-report-within-two-months': 'met',
+    'auditor-one-year-look-back': 'met',
+    'working-papers-reviewed-by-another': 'undecided',
+    'final-communication-complete': 'undecided',
+  })
+  await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
+  const annual = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  t.like((await read(chief, annual)).figures, {reported: 1, inTime: 1, closed: 1})
+  for (const path of [engagement, `${engagement}/distribution`, '/recorded-later'])
+    t.is((await chief.client.get(path)).status, 200, path)
+})
+
+test('the days of a report from paper are corrected in order, and it is withdrawn until something rests on it', async (t) => {
+  const {chief, engagement, form, post, row} = await movedIn(t)
+  await post(303, form, reported, [scan])
+  await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
+  const [, {correct = '', withdraw = ''} = {}] = await marksOf(chief.client, engagement)
+  for (const doneOn of ['14/12/2569', '26/12/2569']) await post(422, correct, {...noted, doneOn, reason})
+  await post(303, correct, {...noted, doneOn: '22/12/2569', reason})
+  const typed = {...reported, ...fieldwork, title: (await row()).title, closedOn: '25/12/2569', reason}
+  await post(422, `${engagement}/correction`, {...typed, reportSubmittedOn: '23/12/2569'})
+  await post(303, `${engagement}/correction`, {...typed, reportSubmittedOn: '16/12/2569'})
+  t.like(await row(), {reportSubmittedOn: '2026-12-16', reportDecidedOn: '2026-12-22'})
+  await post(409, withdraw, {reason})
+  await post(303, `${engagement}/mistake`, {reason})
+  await post(303, withdraw, {reason})
+  t.like(await row(), {state: 'fieldwork', fieldworkEndedOn: null, reportDecidedOn: null, atReport: null})
+  await post(303, form, reported, [scan])
+  await post(303, `${engagement}/distribution/report`, sending)
+  await post(409, (await marksOf(chief.client, engagement))[1]?.withdraw ?? '', {reason})
+})
+
+test('an audit that has findings here is not reported from paper', async (t) => {
+  const {deps, chief, engagement, form, post, row} = await movedIn(t)
+  const {id} = await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()
+  const tie = (engagementId: string | null) =>
+    past(deps, (db) => db.updateTable('finding').set({engagementId}).where('id', '=', id).execute())
+  const paper = {...reported, version: String((await row()).version)}
+  await tie((await row()).id)
+  t.false((await chief.client.get(engagement)).text.includes(form))
+  t.regex(await post(409, form, paper, [scan]), /ใช้ได้เฉพาะ/)
+  await tie(null)
+  await post(303, form, paper, [scan])
+})
+
+test('an audit that began here is not reported from paper', async (t) => {
+  const office = await audited(t, {state: 'fieldwork'})
+  const paper = {...reported, version: String((await office.engagement()).version)}
+  t.regex(await sender(t, office)(409, `${office.address}/report/from-paper`, paper, [scan]), /ใช้ได้เฉพาะ/)
+})
+
+function pen(t: ExecutionContext, office: Answered) {
+  const post = sender(t, office)
+  const signature = {signer: office.governor.accountId, outcome: 'note', signedOn: '15/1/2570'}
+  return {
+    post,
+    sign: (path: string) => post(303, `${path}/paper`, signature, [{...scan, field: 'scan'}]),
+    async takeBack(status: number, path: string) {
+      const steps = await office.deps.db.selectFrom('decisionStep').selectAll().execute()
+      const stepId = steps.find(({decisionId}) => path.endsWith(decisionId))?.id ?? ''
+      return post(status, `${path}/mistake`, {stepId, reason})
+    },
+  }
+}
+
+test('a pen signature under a report is taken back until it is amended or sent out', async (t) => {
+  const office = await answered(t)
+  const {deps, report, engagement, rowOf, finding, address} = office
+  const {post, sign, takeBack} = pen(t, office)
+  const first = await sentUp(t, office)
+  await sign(first)
+  await takeBack(303, first)
+  t.like(await engagement(), {state: 'final-report', reportDecidedOn: null})
+  t.is((await rowOf(finding)).state, 'responded')
+  await sign(first)
+  await post(303, `${report}/revision`, {reason})
+  await takeBack(409, first)
+  const second = await post(303, `${report}/proposal`, proposal)
+  await sign(second)
+  await takeBack(303, second)
+  const editions = await deps.db.selectFrom('engagementReport').select('state').orderBy('edition').execute()
+  t.deepEqual(editions, [{state: 'noted'}, {state: 'proposed'}])
+  t.like(await engagement(), {state: 'follow-up', reportDecidedOn: '2027-01-15'})
+  await sign(second)
+  await office.bring({state: 'closed'})
+  t.regex(await takeBack(409, second), /มีขั้นตอนถัดมาแล้ว/)
+  await office.bring({state: 'follow-up'})
+  await post(303, `${address}/distribution/report`, sending)
+  t.regex(await takeBack(409, second), /มีขั้นตอนถัดมาแล้ว/)
+})
+
+test('a pen signature under an annual report is taken back; that of an amendment leaves the first day', async (t) => {
+  const office = await answered(t)
+  const {post, sign, takeBack} = pen(t, office)
+  const stored = () => office.deps.db.selectFrom('annualAuditReport').selectAll().executeTakeFirst()
+  const report = await post(303, '/audit/annual-reports', {year: '2570'})
+  const parts = ['significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
+  await post(303, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
+  for (const notedOn of [null, '2027-01-15']) {
+    const paper = await post(303, `${report}/proposal`, proposal)
+    await sign(paper)
+    await takeBack(303, paper)
+    t.like(await stored(), {state: 'proposed', notedOn})
+    await sign(paper)
+    await post(303, `${report}/revision`, {reason})
+    await takeBack(409, paper)
+  }
+})
