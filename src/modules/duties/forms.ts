@@ -3,7 +3,7 @@
 import type {Deps, Translate} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
+import {type Crumb, type Ctx, field, formGroup, type Input, type Routes} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {type ItemTable, itemPath} from './duty.ts'
 import {type OpenedItem, openedItem} from './year/opened.ts'
@@ -51,4 +51,10 @@ export function ticksOf(item: ItemTable): number[] {
 export const daysAhead = (days: Record<string, Day | null | undefined>, {clock}: Deps): Problem[] =>
   Object.entries(days).flatMap(([name, day]) => (day && day > clock.today() ? problemAt(name, 'ethics.dayAhead') : []))
 
-export const removeField = field.checkbox({label: 'duty.removeEntry', optional: true})
+export const removalFields = {
+  remove: field.checkbox({label: 'duty.removeEntry', optional: true}),
+  reason: field.textarea(2000, {label: 'duty.removalReason', optional: true, rows: 2}),
+}
+
+export const checkRemoval = ({remove, reason}: Partial<Input<typeof removalFields>>): Problem[] =>
+  remove && reason === null ? [problemAt('reason', 'form.required')] : []

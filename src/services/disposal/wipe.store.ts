@@ -5,7 +5,7 @@ import {idsOf} from '#lib'
 import {forgetDispatches} from '#services/dispatch'
 import {deleteFiles} from '#services/files'
 
-type Records = Readonly<Record<string, readonly string[]>>
+export type Records = Readonly<Record<string, readonly string[]>>
 
 /**
  * Deletes the approval requests, issued documents, files and payloads of records, given as ids by subject. Their events

@@ -15,7 +15,7 @@ test('the plan of a year counts from the day it was approved', async (t) => {
   ])
 })
 
-test('HR enters a plan that was signed on paper, and takes back its day, a move and an empty plan', async (t) => {
+test('HR enters a plan that was signed on paper, and takes back its day and a move', async (t) => {
   const {deps, hr, official, page} = await hrDesk(t)
   const plan =
     (await hr.post(`${development}/plans/new`, {names: `${official.firstName} ${official.surname}`})).location ?? ''
@@ -26,7 +26,7 @@ test('HR enters a plan that was signed on paper, and takes back its day, a move 
   t.is(await retype(hr, follow, {progress: 'moved', result: 'เลื่อน'}), 303)
   t.is(await retype(hr, follow, {progress: 'done'}), 303)
   const [next] = (await page(`${development}/plans?year=2571`)).items
-  t.is(await retype(hr, (await page(next.href)).withdrawal), 303)
+  t.is(await retype(hr, (await page(next.href)).withdrawal), 409, 'its trail holds the activity')
   t.is(await retype(hr, `${plan}/withdrawal`), 303)
   t.is(await retype(hr, `${plan}/paper`, {signedOn: '15/10/2569'}), 303)
   t.like(await deps.db.selectFrom('individualPlan').selectAll().executeTakeFirstOrThrow(), {

@@ -4,6 +4,7 @@ import {samples} from '../../support/files.ts'
 import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
 import {penOf} from '../../support/pen.ts'
 import {pmqaOffice} from '../../support/pmqa.ts'
+import {rowsWith} from '../../support/remains.ts'
 import {retype} from '../../support/retype.ts'
 
 test('a self-assessment that was approved on paper goes on from that day, and back step by step', async (t) => {
@@ -33,7 +34,8 @@ test('a self-assessment that was approved on paper goes on from that day, and ba
 })
 
 test('a year that was opened by mistake is removed', async (t) => {
-  const {deps, hr, head, year} = await pmqaOffice(t)
+  const {deps, hr, head, ...office} = await dutyOffice(t)
+  const year = await office.year('pmqa')
   t.is(await retype(head, `${year.address}/removal`), 403)
   t.is(await retype(hr, `${year.address}/removal`), 303)
   t.deepEqual(await deps.db.selectFrom('duty').select('id').execute(), [])
@@ -70,7 +72,8 @@ test('advice is taken back by HR, and then the question by whoever asked it', as
   t.is(await retype(head, `${at}/withdrawal`), 403)
   t.is(await retype(hr, `${at}/withdrawal`), 303)
   t.is(await retype(head, `${at}/withdrawal`), 303)
-  t.deepEqual(await deps.db.selectFrom('ethicsQuestion').select('id').execute(), [])
+  t.notRegex((await hr.get('/duties/ethics')).text, /รับได้ไหม/)
+  t.deepEqual([await retype(head, `${at}/withdrawal`), await retype(hr, `${at}/answer`)], [403, 403])
 })
 
 test('an item is done, and a link is public, since the true day; mistaken scores are removed', async (t) => {
@@ -90,11 +93,14 @@ test('an item is done, and a link is public, since the true day; mistaken scores
   ])
   t.like(await deps.db.selectFrom('disclosure').selectAll().executeTakeFirstOrThrow(), {publishedOn: '2026-10-09'})
   t.is(await retype(hr, `${at}/score`, {score: '100'}), 303)
+  t.is(await retype(hr, `${at}/score`, {remove: 'yes', reason: ''}), 422)
   t.is(await retype(hr, `${at}/score`, {remove: 'yes'}), 303)
   t.deepEqual(await deps.db.selectFrom('disclosureScore').select('id').execute(), [])
   t.is(await retype(hr, '/duties/measures/result', {iit: '90', eit: '90', oit: '90', total: '90'}), 303)
+  t.is(await retype(hr, '/duties/measures/result', {remove: 'yes', reason: ''}), 422)
   t.is(await retype(hr, '/duties/measures/result', {remove: 'yes'}), 303)
   t.deepEqual(await deps.db.selectFrom('itaResult').select('id').execute(), [])
+  t.is((await rowsWith(deps, 'บันทึกผิด')).length, 2)
 })
 
 test('a signature that was copied wrongly is taken back until the assessment is submitted', async (t) => {

@@ -7,6 +7,7 @@ import {wordType} from '#services/documents'
 import {runJobs} from '#services/jobs'
 import {livePagesOf} from '#services/live-pages'
 import type {Client} from '../../support/app.ts'
+import {attachment, fileIds} from '../../support/attachments.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {samples} from '../../support/files.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -294,4 +295,40 @@ test('a policy that was signed in October is recorded with its day, corrected an
   t.is(await retype(officer, mark.withdraw), 303)
   t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), null)
   t.notRegex((await officer.get(`${href}/print`)).text, /วิชิต/)
+})
+
+test('a sending is taken back behind its ruling, and the days of a gift stay in order', async (t) => {
+  const {deps, officer, governor, report} = await giftOffice(t)
+  const {address: path, send} = await report(governor)
+  await deps.db.updateTable('gift').set({reportedOn: '2027-01-05'}).execute()
+  const sendUp = (sentUpOn: string) =>
+    send(officer, 'sending', {sentUpTo: 'ปลัดกระทรวง', sentUpLetter: 'มห 1', sentUpOn})
+  const rule = (decidedOn: string) =>
+    send(officer, 'paper-decision', {ruling: 'returned', decidedByName: 'ปลัดกระทรวง', decidedOn})
+  await sendUp('6/1/2570')
+  t.deepEqual(refusedAt(await rule('5/1/2570')), ['decidedOn'])
+  await rule('8/1/2570')
+  t.deepEqual(refusedAt(await send(governor, 'mistake', {step: 'sending', reason: 'ผิด'})), ['step'])
+  t.is(await retype(officer, `${path}/mistake`, {step: 'sending'}), 303)
+  t.like(await deps.db.selectFrom('gift').selectAll().execute(), [
+    {state: 'decided', sentUpOn: null, sentUpLetter: null},
+  ])
+  for (const day of ['4/1/2570', '9/1/2570']) t.deepEqual(refusedAt(await sendUp(day)), ['sentUpOn'])
+  t.is((await sendUp('8/1/2570')).status, 200)
+  t.is(await retype(officer, `${path}/correction`, {receivedOn: '6/1/2570'}), 422)
+  t.is(await retype(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '3/1/2570'}), 303)
+  t.is(await retype(officer, `${path}/correction`, {receivedOn: '4/1/2570'}), 422)
+  t.is(await retype(officer, `${path}/correction`, {receivedOn: '3/1/2570'}), 303)
+})
+
+test('a wrong attachment of a gift is removed, but the scan of its report only from its mark', async (t) => {
+  const {deps, officer, official} = await giftOffice(t)
+  const form = `/integrity/gifts/officials/${official.officialId}/from-paper`
+  const path = (await sendWithScan(officer, form, {...silk, doneOn: '4/1/2570'})).location
+  await sendWithScan(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '5/1/2570'}, [attachment])
+  const [scan = '', wrong = ''] = await fileIds(deps)
+  t.regex((await officer.get(`${path}/correction`)).text, /wrong\.png/)
+  t.is(await retype(officer, `${path}/correction`, {wrongScans: scan}), 422)
+  t.is(await retype(officer, `${path}/correction`, {wrongScans: wrong}), 303)
+  t.deepEqual(await fileIds(deps), [scan])
 })

@@ -6,10 +6,12 @@ import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
+import {attachment, fileIds} from '../../support/attachments.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {opened} from '../../support/engagements.ts'
 import {send} from '../../support/meetings.ts'
 import {lineOf, orderHead} from '../../support/orders.ts'
+import {sendWithScan} from '../../support/paper-rounds.ts'
 import {retype} from '../../support/retype.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
 
@@ -196,9 +198,11 @@ test('HR dates and corrects declarations, but nobody his own', async (t) => {
   const {id, declaredOn} = await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow()
   t.is(declaredOn, '2027-01-11')
   t.is(await retype(officer, `${href}/declaration`, {affirmed: 'yes', declaredOn: '11/1/2570'}), 303)
-  t.is(await retype(officer, `${href}/notice`, {naccLetter: 'มห 1'}), 303)
+  await sendWithScan(officer, `${href}/notice`, {naccLetter: 'มห 1', naccToldOn: '15/1/2570'}, [attachment])
+  const [wrongScans = 'none'] = await fileIds(deps)
   t.is(await retype(who, `${href}/correction`), 403)
-  t.is(await retype(officer, `${href}/correction`, {naccToldOn: ''}), 303)
+  t.is(await retype(officer, `${href}/correction`, {naccToldOn: '', wrongScans}), 303)
+  t.deepEqual(await fileIds(deps), [])
   t.like(await deps.db.selectFrom('postChange').selectAll().executeTakeFirstOrThrow(), {
     declaredOn,
     naccToldOn: null,
@@ -208,7 +212,7 @@ test('HR dates and corrects declarations, but nobody his own', async (t) => {
   t.like(await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow(), {party: 'ร้านใหม่'})
   t.is(await retype(officer, `/integrity/interests/${id}/correction`, {remove: 'yes'}), 303)
   await declare(officer, officer.officialId, {declaredOn: '11/1/2570'})
-  const own = await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow()
+  const own = await deps.db.selectFrom('interest').selectAll().where('id', '!=', id).executeTakeFirstOrThrow()
   t.is(own.declaredOn, '2027-01-15')
   t.is(await retype(officer, `/integrity/interests/${own.id}/correction`), 403)
 })

@@ -102,6 +102,7 @@ test('a mistaken refusal waits again, and a revoked certificate keeps its number
   t.is(await retype(owner, withdrawal), 403)
   t.is(await retype(hr, withdrawal), 303)
   t.is(await retype(hr, href), 303)
+  t.true((await hr.get(`${list}?state=issued`)).text.includes(withdrawal))
   t.is(await retype(hr, withdrawal), 303)
   t.is((await owner.getJson(`${list}/${id}/print`)).json().number, '1/2570 (ยกเลิกแล้ว)')
 })

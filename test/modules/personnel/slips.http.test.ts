@@ -1,6 +1,6 @@
 import test from 'ava'
 import {hrDesk} from '../../support/hr-desk.ts'
-import {correct} from '../../support/official-form.ts'
+import {correct, officialIn} from '../../support/official-form.ts'
 import {positionInput} from '../../support/positions.ts'
 import {retype} from '../../support/retype.ts'
 
@@ -93,4 +93,91 @@ test('a typed change of pay is withdrawn also behind a later one, but not the fi
   for (const path of paths) statuses.push(await retype(hr, path))
   t.deepEqual(statuses, [409, 303, 409, 303])
   t.like(await file(), {salary: 2_700_000})
+})
+
+type Desk = Awaited<ReturnType<typeof hrDesk>>
+
+async function withdrawLatest({deps, hr, official}: Desk, table: 'officialPosting' | 'officialStatus') {
+  const {id} = await deps.db
+    .selectFrom(table)
+    .select('id')
+    .where('officialId', '=', official.id)
+    .where('supersededAt', 'is', null)
+    .orderBy('id', 'desc')
+    .executeTakeFirstOrThrow()
+  return retype(hr, `/personnel/officials/${official.id}/changes/${id}/withdrawal`)
+}
+
+const posted = {postingManner: 'change', postingSince: '5/1/2570', positionSince: '5/1/2570'}
+const withStatus = (status: string, statusSince = '5/1/2570') => ({status, statusSince, statusManner: 'change'})
+
+test('a withdrawn posting returns the official to his unit, its readers and the search', async (t) => {
+  const desk = await hrDesk(t)
+  const {hr, as, official, named, treasury, file} = desk
+  const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
+  const readers = [await as({roles: ['hr-officer'], unitId: treasury}), await as({roles: ['hr-officer'], unitId})]
+  async function seen() {
+    const statuses = []
+    for (const reader of readers) statuses.push((await reader.get(`/personnel/officials/${official.id}`)).status)
+    return [...statuses, (await hr.get(encodeURI('/personnel/officials?q=บรรณารักษ์'))).text.includes(official.id)]
+  }
+  t.is((await correct(hr, official.id, {...posted, unitId, positionTitle: 'บรรณารักษ์'})).status, 303)
+  t.deepEqual(await seen(), [404, 200, true])
+  t.is(await withdrawLatest(desk, 'officialPosting'), 303)
+  t.deepEqual(await seen(), [200, 404, false])
+  t.like(await file(), {positionTitle: official.positionTitle, positionSince: official.positionSince})
+})
+
+test('withdrawing a return to work ends the roles and sessions of an official who is suspended again', async (t) => {
+  const desk = await hrDesk(t)
+  const {deps, hr, as, official, file} = desk
+  await correct(hr, official.id, withStatus('พักราชการ'))
+  await correct(hr, official.id, withStatus('ปฏิบัติราชการ', '8/1/2570'))
+  const owner = await as({roles: ['hr-officer'], officialId: official.id})
+  t.is((await owner.getJson('/personnel/officials')).status, 200)
+  t.is(await withdrawLatest(desk, 'officialStatus'), 303)
+  t.is((await owner.getJson('/personnel/officials')).status, 401)
+  t.deepEqual(await deps.db.selectFrom('roleGrant').select('role').where('revokedAt', 'is not', null).execute(), [
+    {role: 'hr-officer'},
+  ])
+  t.is(await withdrawLatest(desk, 'officialStatus'), 303)
+  t.like(await file(), {status: 'ปฏิบัติราชการ'})
+})
+
+for (const [table, leaving] of [
+  ['officialPosting', {...posted, positionNumber: '78'}],
+  ['officialStatus', withStatus('พ้นจากราชการ')],
+] as const)
+  test(`withdrawing an ${table} returns nobody to a post that another has filled`, async (t) => {
+    const desk = await hrDesk(t)
+    const {deps, hr, official, treasury} = desk
+    const positionNumber = official.positionNumber ?? ''
+    const post = Object.entries(positionInput(treasury, {number: positionNumber})).filter(([, value]) => value)
+    t.is((await hr.postJson('/personnel/positions', Object.fromEntries(post))).status, 201)
+    await correct(hr, official.id, leaving)
+    t.is(await withdrawLatest(desk, table), 303)
+    await correct(hr, official.id, leaving)
+    const successor = await officialIn(deps, 2, treasury)
+    t.is((await correct(hr, successor.id, {...posted, positionNumber})).status, 303)
+    t.is(await withdrawLatest(desk, table), 409)
+  })
+
+test('a merger is taken back, and then the moves of its posts and people', async (t) => {
+  const desk = await hrDesk(t)
+  const {deps, hr, official, named, treasury, page, file} = desk
+  const at = `/personnel/units/${treasury}`
+  const post = Object.entries(positionInput(treasury, {number: official.positionNumber ?? ''})).filter(
+    ([, value]) => value,
+  )
+  await hr.postJson('/personnel/positions', Object.fromEntries(post))
+  const {id} = await deps.db.selectFrom('position').select('id').executeTakeFirstOrThrow()
+  t.is(await retype(hr, `${at}/merger`, {intoId: named('สำนักงานจังหวัดมุกดาหาร').id, since: '15/1/2570'}), 303)
+  t.is(await withdrawLatest(desk, 'officialPosting'), 409, 'his former unit is closed')
+  t.is(await retype(hr, `${at}/mistake`, {manner: 'redate', since: '14/1/2570'}), 422)
+  t.is(await retype(hr, `${at}/mistake`, {manner: 'withdraw'}), 303)
+  t.like((await page(at)).unit, {closedOn: null})
+  t.is((await page(at)).states.length, 1)
+  t.is(await retype(hr, `/personnel/positions/${id}/mistake`, {manner: 'withdraw'}), 303)
+  t.is(await withdrawLatest(desk, 'officialPosting'), 303)
+  t.like(await file(), {unitId: treasury, positionId: id})
 })

@@ -4,6 +4,7 @@ import {hoursLater} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
 import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
+import {attachment, fileIds} from '../../support/attachments.ts'
 import {refusedAt} from '../../support/dockets.ts'
 import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
 import {retype} from '../../support/retype.ts'
@@ -131,4 +132,15 @@ test('a mistaken notice is recorded anew as a first notice, and the telling stay
   t.notRegex(sheetOf(await guardian.get(`${path}/papers/notice`)), /เพิ่มเติม/)
   t.is(await retype(guardian, `${path}/mistake`, {sending: 'telling'}), 303)
   t.is((await guardian.get(`${path}/papers/telling`)).status, 404)
+})
+
+test('wrong evidence is removed with a reason', async (t) => {
+  const {guardian, deps} = await privacyOffice(t)
+  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
+  await guardian.upload(`${path}/attach`, {}, [attachment])
+  const [wrongScans = ''] = await fileIds(deps)
+  t.regex((await guardian.get(`${path}/facts`)).text, /wrong\.png/)
+  t.is(await retype(guardian, `${path}/facts`, {...known, wrongScans, reason: ''}), 422)
+  t.is(await retype(guardian, `${path}/facts`, {...known, wrongScans}), 303)
+  t.deepEqual(await fileIds(deps), [])
 })

@@ -3,6 +3,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {openDuty} from '#modules/duties'
+import {dutyPath} from '#modules/duties/duty.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
@@ -20,6 +21,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {lineOf, orderHead} from '../../support/orders.ts'
 import {person} from '../../support/people.ts'
 import {pointingTo, rowsWith, tablesWith} from '../../support/remains.ts'
+import {retype} from '../../support/retype.ts'
 
 const word = 'ควายเผือก'
 const other = 'ช้างเผือก'
@@ -230,4 +232,56 @@ test('a plan goes ten years after its year, and the figures say that they lack i
 onceOf(test)('no table points to one of them but the activities of a plan', async (t) => {
   const tables = ['gift', 'interest', 'ethics_question', 'individual_plan', 'plan_activity']
   t.deepEqual(await pointingTo(await testDeps(t), tables), ['plan_activity'])
+})
+
+test('a withdrawn interest is held and goes as others do, with all that it said before its corrections', async (t) => {
+  const {head, page, declared, on, offers, goes} = await interestOffice(t)
+  await declared('ร้านโขง', other, false)
+  const ids = [await declared(word, word, false), await declared(`${word} 2`, word)]
+  const correct = (id: string | undefined, typed: Record<string, string>) =>
+    retype(head, `/integrity/interests/${id}/correction`, {...typed, reason: word})
+  for (const id of ids) t.is(await correct(id, {party: 'ร้านโขง', words: ''}), 303)
+  t.is(await correct(ids[1], {givenUpOn: '2/1/2570', heldBy: 'spouse'}), 303)
+  t.is(await correct(ids[0], {remove: 'yes'}), 303)
+  t.is(await correct(ids[0], {}), 403)
+  t.is(await retype(head, `/integrity/interests/${ids[0]}/end`), 409)
+  t.is(JSON.stringify((await head.getJson(page)).json().interests).split('ร้านโขง').length - 1, 2)
+  on(runOut)
+  await offers('interest', ids)
+  await goes('interest')
+})
+
+test('a withdrawn question is held and goes as others do, and no report counts it', async (t) => {
+  const {deps, who, officer, province: unitId, bySystem, send, on, offers, goes, live} = await office(t)
+  const year = await bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
+  await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
+  for (const question of [word, other]) await send(who, '/duties/ethics/questions/new', {question})
+  const {id} = await deps.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()
+  t.is(await retype(who, `/duties/ethics/questions/${id}/withdrawal`, {reason: word}), 303)
+  const report = await live('ethics-report')
+  t.regex(report, /1 เรื่อง ตอบแล้ว 0/)
+  on(runOut)
+  await offers('advice', [id])
+  await goes('advice')
+  t.is(await live('ethics-report'), report)
+})
+
+test('a plan or a year is removed only while unused and not held, and leaves no copies behind', async (t) => {
+  const {deps, who, head, province: unitId, bySystem, send, hold} = await office(t)
+  const open = (fiscalYear: number) =>
+    bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear, copy: true}))
+  const used = await open(2569)
+  await send(head, `/duties/ethics/years/${used}/responsible`, {responsible: 'กลุ่มงาน'})
+  t.is(await retype(head, `${dutyPath(used)}/removal`), 409)
+  await deps.db.updateTable('dutyItem').set({answer: word}).execute()
+  const plan = await send(who, '/duties/development/plans')
+  for (const [path, {release}] of [
+    [`${dutyPath(await open(2570))}/removal`, await hold(head, 'kind', {kind: 'duty'})],
+    [`${plan}/withdrawal`, await hold(head, 'record', {kind: 'development-plan', reference: plan.slice(-8)})],
+  ] as const) {
+    t.is(await retype(head, path), 409)
+    await release()
+    t.is(await retype(head, path), 303)
+  }
+  t.deepEqual(await tablesWith(deps, word), ['duty_item'])
 })

@@ -1,4 +1,6 @@
 import test from 'ava'
+import {attachment, fileIds} from '../../support/attachments.ts'
+import {samples} from '../../support/files.ts'
 import {pathOf, privacyOffice, requestsAt} from '../../support/privacy.ts'
 import {retype} from '../../support/retype.ts'
 
@@ -13,7 +15,10 @@ test('an answered letter gets its true day; then its answer, and the letter itse
     words: 'ขอดู',
     receivedOn: '5/1/2569',
   }
-  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
+  const path = (await guardian.upload(`${requestsAt}/new`, letter, [attachment])).location ?? ''
+  const [wrongScans = 'none'] = await fileIds(deps)
+  t.is(await retype(guardian, `${path}/receipt`, {wrongScans, receivedOn: '4/1/2570'}), 303)
+  t.deepEqual(await fileIds(deps), [])
   t.is(await retype(guardian, `${path}/answer`, {state: 'granted', answer: 'ให้แล้ว', answeredOn: '8/1/2570'}), 303)
   t.is(await retype(guardian, `${path}/receipt`, {receivedOn: '9/1/2570'}), 422)
   t.is(await retype(guardian, `${path}/receipt`, {receivedOn: '5/1/2570'}), 303)
@@ -38,4 +43,17 @@ test('a grant that is taken back closes the copy, and only the applicant withdra
   t.is((await officer.get(`${path}/copy`)).status, 409)
   t.is(await retype(guardian, `${path}/withdrawal`), 403)
   t.is(await retype(officer, `${path}/withdrawal`), 303)
+})
+
+test('a wrong file goes with the answer, and the applicant removes none', async (t) => {
+  const {guardian, officer, deps} = await privacyOffice(t)
+  const path = pathOf(await officer.postJson(`${requestsAt}/own`))
+  await guardian.upload(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'}, [
+    attachment,
+    {...attachment, name: 'right.pdf', bytes: samples.pdf},
+  ])
+  const [wrong = '', right = ''] = await fileIds(deps)
+  t.is(await retype(guardian, `${path}/withdrawal`, {wrongScans: wrong}), 303)
+  t.is(await retype(officer, `${path}/withdrawal`, {wrongScans: right}), 403)
+  t.deepEqual(await fileIds(deps), [right])
 })

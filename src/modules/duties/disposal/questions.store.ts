@@ -5,11 +5,11 @@ import {questionSubject} from '../ethics/ethics.ts'
 
 export const disposableQuestions = deletedWhole('ethicsQuestion', {
   subject: questionSubject,
-  endedOn: ({answeredOn}) => answeredOn,
+  endedOn: ({answeredOn, withdrawnOn}) => answeredOn ?? withdrawnOn,
   // here who typed it is who asked
   words: async ({recordedByName}) => [recordedByName],
-  async clear(tx, {id, unitId, askedOn}) {
+  async clear(tx, {id, unitId, askedOn, withdrawnOn}) {
     await wipe(tx, {[questionSubject]: [id]})
-    return {unitId, fiscalYear: fiscalYearOf(askedOn)}
+    return {unitId, fiscalYear: withdrawnOn ? null : fiscalYearOf(askedOn)}
   },
 })

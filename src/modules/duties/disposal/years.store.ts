@@ -48,7 +48,7 @@ async function isNeeded(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Prom
 }
 
 /** Settled actions of a plan are copied into the next year as it opens and removed at once, but their events hold them. */
-async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<string[]> {
+export async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<string[]> {
   const next = kind === 'pmqa' && (await dutyOfYear(db, unitId, kind, fiscalYear + 1))
   if (!next) return []
   const opened = db

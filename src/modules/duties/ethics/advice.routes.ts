@@ -74,7 +74,11 @@ async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const unitId = await provinceOf(ctx, deps)
-  const allQuestions = await questions.all(deps.db, ability).orderBy('id', 'desc').execute()
+  const allQuestions = await questions
+    .all(deps.db, ability)
+    .where('withdrawnOn', 'is', null)
+    .orderBy('id', 'desc')
+    .execute()
   const {citation, standards} = standardsOn(deps.clock.today())
   const title = t('ethics.way.advice')
   show(ctx, deps, 'duties/ethics/advice', {

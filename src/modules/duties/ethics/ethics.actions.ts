@@ -82,12 +82,14 @@ export async function withdrawSending(tx: Tx, dutyId: string, reason: string): P
 
 /** Advice is taken back by those who give it, and a question without advice by whoever asked it. */
 export const mayWithdraw = ({ability, actor}: Pick<Tx, 'ability' | 'actor'>, row: RowOf<'ethicsQuestion'>): boolean =>
-  row.answer === null ? row.accountId === actor.accountId : can(ability, 'answer', questionSubject, row)
+  row.answer === null
+    ? !row.withdrawnOn && row.accountId === actor.accountId
+    : can(ability, 'answer', questionSubject, row)
 
 export async function withdrawAdvice(tx: Tx, id: string, version: number, reason: string): Promise<void> {
   const row = await questions.lockForUpdate(tx, id, 'read', version)
   if (!mayWithdraw(tx, row)) throw forbidden()
-  if (row.answer === null) return questions.remove(tx, row, 'removed', {reason})
+  if (row.answer === null) return questions.change(tx, row, {withdrawnOn: tx.today}, 'removed', {reason})
   const unanswered = {answer: null, forAll: null, answeredOn: null, answeredByName: null}
   await questions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
 }

@@ -29,6 +29,7 @@ export const questions = entity('ethicsQuestion', {
     href: questionPath,
     abilities({allow, forbid, provinces, actor: {accountId}}) {
       allow(['read', 'answer'], questionSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
+      forbid('answer', questionSubject, {withdrawnOn: {$ne: null}})
       if (!accountId) return
       allow('read', questionSubject, {accountId})
       forbid('answer', questionSubject, {accountId})
@@ -80,7 +81,12 @@ export const adviceForAll = (db: Reader, unitId: string) =>
     .execute()
 
 const withoutAnswer = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  db.selectFrom('ethicsQuestion').selectAll().where(rows).where('answeredOn', 'is', null),
+  db
+    .selectFrom('ethicsQuestion')
+    .selectAll()
+    .where(rows)
+    .where('answeredOn', 'is', null)
+    .where('withdrawnOn', 'is', null),
 )
 
 export const unanswered = (db: Reader, ability: Ability) =>
@@ -91,7 +97,11 @@ export async function casesBetween(db: Reader, unitId: string, from: Day, to: Da
   const query = db.selectFrom('ethicsQuestion').select('answeredOn').where('unitId', '=', unitId)
   const found = db.selectFrom('ethicsBreach').select('measure').where('unitId', '=', unitId)
   return {
-    asked: await query.where('askedOn', '>=', from).where('askedOn', '<=', to).execute(),
+    asked: await query
+      .where('withdrawnOn', 'is', null)
+      .where('askedOn', '>=', from)
+      .where('askedOn', '<=', to)
+      .execute(),
     found: await found
       .where('orderedOn', '>=', from)
       .where('orderedOn', '<=', to)

@@ -51,6 +51,8 @@ type QuestionTable = Own & {
   answeredByName: string | null
   /** The advice in general words, which everybody reads. */
   forAll: string | null
+  /** It was asked by mistake, and counts nowhere. */
+  withdrawnOn: Day | null
 }
 
 type BreachTable = Own & {

@@ -127,12 +127,17 @@ export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason
 
 type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
-/** `version` is 0 for who saw none. Null removes it. @throws Refusal */
-export async function recordScore(tx: Tx, itemId: string, version: number, input: Score | null): Promise<void> {
+/** `version` is 0 for who saw none. A reason in place of the score removes it. @throws Refusal */
+export async function recordScore(
+  tx: Tx,
+  itemId: string,
+  version: number,
+  input: Score | {reason: string},
+): Promise<void> {
   const {dutyId, kind} = await lockItem(tx, itemId, 'edit')
   if (kind !== 'openness') throw notFound()
   const [there] = await scoresOf(tx.db, 'itemId', itemId)
   if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})
-  if (input) await scores.put(tx, there, {...input, itemId, dutyId}, 'scored')
-  else if (there) await scores.remove(tx, there, 'score-removed')
+  if ('score' in input) await scores.put(tx, there, {...input, itemId, dutyId}, 'scored')
+  else if (there) await scores.remove(tx, there, 'score-removed', input)
 }

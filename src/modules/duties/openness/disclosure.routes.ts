@@ -7,7 +7,16 @@ import {type Ctx, field, type Routes, show} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {evidenceOf} from '../duty.store.ts'
 import {webUrl} from '../evidence/evidence.routes.ts'
-import {daysAhead, demandsOf, dutyForms, metField, reasonFields, removeField, ticksOf} from '../forms.ts'
+import {
+  checkRemoval,
+  daysAhead,
+  demandsOf,
+  dutyForms,
+  metField,
+  reasonFields,
+  removalFields,
+  ticksOf,
+} from '../forms.ts'
 import {doubted, doubtOf} from '../list/doubt.ts'
 import {type OpenedItem, openedItem} from '../year/opened.ts'
 import {
@@ -122,12 +131,14 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       remark: field.textarea(4000, {optional: true}),
       explanation: field.textarea(4000, {optional: true}),
       finalScore: field.integer(0, 100, {optional: true}),
-      remove: removeField,
+      ...removalFields,
     },
-    widgets: ({row}) => (row ? {} : {remove: null}),
+    widgets: ({row}) => (row ? {} : {remove: null, reason: null}),
+    check: checkRemoval,
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {item}, {remove, ...input}, {version}) => recordScore(tx, item.id, version, remove ? null : input),
+    run: (tx, {item}, {remove, reason, ...input}, {version}) =>
+      recordScore(tx, item.id, version, remove && reason ? {reason} : input),
   })
   router.get(disclosurePath(':id', 'editions/:edition'), async (ctx) => {
     const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')

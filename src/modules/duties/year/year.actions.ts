@@ -1,11 +1,13 @@
 import type {Deps, Reader, Tx} from '#core'
-import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
+import {conflict, idsOf, invalid, invalidField, type Message, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {decisionsOf} from '#services/approvals'
+import {wipeUnused} from '#services/disposal'
 import {archiveIssued} from '#services/documents'
 import {addYears} from '#thai'
+import {removedCopies} from '../disposal/years.store.ts'
 import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf} from '../duty.store.ts'
-import {type DutyKind, type DutyTable, dutySubject} from '../duty.ts'
+import {type DutyKind, type DutyTable, dutySubject, itemSubject} from '../duty.ts'
 import {drawLive, evidenceTemplate} from '../evidence/live.ts'
 import {reopened, reworded, whileOpen} from '../item/item.actions.ts'
 import {possibleOwners} from '../item/owner.store.ts'
@@ -111,11 +113,14 @@ export async function reopenDuty(tx: Tx, id: string, version: number | null, rea
   await duties.change(tx, duty, {closedOn: null}, 'reopened', {after: {reason}})
 }
 
-/** For a year that was opened by mistake. @throws Refusal conflict: it has evidence, or something of it has gone out */
+/** For a year that was opened by mistake. @throws Refusal conflict: it was worked on, or is under a hold */
 export async function removeDuty(tx: Tx, id: string, version: number, reason: string): Promise<void> {
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
   if ((await hasWork(tx.db, id)) || (await decisionsOf(tx.db, dutySubject, id)).length > 0)
     throw conflict('duty.hasWork')
+  const copies = await removedCopies(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
+  const itemIds = [...idsOf(await itemsOf(tx.db, id)), ...copies]
+  await wipeUnused(tx, 'duty', {[dutySubject]: [id], [itemSubject]: itemIds}, 'duty.hasWork')
   await deleteDrafts(tx.db, id)
   await duties.remove(tx, duty, 'removed', {reason})
 }

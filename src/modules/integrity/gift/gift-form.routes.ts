@@ -1,7 +1,7 @@
 // The forms that report a gift, rule on it, and say what became of it.
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, type Problem} from '#lib'
-import {slipReason} from '#services/from-paper'
+import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {type Day, isCalled} from '#thai'
 import {type Ctx, formGroup, loadById, optionsOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -110,7 +110,11 @@ export function giftReportRoutes(router: Routes, deps: Deps): void {
     path: `${giftPath(':id')}/correction`,
     load: loadById(deps, gifts, 'record'),
     ...shared,
-    fields: {...fields.reportFields, reason: slipReason},
+    fields: {...fields.reportFields, wrongScans, reason: slipReason},
+    widgets: async (gift, t) => ({
+      ...shared.widgets(gift, t),
+      wrongScans: scanChoice(await act.attachmentsOf(db, gift.id)),
+    }),
     requireOpen: (gift) => requireOpen<GiftTable>(act.giftChanges.all.correction, gift),
     values: reportValues,
     version: ({version}) => version,

@@ -1,9 +1,10 @@
-import {type Deps, hasRole, type Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {type Deps, hasRole, type Reader, type Tx} from '#core'
+import {conflict, idsOf, invalidField, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
-import {attachAll} from '#services/files'
+import {attachAll, filesOfRecord} from '#services/files'
+import {paperEntriesOf, removeScans} from '#services/from-paper'
 import type {Upload} from '#web'
 import {type Change, requireOpen} from '../record-changes.ts'
 import type {
@@ -128,12 +129,20 @@ export async function withdrawGift(tx: Tx, id: string, {version, reason}: Reason
   await gifts.change(tx, await lockFor(tx, 'withdrawal', id, version), {state: 'withdrawn'}, 'withdrawn', {reason})
 }
 
+/** Without the scans of a report on paper, which are corrected from its mark. */
+export async function attachmentsOf(db: Reader, id: string) {
+  const entries = await paperEntriesOf(db, {subject: giftSubject, id})
+  return (await filesOfRecord(db, giftSubject, id)).filter(
+    (file) => !entries.some(({scans}) => scans.includes(file.id)),
+  )
+}
+
 /** HR puts a report right at any step. @throws Refusal conflict: it was ruled to be kept, and could not be any more */
 export async function correctReport(
   tx: Tx,
   deps: Deps,
   id: string,
-  {reason, version, ...input}: ReportInput & ReasonInput,
+  {reason, version, wrongScans, ...input}: ReportInput & ReasonInput & {wrongScans: string[]},
 ) {
   const gift = await lockFor(tx, 'correction', id, version)
   const columns = columnsOf(input)
@@ -141,6 +150,9 @@ export async function correctReport(
     throw conflict('gift.problem.rulingFirst')
   if (gift.settledOn && gift.settledOn < input.receivedOn)
     throw invalidField('receivedOn', 'gift.problem.tooLate', {day: gift.settledOn})
+  const attached = idsOf(await attachmentsOf(tx.db, id))
+  if (!wrongScans.every((fileId) => attached.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
+  await removeScans(tx, giftSubject, id, {wrongScans, reason})
   await gifts.change(tx, gift, columns, 'changed', {reason})
   await attach(tx, gift, input.files)
 }

@@ -1,13 +1,14 @@
 // HR puts right what was recorded of an interest or a change of post. A day that is emptied takes its step back.
 import type {Deps} from '#core'
-import {slipReason} from '#services/from-paper'
+import {filesFor} from '#services/files'
+import {removeScans, scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {field, formGroup, loadById, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {agencyField, agencyOptions} from '../gift/gift.fields.ts'
 import {dayProblems} from '../record-changes.ts'
 import {interestFields} from './interest.fields.ts'
 import {interests, postChanges} from './interest.store.ts'
-import {interestPath, interestsOfPath, postChangePath} from './interest.ts'
+import {interestPath, interestsOfPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
 const stepDay = field.actDay({optional: true})
@@ -36,8 +37,10 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
     ],
     async run(tx, {id}, {remove, reason, ...input}, {version}) {
       const interest = await interests.lockForUpdate(tx, id, 'correct', version)
-      if (remove) await interests.remove(tx, interest, 'removed', {reason})
-      else await interests.change(tx, interest, input, 'changed', {reason})
+      const changes = remove ? {withdrawnOn: tx.today} : input
+      // all its fields, by which its disposal finds this event
+      const after = interests.fieldsOf({...interest, ...changes})
+      await interests.change(tx, interest, changes, remove ? 'removed' : 'changed', {after, reason})
     },
   })
   formGroup<PostChangeTable>(router, deps, {
@@ -50,12 +53,14 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
       declaredOn: stepDay,
       naccToldOn: stepDay,
       naccLetter: field.text(120, {optional: true}),
+      wrongScans,
       reason: slipReason,
     },
     adapt: ({declaredOn, naccToldOn}) => ({
       ...(!declaredOn && {declaredOn: null}),
       ...(!naccToldOn && {naccToldOn: null, naccLetter: null}),
     }),
+    widgets: async ({id}, t) => ({wrongScans: scanChoice(await filesFor(deps, postChangeSubject, id, t))}),
     values: (change) => change,
     version: ({version}) => version,
     check: ({declaredOn, naccToldOn, naccLetter}, {orderedOn}) => [
@@ -63,8 +68,9 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
       ...dayProblems('naccToldOn', naccToldOn, clock.today(), orderedOn),
       ...(naccToldOn && naccLetter === null ? [problemAt('naccLetter', 'form.required')] : []),
     ],
-    async run(tx, {id}, {reason, ...input}, {version}) {
+    async run(tx, {id}, {reason, wrongScans, ...input}, {version}) {
       const change = await postChanges.lockForUpdate(tx, id, 'correct', version)
+      await removeScans(tx, postChangeSubject, id, {wrongScans, reason})
       await postChanges.change(tx, change, {...input, naccLetter: input.naccToldOn && input.naccLetter}, 'corrected', {
         reason,
       })

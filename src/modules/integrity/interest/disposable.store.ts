@@ -1,7 +1,7 @@
-// An interest that has ended goes, with what the history of its official says of it.
+// An interest that has ended or was withdrawn goes, with what the history of its official says of it.
 import type {Reader} from '#core'
 import {deletedWhole, wipePayloads} from '#services/disposal'
-import {interests, ownInterests} from './interest.store.ts'
+import {interests} from './interest.store.ts'
 import {interestSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
@@ -16,37 +16,54 @@ async function isAffirmed(db: Reader, {officialId, declaredOn}: InterestTable): 
   return changes.some((change) => (change.declaredOn ? change.declaredOn >= declaredOn : change.state === 'standing'))
 }
 
-/** What the events say when an interest is declared, and when it ends. */
-const eventFields = [
-  ['party', 'nature', 'heldBy', 'agencyId', 'words', 'declaredOn'],
-  ['party', 'givenUpOn'],
-] as const
+type Logged = Partial<InterestTable>
+type LoggedEvent = {id: string; before?: Logged; after?: Logged}
+
+const declaredFields = ['party', 'nature', 'heldBy', 'agencyId', 'words', 'declaredOn'] as const
+
+/** The event of an end names only the party and the day; all others name every field. */
+const isAbout = (logged: Logged, interest: Logged): boolean =>
+  (logged.nature ? declaredFields : (['party', 'givenUpOn'] as const)).every(
+    (name) => (logged[name] ?? null) === (interest[name] ?? null),
+  )
+
+/** Follows an interest back through its corrections. `events` are the latest first. */
+function eventsAbout(row: InterestTable, events: readonly LoggedEvent[]): string[] {
+  const versions: Logged[] = [row]
+  const ids = []
+  for (const {id, before, after = {}} of events) {
+    if (!versions.some((version) => isAbout(after, version))) continue
+    ids.push(id)
+    versions.push({...after, ...before})
+  }
+  return ids
+}
 
 /**
  * All interests of an official have one history, in which each is known only by what was written. What it says of two
  * alike goes with the last of them.
  */
 async function eventsOf(db: Reader, row: InterestTable): Promise<string[]> {
-  const events = await db
+  const payloads = await db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['event.id', 'body'])
     .where('subject', '=', interestSubject)
     .where('subjectId', '=', row.officialId)
-    .orderBy('event.id')
+    .orderBy('event.id', 'desc')
     .execute()
-  const others = (await ownInterests(db, [row.officialId])).filter(({id}) => id !== row.id)
-  return eventFields.flatMap((names) => {
-    const isLike = (logged: Partial<InterestTable> = {}) => names.every((name) => (logged[name] ?? null) === row[name])
-    return others.some(isLike) ? [] : events.filter(({body}) => isLike(JSON.parse(body).after)).map(({id}) => id)
-  })
+  const events = payloads.map(({id, body}) => ({...JSON.parse(body), id}))
+  const all = await db.selectFrom('interest').selectAll().where('officialId', '=', row.officialId).execute()
+  const ofOthers = all.flatMap((other) => (other.id === row.id ? [] : eventsAbout(other, events)))
+  return eventsAbout(row, events).filter((id) => !ofOthers.includes(id))
 }
 
 export const disposableInterests = deletedWhole('interest', {
   subject: interestSubject,
   async endedOn(row, db) {
-    if (!row.givenUpOn || (await isAffirmed(db, row))) return null
-    return row.givenUpOn > row.declaredOn ? row.givenUpOn : row.declaredOn
+    const endedOn = row.withdrawnOn ?? row.givenUpOn
+    if (!endedOn || (await isAffirmed(db, row))) return null
+    return endedOn > row.declaredOn ? endedOn : row.declaredOn
   },
   words: async ({officialId}, db) => [...(await interests.names(db, [officialId], 'th')).values()],
   async clear(tx, row) {

@@ -28,7 +28,10 @@ export async function declareInterest(
   return interests.add(tx, 'declare', {...input, officialId, unitId, declaredOn: input.declaredOn ?? tx.today})
 }
 
-const end: Change<InterestTable, 'Interest'> = {action: 'declare', isOpen: ({givenUpOn}) => givenUpOn === null}
+const end: Change<InterestTable, 'Interest'> = {
+  action: 'declare',
+  isOpen: ({givenUpOn, withdrawnOn}) => !givenUpOn && !withdrawnOn,
+}
 
 export const interestChanges = {subject: interestSubject, words: 'interest', address: interestPath, all: {end}} as const
 

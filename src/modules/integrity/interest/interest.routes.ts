@@ -147,7 +147,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     return {view: interestsView, model: await loadInterests(ctx, deps, ownId)}
   }
   const changes = await postChanges.all(db, reader.ability).orderBy('effectiveOn', 'desc').orderBy('id').execute()
-  const all = await interests.all(db, reader.ability).execute()
+  const all = await interests.all(db, reader.ability).where('withdrawnOn', 'is', null).execute()
   const others = all
     .map(({officialId}) => officialId)
     .filter((id) => !changes.some(({officialId}) => officialId === id))

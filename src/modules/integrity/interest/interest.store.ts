@@ -26,6 +26,7 @@ export const ownInterests = (db: Reader, officialIds: readonly string[]): Promis
     .selectFrom('interest')
     .selectAll()
     .where('officialId', 'in', ['', ...officialIds])
+    .where('withdrawnOn', 'is', null)
     .orderBy('id')
     .execute()
 

@@ -55,6 +55,7 @@ export const interestAbilities: DefineAbilities = ({actor, allow, forbid, provin
     if (officialId) forbid('correct', subject, {officialId})
     allow(['read', 'list'], subject, {unitId: {$in: provinces('governor')}})
   }
+  forbid('correct', interestSubject, {withdrawnOn: {$ne: null}})
   allow(['notify', 'waive'], postChangeSubject, ofHr)
   if (officialId) forbid('waive', postChangeSubject, {officialId})
 }

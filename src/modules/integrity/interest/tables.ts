@@ -20,6 +20,8 @@ export type InterestTable = Own & {
   words: string | null
   declaredOn: Day
   givenUpOn: Day | null
+  /** It was entered by mistake, and counts nowhere. */
+  withdrawnOn: Day | null
 }
 
 /** By one order somebody took a listed post, left one, or both. */

@@ -1,7 +1,8 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {slipReason} from '#services/from-paper'
+import {filesFor} from '#services/files'
+import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {bangkokDay, bangkokMinute} from '#thai'
 import {type Ctx, field, formGroup, loadById, type Routes, type Submission} from '#web'
 import {problemAt} from '#web/fields'
@@ -67,7 +68,15 @@ export function breachFormRoutes(router: Routes, deps: Deps): void {
   })
   form('facts', {
     ...step('facts'),
-    fields: factFields,
+    fields: {
+      ...factFields,
+      wrongScans,
+      reason: field.textarea(2000, {label: 'dataBreach.removalReason', optional: true, rows: 2}),
+    },
+    async widgets({id}, t) {
+      const choice = scanChoice(await filesFor(deps, breachSubject, id, t))
+      return {wrongScans: choice, reason: choice && {}}
+    },
     // once the notice has gone, the moment from which its hours ran stays as it is
     adapt: ({notifiedAt}) => (notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
     values: ({knownAt, kinds, ...row}) => ({

@@ -3,6 +3,7 @@ import {conflict, invalidField} from '#lib'
 import {mediaTypes} from '#lib/sheets'
 import {archiveIssued} from '#services/documents'
 import {attachAll, storeFile} from '#services/files'
+import {removeScans} from '#services/from-paper'
 import {bangkokDay, type Day, formatDay} from '#thai'
 import type {Upload} from '#web'
 import {lawOf, ownProvince} from '../law.ts'
@@ -32,8 +33,17 @@ export async function recordBreach(tx: Tx, deps: Deps, input: Facts): Promise<st
   return breaches.add(tx, 'edit', {unitId, ...(await columnsOf(tx, deps, input, tx.now))})
 }
 
-export async function changeFacts(tx: Tx, deps: Deps, id: string, input: Facts, version: number) {
+type Correction = Facts & {wrongScans: string[]; reason: string | null}
+
+export async function changeFacts(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {wrongScans, reason, ...input}: Correction,
+  version: number,
+) {
   const row = await lockFor(tx, 'facts', id, version)
+  await removeScans(tx, breachSubject, id, {wrongScans, reason})
   const lateReason = row.notifiedAt ? row.lateReason : input.lateReason
   await breaches.change(tx, row, await columnsOf(tx, deps, {...input, lateReason}, row.knownAt))
 }

@@ -3,6 +3,7 @@ import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {officialsCalled} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
+import {removeScans} from '#services/from-paper'
 import {type Day, fullName, numberKey} from '#thai'
 import {problemAt} from '#web/fields'
 import {answerDeadline, ownProvince} from '../law.ts'
@@ -54,12 +55,21 @@ export async function recordRequest(tx: Tx, deps: Deps, letter: Letter) {
   return id
 }
 
-/** Puts right the day of a letter. @throws Refusal not-found, forbidden, conflict */
-export async function correctReceipt(tx: Tx, deps: Deps, id: string, receivedOn: Day, reason: string): Promise<void> {
+type Slip = {wrongScans: string[]; reason: string}
+
+/** Puts right the day and the files of a letter. @throws Refusal not-found, forbidden, conflict */
+export async function correctReceipt(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {receivedOn, wrongScans, reason}: Slip & {receivedOn: Day},
+): Promise<void> {
   const row = await requests.lockForUpdate(tx, id, 'redate', null)
   if (row.destroyedOn) throw notFound()
   if (row.answeredOn && row.answeredOn < receivedOn)
     throw invalidField('receivedOn', 'dataRequest.problem.afterAnswer', {day: row.answeredOn})
+  await removeScans(tx, requestSubject, id, {wrongScans, reason})
+  if (receivedOn === row.receivedOn) return
   const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
   await requests.change(tx, row, days, 'redated', {after: {reason}})
 }
@@ -93,9 +103,17 @@ export function mayWithdraw(ability: Ability, row: RequestTable): boolean {
 }
 
 /** Takes back the answer if there is one, otherwise the request. A copy that was taken stays noted. */
-export async function withdrawFromRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+export async function withdrawFromRequest(
+  tx: Tx,
+  id: string,
+  {wrongScans, reason}: Slip,
+  version: number,
+): Promise<void> {
   const row = await requests.lockForUpdate(tx, id, 'know', version)
   if (!mayWithdraw(tx.ability, row)) throw forbidden()
+  // the files are the office's, so an applicant who withdraws leaves them
+  if (wrongScans.length > 0) tx.require('answer', requestSubject, row)
+  await removeScans(tx, requestSubject, id, {wrongScans, reason})
   if (!row.answeredOn) return requests.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
   await requests.change(tx, row, {state: 'waiting', answer: null, answeredOn: null, letter: null}, 'answer-withdrawn', {
     reason,

@@ -1,9 +1,9 @@
-import {canSome, type Deps, type Translate, transact} from '#core'
+import {can, canSome, type Deps, type Translate, transact} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showDocument, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
-import {slipReason} from '#services/from-paper'
+import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {readBefore, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
@@ -39,6 +39,11 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     messages: 'dataRequest',
     flashOf: () => 'privacy.saved',
     above: (_, t) => above(t),
+  })
+  const scanWidget = async (row: RequestTable, t: Translate, {state}: Ctx) => ({
+    wrongScans: can(state.caller.ability, 'answer', requestSubject, row)
+      ? scanChoice(await filesFor(deps, requestSubject, row.id, t))
+      : null,
   })
   listRoutes(router, deps, {
     path: requestsPath,
@@ -102,7 +107,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   form('receipt', {
     path: `${one}/receipt`,
     load: loadById(deps, requests, 'redate'),
-    fields: {receivedOn: field.actDay(), reason: field.text(500)},
+    fields: {receivedOn: field.actDay(), wrongScans, reason: field.text(500)},
+    widgets: scanWidget,
     values: ({receivedOn}) => ({receivedOn}),
     async follows(db, {id}, t) {
       const row = await requestById(db, id)
@@ -110,7 +116,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     },
     page: ({id}) => ({back: requestPath(id)}),
     check: ({receivedOn}) => notAhead('receivedOn', receivedOn, deps.clock.today()),
-    run: (tx, {id}, {receivedOn, reason}) => correctReceipt(tx, deps, id, receivedOn, reason),
+    run: (tx, {id}, input) => correctReceipt(tx, deps, id, input),
     redirect: (_, {id}) => requestPath(id),
   })
   form('withdrawal', {
@@ -120,13 +126,14 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       if (!mayWithdraw(ctx.state.caller.ability, row)) throw forbidden()
       return row
     },
-    fields: {reason: slipReason},
+    fields: {wrongScans, reason: slipReason},
+    widgets: scanWidget,
     version: ({version}) => version,
     page: ({id, answeredOn}, t) => ({
       back: requestPath(id),
       ...(answeredOn && {title: t('dataRequest.way.answerWithdrawal'), lead: t('dataRequest.answerWithdrawalLead')}),
     }),
-    run: (tx, {id}, {reason}, {version}) => withdrawFromRequest(tx, id, reason, version),
+    run: (tx, {id}, input, {version}) => withdrawFromRequest(tx, id, input, version),
     redirect: (_, {id}) => requestPath(id),
   })
   router.get(one, (ctx) => showRequest(ctx, deps))

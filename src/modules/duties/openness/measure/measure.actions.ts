@@ -12,6 +12,6 @@ export async function recordResult(tx: Tx, input: NewRow<'itaResult'>, version: 
   await results.put(tx, there, input, there ? 'changed' : 'added')
 }
 
-export async function removeResult(tx: Tx, id: string, version: number): Promise<void> {
-  await results.remove(tx, await results.lockForUpdate(tx, id, 'edit', version))
+export async function removeResult(tx: Tx, id: string, version: number, reason: string): Promise<void> {
+  await results.remove(tx, await results.lockForUpdate(tx, id, 'edit', version), 'removed', {reason})
 }

@@ -4,7 +4,7 @@ import {provinceUnit} from '#modules/compliance'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, confirmButton, formGroup, loadById, queryOf, type Routes, show, translatorFor} from '#web'
-import {removeField} from '../../forms.ts'
+import {checkRemoval, removalFields} from '../../forms.ts'
 import {recordResult, removeResult} from './measure.actions.ts'
 import {checkMeasure, measureFields, resultFields} from './measure.fields.ts'
 import {crumbsOf, measuresPage} from './measure.page.ts'
@@ -40,13 +40,14 @@ export function measureRoutes(router: Routes, deps: Deps): void {
       verb: t('measure.save'),
       action: resultPath(year),
     }),
-    fields: {...resultFields, remove: removeField},
-    widgets: ({row}) => (row ? {} : {remove: null}),
+    fields: {...resultFields, ...removalFields},
+    widgets: ({row}) => (row ? {} : {remove: null, reason: null}),
+    check: checkRemoval,
     values: ({row}) => (row ? {...row, ...Object.fromEntries(resultParts.map((it) => [it, points(row[it])]))} : {}),
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {unitId, year, row}, {remove, ...input}, {version}) =>
-      remove && row
-        ? removeResult(tx, row.id, version)
+    run: (tx, {unitId, year, row}, {remove, reason, ...input}, {version}) =>
+      remove && reason && row
+        ? removeResult(tx, row.id, version, reason)
         : recordResult(tx, {...input, unitId, fiscalYear: year}, version),
     flash: 'measure.said.result',
   })
