@@ -45,6 +45,8 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/dockets/:id/accused/:row/removal'),
   ...form('/integrity/dockets/:id/accused/:row/admission'),
   ...form('/integrity/dockets/:id/correction'),
+  ...form('/integrity/dockets/:id/rewording'),
+  ...form('/integrity/dockets/:id/withdrawal'),
   ...form('/integrity/dockets/:id/duties/new'),
   ...form('/integrity/dockets/:id/readers/new'),
   ...form('/integrity/dockets/:id/duties/:row/end'),

@@ -78,7 +78,7 @@ const stories: Record<string, Story> = {
   ],
   'changed penalty': [
     ...confessed,
-    ['penalty-ordered', reduction],
+    ['penalty-ordered', {...reduction, inRegister: 'unreduced'}],
     ['payer-told', {to: 'คลัง'}],
     ['reported-up'],
     ['superior-answered', {answer: 'penalty', penalty: 'ตัดเงินเดือน'}],

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {act, cut, decidingOffice, suspension} from '../../support/decided.ts'
+import {act, cut, decidingOffice, reduction, suspension} from '../../support/decided.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {inquiryOffice} from '../../support/inquiries.ts'
 import {caseUnderWay, scan, signer} from '../../support/moving-in/case.ts'
@@ -151,3 +151,44 @@ test('a case from before the oldest rule is entered and shown', async (t) => {
   t.is((await fromPaper('inquiry-ordered', {...order, ...paper, accused: accusedIds})).status, 303)
   t.is((await officer.get(address)).status, 200)
 })
+
+test('a reduction from paper asks whether the register shows it already', async (t) => {
+  const {minor, file, officer} = await decidingOffice(t)
+  const {fromPaper, page} = await minor()
+  const record = async (fields: object) =>
+    (await fromPaper('penalty-ordered', {...reduction, ...dated, onDay: '15/12/2569', ...fields})).status
+  for (const unclear of [{}, {inRegister: 'reduced'}, {inRegister: 'unreduced', salary: '29635'}])
+    t.is(await record(unclear), 422)
+  t.is(await record({inRegister: 'reduced', salary: '29635'}), 303)
+  t.is((await file()).salary, 2_845_500)
+  const [step] = (await page()).steps
+  t.regex(JSON.stringify(step.facts), /1,180/)
+  await officer.post(step.withdraw, {reason: 'ตอบผิด'})
+  t.is((await file()).salary, 2_845_500)
+  t.is(await record({inRegister: 'unreduced'}), 303)
+  t.is((await file()).salary, 2_732_500)
+})
+
+for (const outcome of ['refused', 'upheld'])
+  test(`an objection ${outcome} in time is recorded after the night has put the member out`, async (t) => {
+    const {caseOf, order, lawyer, night} = await inquiryOffice(t)
+    const {fromPaper, accusedIds, take, keysOf, latest, opens, page} = await caseOf()
+    await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
+    await take('order-served', {way: 'hand', onDay: '6/11/2569'})
+    const [member = ''] = await keysOf(lawyer)
+    await take('objection', {onDay: '9/11/2569', member, ground: 'quarrel', words: 'เคยวิวาท'})
+    await fromPaper('nacc-told', {onDay: '1/12/2569', to: 'ป.ป.ช.'})
+    await night()
+    const objection = (await latest('objection')).id
+    await take('objection-answered', {objection, onDay: '12/11/2569', words: 'ไม่เคย'})
+    const decision = {objection, outcome, words: 'ตามเอกสาร', letter: '2200/2569'}
+    t.is((await fromPaper('objection-decided', {...decision, onDay: '30/11/2569'})).status, 409)
+    t.is((await fromPaper('objection-decided', {...decision, onDay: '16/11/2569'})).status, 303)
+    await night()
+    const steps: {kind: string; state: string}[] = (await page()).steps
+    t.deepEqual(
+      steps.flatMap(({kind, state}) => (kind === 'member-out' ? state : [])),
+      ['withdrawn'],
+    )
+    t.deepEqual(await opens(lawyer), [outcome === 'refused'])
+  })

@@ -30,7 +30,7 @@ test('every form of the panel opens in both languages, and only for who may use 
     )
   const ofHead = await links(head)
   const ofOfficer = await links(officer)
-  t.deepEqual([ofHead.length, ofOfficer.length], [10, 5])
+  t.deepEqual([ofHead.length, ofOfficer.length], [12, 6])
   for (const href of [address, ...ofHead]) {
     for (const lang of ['en', 'th']) t.is(await statusOf(head, `${href}?lang=${lang}`), 200, href)
     if (href === address || ofOfficer.includes(href)) continue

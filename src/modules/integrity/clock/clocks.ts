@@ -21,6 +21,7 @@ import {type Clock, type Start, starting} from './clock.ts'
 /** All that were ever started in the present proceedings, by their day. */
 export function clocksOf(dossier: Dossier, law: Law, today: Day): Clock[] {
   const {docket, accused} = dossier
+  if (docket.state === 'withdrawn') return []
   if (docket.kind === 'grievance') {
     const facts = grievanceFacts(dossier)
     return starting(law, today, null, facts)('fileGrievance', facts.causeKnownOn, facts.filedOn)

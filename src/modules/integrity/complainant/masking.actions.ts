@@ -16,7 +16,10 @@ const columns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses
 /** The steps that can be masked, and all texts that can. */
 export async function maskable(db: Reader, docket: DocketTable) {
   const rows = (await stepRowsOf(db, docket.id)).filter(({kind}) => kind === 'added' || kind === 'note')
-  const texts = [...columns.map((name) => docket[name]), ...rows.map((row) => row.words)].flatMap((text) => text ?? [])
+  const facts = rows.flatMap((row) => (JSON.parse(row.said) as StepSummary).map(({value}) => value))
+  const texts = [...columns.map((name) => docket[name]), ...rows.map((row) => row.words), ...facts].filter(
+    (text) => typeof text === 'string',
+  )
   return {rows, texts}
 }
 
@@ -35,7 +38,7 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: stri
   ])
   const more = {unitId: docket.unitId, reason: hide(reason)}
   for (const row of rows) {
-    // a note may hold the title as it was before a correction
+    // a note may hold a text as it was before a correction
     const facts = (JSON.parse(row.said) as StepSummary).map((fact) =>
       typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
     )

@@ -6,8 +6,14 @@ import {type Relative, relativesOf} from '#modules/personnel'
 import {bareName, type Day, isCalled, searchText} from '#thai'
 import type {Desk} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import type {Watcher} from './guard.store.ts'
 import type {BarTable, Somebody} from './tables.ts'
+
+/** Somebody whom dockets or their papers reach by his office. Who stands in for another, or will take office, holds no desk. */
+export type Watcher = Somebody & {
+  holds: Desk[]
+  /** The offices for which his account has the role. Only there can a docket lie with him. */
+  roles: Desk[]
+}
 
 export type Why = BarTable['why']
 

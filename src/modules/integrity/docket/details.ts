@@ -167,6 +167,8 @@ export type Details = {
     cutAMonth: number | null
     replacesStepId: string | null
     orderId: string | null
+    /** A reduction from paper that the salary in the register showed already. */
+    alreadyReduced?: true
     leniency?: 'slight' | 'mitigated'
     /** Of a penalty that was lowered: the day of the first order, from which it counts. */
     since?: Day
@@ -196,6 +198,8 @@ export type Details = {
   'grievance-sent': {to: string}
   'grievance-decided': {outcome: 'upheld' | 'dismissed' | 'late' | 'withdrawn'}
   closed: Nothing
+  /** The whole docket was entered by mistake. */
+  'entry-withdrawn': Nothing
 
   /** `outlives`: it is kept when the docket is destroyed, like the order that it puts right. */
   amended: {paperStepId: string; outlives: boolean}

@@ -38,7 +38,7 @@ type Beside = {
   files: ShownFile[]
   sections: Sections
   panels: Panel[]
-  people: {of: Map<string, readonly object[]>; add: object[]; correct: object | null}
+  people: {of: Map<string, readonly object[]>; add: object[]} & Record<'correct' | 'reword' | 'withdraw', object | null>
   history: {events: TimelineEvent[]; all: string | null}
 }
 
@@ -84,6 +84,9 @@ export function docketPage(
     accusedNames: opened.accused.map(({name}) => name).join(', '),
     accusing: people.add,
     correction: people.correct,
+    rewording: people.reword,
+    withdrawal: people.withdraw,
+    withdrawnFor: opened.steps.find(({kind}) => kind === 'entry-withdrawn')?.words ?? null,
     ...beside,
     latestSteps: beside.steps.slice(0, stepsInView),
     earlierSteps: beside.steps.slice(stepsInView),

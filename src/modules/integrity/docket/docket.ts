@@ -60,6 +60,7 @@ export const docketStates = [
   'handed-over',
   'joined',
   'closed-no-accusation',
+  'withdrawn',
 ] as const
 export type DocketState = (typeof docketStates)[number]
 

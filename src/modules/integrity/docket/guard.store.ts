@@ -1,11 +1,12 @@
 import {offices, type Reader} from '#core'
+import {provinceUnit} from '#modules/compliance'
+import {officeHolders} from '#modules/personnel'
 import {holders, standIns} from '#services/accounts'
 import type {Day} from '#thai'
-import {type Desk, desks} from './docket.ts'
-import type {Somebody} from './tables.ts'
+import {isSame, type Watcher} from './concern.ts'
+import {desks} from './docket.ts'
 
-/** Somebody whom dockets or their papers reach by his office. Who stands in for another, or will take office, holds no desk. */
-export type Watcher = Somebody & {holds: Desk[]}
+const signingOffices = offices.filter((office) => office !== 'unit-head')
 
 /** They are barred beforehand, because an office begins at midnight without any event. */
 const comingAfter = (db: Reader, day: Day) =>
@@ -18,11 +19,11 @@ const comingAfter = (db: Reader, day: Day) =>
     .union(db.selectFrom('mandate').select('accountId').where('office', '<>', 'unit-head').where('fromDay', '>', day))
     .execute()
 
-export async function watchersOn(db: Reader, day: Day): Promise<Watcher[]> {
+export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]> {
   const [deskHolders, coming, ...standing] = await Promise.all([
     holders(db, desks, day).select('roleGrant.role').execute(),
     comingAfter(db, day),
-    ...offices.filter((office) => office !== 'unit-head').map((office) => standIns(db, office, day)),
+    ...signingOffices.map((office) => standIns(db, office, day)),
   ])
   const ids = [...[...deskHolders, ...coming].map(({accountId}) => accountId), ...standing.flat()]
   if (ids.length === 0) return []
@@ -32,12 +33,33 @@ export async function watchersOn(db: Reader, day: Day): Promise<Watcher[]> {
     .where('id', 'in', ids)
     .where('closedAt', 'is', null)
     .execute()
-  return accounts.map((account) => ({
-    ...account,
-    holds: desks.filter((desk) =>
+  return accounts.map((account) => {
+    const roles = desks.filter((desk) =>
       deskHolders.some(({accountId, role}) => accountId === account.accountId && role === desk),
-    ),
-  }))
+    )
+    return {...account, holds: roles, roles}
+  })
+}
+
+/** Those whom the register shows in these offices or acting for them, with or without an account. */
+export async function registeredOn(db: Reader, day: Day, sought = signingOffices): Promise<Watcher[]> {
+  const unitId = (await provinceUnit(db)) ?? ''
+  const found: Watcher[] = []
+  for (const office of sought)
+    for (const {officialId, name, mandate} of await officeHolders(db, {office, unitId, from: day, to: day}))
+      found.push({officialId, name, accountId: null, holds: mandate ? [] : [office], roles: []})
+  return found
+}
+
+/** Each person once. A caller that goes over many dockets reads `registered` beforehand. */
+export async function watchersOn(db: Reader, day: Day, registered?: readonly Watcher[]): Promise<Watcher[]> {
+  const watchers = await watchingAccounts(db, day)
+  for (const holder of registered ?? (await registeredOn(db, day))) {
+    const same = watchers.find((each) => isSame(each, holder))
+    if (same) Object.assign(same, {officialId: holder.officialId, holds: [...same.holds, ...holder.holds]})
+    else watchers.push({...holder})
+  }
+  return watchers
 }
 
 export async function accountOfOfficial(db: Reader, officialId: string): Promise<string | null> {

@@ -2,11 +2,11 @@
 
 import type {Tx} from '#core'
 import {renewAbilities} from '#services/accounts'
-import {concernsOf, isSame, type Why} from './concern.ts'
+import {concernsOf, isSame, type Watcher, type Why} from './concern.ts'
 import {bars, dockets, duties} from './docket.store.ts'
 import {type Desk, desks} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import {accountOfOfficial, hasApprovalRequests, type Watcher, watchersOn} from './guard.store.ts'
+import {accountOfOfficial, hasApprovalRequests, watchersOn} from './guard.store.ts'
 import {lockDocket} from './lock.ts'
 import type {BarTable, DocketTable, DutyTable, Somebody} from './tables.ts'
 
@@ -27,15 +27,20 @@ export async function addBar(tx: Tx, docket: DocketTable, person: Somebody, why:
 }
 
 export const deskAmong = (free: readonly Watcher[]): Desk | null =>
-  desks.find((desk) => free.some(({holds}) => holds.includes(desk))) ?? null
+  desks.find((desk) => free.some(({roles}) => roles.includes(desk))) ?? null
 
 /**
  * Call it after anything that changes whom a docket concerns or reaches. `named`: offices that its sender says it
  * concerns. @returns the docket as it is afterwards
  */
-export async function guard(tx: Tx, id: string, named: readonly Desk[] = []): Promise<Dossier> {
+export async function guard(
+  tx: Tx,
+  id: string,
+  named: readonly Desk[] = [],
+  registered?: readonly Watcher[],
+): Promise<Dossier> {
   const dossier = await lockDocket(tx, id)
-  const watchers = await watchersOn(tx.db, tx.today)
+  const watchers = await watchersOn(tx.db, tx.today, registered)
   const {docket} = dossier
   const people = [...watchers, ...dossier.duties]
   const whys = await concernsOf(tx, dossier, people)

@@ -37,6 +37,7 @@ const leadsTo: {[K in StepName]?: DocketState | ((details: Details[K]) => Docket
   'grievance-sent': 'handed-over',
   'grievance-decided': 'final',
   closed: 'final',
+  'entry-withdrawn': 'withdrawn',
 }
 
 function concerns({accusedId, details}: Step, id: string): boolean {

@@ -1,10 +1,13 @@
 // What follows for members from orders, objections and the calendar: who is out, and to whom the docket is open.
 
 import type {Tx} from '#core'
+import {renewAbilities} from '#services/accounts'
 import {addDays} from '#thai'
 import type {Details, Member} from '../docket/details.ts'
+import {bars, steps} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {addBar, endDuty, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
+import {thai} from '../step/paper.ts'
 import type {At} from '../step/step.ts'
 import {writeStep} from '../step/step-write.ts'
 import {membersOf, objectionsOf, within} from './members.ts'
@@ -50,6 +53,24 @@ export const everNamed = (dossier: Pick<Dossier, 'steps'>): Member[] =>
 export async function recuse(tx: Tx, at: At, member: Member): Promise<At> {
   if (!isBarred(at, asSomebody(member))) await addBar(tx, at.docket, asSomebody(member), 'recused')
   return {...at, ...(await guard(tx, at.docket.id))}
+}
+
+/** Takes back what was written for a lapse, once a decision shows that there was none. Other bars on him stay. */
+export async function undoLapse(tx: Tx, at: At, {objectionStepId, upheld}: Details['objection-decided']): Promise<At> {
+  const out = within(at, 'member-out').find(({details}) => details.objectionStepId === objectionStepId)
+  if (!out) return at
+  const {id, unitId} = at.docket
+  const reason = thai('inquiry.objection.decidedInTime')
+  const row = await steps.locked(tx, out.id, null)
+  await steps.change(tx, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
+  const member = asSomebody(memberByKey(at, out.details.memberKey) as Member)
+  const ofLapse = at.bars.filter(
+    (bar) => bar.why === 'recused' && bar.recordedAt === out.recordedAt && isSame(bar, member),
+  )
+  for (const bar of ofLapse)
+    if (!upheld && bar.liftedReason === null) await bars.change(tx, bar, {liftedReason: reason}, 'unbarred', {unitId})
+  await renewAbilities(tx)
+  return {...at, ...(await guard(tx, id))}
 }
 
 export const memberByKey = (dossier: Dossier, key: string): Member | undefined =>

@@ -9,7 +9,7 @@ import {lawOf} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
-import {describeOut, followMembers, memberByKey, recuse} from './follow.ts'
+import {describeOut, followMembers, memberByKey, recuse, undoLapse} from './follow.ts'
 import {grounds, servedSince} from './informing.ts'
 import {type Objection, objectionsOf, within} from './members.ts'
 import {memberChoices, problem} from './naming.ts'
@@ -80,11 +80,18 @@ export const objection = stepKind({
 })
 
 function openObjections(now: Now): Objection[] {
-  const members = sittingOf({...now, who: null})?.members ?? []
+  // the calendar tells a lapse, so the step that noted it must not count on an earlier day
+  const steps = now.steps.filter((step) => step.kind !== 'member-out' || step.details.why !== 'undecided')
+  const members = sittingOf({...now, steps, who: null})?.members ?? []
   return objectionsOf({...now, who: null}, now.today).filter(
     ({state, member}) => state === 'open' && members.some(({key}) => key === member?.key),
   )
 }
+
+const lapsedAfter = (now: Now) =>
+  objectionsOf({...now, who: null}, now.today).flatMap(({state, step}) =>
+    state === 'lapsed' ? step.details.decideBy : [],
+  )
 
 const isAnswered = (now: Now, {step}: Objection) =>
   within(now, 'objection-answered').some(({details}) => details.objectionStepId === step.id)
@@ -109,6 +116,7 @@ export const objectionAnswered = stepKind({
   about: 'docket',
   by: 'edit',
   when: (now) => next(openObjections(now).some((each) => !isAnswered(now, each))),
+  lapsedAfter,
   words: 'required',
   files: 'optional',
   own: ['words'],
@@ -139,6 +147,7 @@ export const objectionDecided = stepKind({
   signed: true,
   handed: true,
   when: (now) => next(openObjections(now).length > 0),
+  lapsedAfter,
   letter: 'optional',
   isOrder: true,
   words: 'required',
@@ -176,7 +185,8 @@ export const objectionDecided = stepKind({
       closing: 'ให้แจ้งผู้คัดค้าน ผู้ถูกคัดค้าน และประธานกรรมการทราบโดยเร็ว',
     }
   },
-  async done(tx, at, {details}) {
+  async done(tx, before, {details}) {
+    const at = await undoLapse(tx, before, details)
     const objected = within(at, 'objection').find(({id}) => id === details.objectionStepId)
     const member = objected && memberByKey(at, objected.details.memberKey)
     await followMembers(tx, details.upheld && member ? await recuse(tx, at, member) : at)

@@ -98,6 +98,14 @@ const salaryAsk: ask.Ask<number | null> = {
   say: (satang) => (satang === null ? null : formatBaht(satang)),
 }
 
+/** An imported salary may be the one before an old reduction or the one after it, and only a person can tell which. */
+const paperReductionAsks = {
+  inRegister: ask.optionalOne(ask.worded('penalty.inRegister', ['unreduced', 'reduced']), {
+    help: 'penalty.penalty-ordered.inRegisterHelp',
+  }),
+  salary: {...salaryAsk, widget: {...salaryAsk.widget, help: 'penalty.penalty-ordered.salaryBeforeHelp'}},
+}
+
 async function asks(at: At) {
   const choices = permitted(at)
   const law = await numbersOn(at, at.today)
@@ -114,6 +122,7 @@ async function asks(at: At) {
     }),
     ...(choices.includes('ตัดเงินเดือน') && {cutMonths: ask.optionalOne(figures(law.months), short)}),
     ...(choices.some(isMoney) && !file?.salary && {salary: salaryAsk}),
+    ...(at.fromPaper && choices.includes('ลดเงินเดือน') && Boolean(file?.salary) && paperReductionAsks),
     ...(serious ? !isLowered && {effectiveOn: filing.effectiveOnAsk('penalty.outOn')} : await filing.returnAsks(at)),
   }
   return {
@@ -154,7 +163,8 @@ async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Pro
     if (onDay < resolvedOn) return [problemAt('', 'beforeResolution', {day: resolvedOn})]
   }
   const paid = plan?.salary ? plan.salary + filing.reductionOf(at) : salary
-  if (salary !== null && !since && paid !== salary) return [problemAt('', 'otherSalary', {salary: paid})]
+  if (salary !== null && !since && !details.alreadyReduced && paid !== salary)
+    return [problemAt('', 'otherSalary', {salary: paid})]
   return filing.problemsOfEffect(at, onDay, orderOf(details), becomesBy(at, penalty))
 }
 
@@ -186,7 +196,12 @@ export const penaltyOrdered = stepKind({
     const cutPercent = Number(needed('cutPercent', isMoney(penalty), input.cutPercent)) || null
     const cutMonths = Number(needed('cutMonths', penalty === 'ตัดเงินเดือน', input.cutMonths)) || null
     const since = loweredSince(at, {penalty, cutPercent, cutMonths})
-    const salary = needed('salary', isMoney(penalty), (await salaryOf(at, since)) ?? input.salary)
+    const alreadyReduced =
+      needed('inRegister', penalty === 'ลดเงินเดือน' && 'inRegister' in input, input.inRegister) === 'reduced'
+    const filed = alreadyReduced ? null : await salaryOf(at, since)
+    const salary = needed('salary', isMoney(penalty), filed ?? input.salary)
+    if (at.fromPaper && salary && input.salary && input.salary !== salary)
+      refuse('salary', 'penalty.problem.notAsFiled', {salary})
     const {percents, step} = await numbersOn(at, at.today)
     if (isMoney(penalty) && cutPercent && !percents[penalty].includes(cutPercent))
       refuse('cutPercent', 'form.choiceUnknown')
@@ -195,11 +210,11 @@ export const penaltyOrdered = stepKind({
       becomes: becomesBy(at, penalty),
       from: effectiveOn ?? usualStart(at, penalty, since),
       positionNumber,
-      salaryBy: filing.reductionOf(at) - (penalty === 'ลดเงินเดือน' ? (cutAMonth ?? 0) : 0),
+      salaryBy: alreadyReduced ? 0 : filing.reductionOf(at) - (penalty === 'ลดเงินเดือน' ? (cutAMonth ?? 0) : 0),
     })
     const section = input.section.replace(/^(มาตรา|ม\.)\s*/, '')
     const links = {replacesStepId: penaltyOf(at)?.id ?? null, orderId: null, ...(since && {since})}
-    const money = {salary, cutPercent, cutMonths, cutAMonth}
+    const money = {salary, cutPercent, cutMonths, cutAMonth, ...(alreadyReduced && {alreadyReduced})}
     return {penalty, serious: isGrave(penalty), section, ...money, ...links, effect, ...(leniency && {leniency})}
   },
   problems: async (at, draft) => [

@@ -1,7 +1,10 @@
 // Those who have the power, by their titles.
+
 import type {Deps, Reader, Translate} from '#core'
+import {searchText} from '#thai'
+import {standsIn} from '../docket/concern.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {watchersOn} from '../docket/guard.store.ts'
+import {registeredOn, watchersOn} from '../docket/guard.store.ts'
 import {isBarred} from '../docket/guard.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {type Placed, powerOver} from './power.ts'
@@ -23,13 +26,28 @@ function titleOf(who: Serving): string | null {
 export const commanderOf = (who: Serving, t: Translate): string =>
   titleOf(who) ?? t(`power.holder.${powerOver(who).holder ?? 'unknown'}`)
 
+type Barring = {db: Reader; deps: Deps} & Pick<Dossier, 'bars'>
+
 /** Who signs in the governor's place where the docket concerns him; null where it does not. */
-export async function pastGovernor({db, deps, bars}: {db: Reader; deps: Deps} & Pick<Dossier, 'bars'>) {
+export async function pastGovernor({db, deps, bars}: Barring) {
   if (bars.length === 0) return null
   // also for a step of an earlier day, on which nobody may have had an account
-  const watchers = await watchersOn(db, deps.clock.today())
-  const barred = watchers.filter((one) => isBarred({bars}, one))
-  const free = watchers.filter((one) => !barred.includes(one))
-  if (!barred.some(({holds}) => holds.includes('governor'))) return null
-  return free.some(({holds}) => holds.includes('deputy-governor')) ? 'deputy-governor' : 'head-of-office'
+  const today = deps.clock.today()
+  const holdersOf = async (office: 'governor' | 'deputy-governor') =>
+    (await watchersOn(db, today, await registeredOn(db, today, [office]))).filter(({holds}) => holds.includes(office))
+  if (!(await holdersOf('governor')).some((one) => isBarred({bars}, one))) return null
+  return (await holdersOf('deputy-governor')).some((one) => !isBarred({bars}, one))
+    ? 'deputy-governor'
+    : 'head-of-office'
+}
+
+/** Whether a signer, as typed, is the holder of an office whom the docket concerns. */
+export async function isSignerBarred(at: Barring, signer: string): Promise<boolean> {
+  const written = searchText(signer)
+  // further on, the post may be the one for which a deputy acts
+  if (/^\(?(ผู้ว่า|ผวจ)/.test(written) && (await pastGovernor(at))) return true
+  if (!at.bars.some((bar) => standsIn(written, bar))) return false
+  const named = (await watchersOn(at.db, at.deps.clock.today())).filter((one) => standsIn(written, one))
+  // an office holder may be a namesake of the accused
+  return named.length > 0 && named.every((one) => isBarred(at, one))
 }

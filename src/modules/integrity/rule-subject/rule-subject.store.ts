@@ -11,6 +11,7 @@ export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Whi
     .selectFrom('docket')
     .selectAll()
     .where('kind', '=', kind)
+    .where('state', '<>', 'withdrawn')
     .where('destroyedOn', 'is', null)
     .orderBy('id')
   if ('ids' in which) return query.where('id', 'in', which.ids).execute()

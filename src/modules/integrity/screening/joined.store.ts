@@ -14,6 +14,7 @@ export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedO
         where.and([
           where('docket.unitId', '=', unitId),
           where('docket.kind', '=', 'complaint'),
+          where('docket.state', '<>', 'withdrawn'),
           where('docket.joinedToId', 'is', null),
           where('docket.receivedOn', '<=', receivedOn),
           where.or([where('docket.receivedOn', '<', receivedOn), where('docket.id', '<', id)]),

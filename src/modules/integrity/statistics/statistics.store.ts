@@ -6,7 +6,7 @@ import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {type docketsFor, notBarred} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
-import {watchersOn} from '../docket/guard.store.ts'
+import {watchingAccounts} from '../docket/guard.store.ts'
 import {withoutSmall} from './small-numbers.ts'
 import {figuresOf} from './statistics.ts'
 
@@ -20,7 +20,7 @@ type Counting = {ability: Ability} | {provinceId: string}
  * who has figures of his own is left out, or he would find it as the difference.
  */
 export async function notClosed(db: Reader, today: Day): Promise<{dockets: Dockets}> {
-  const watchers = await watchersOn(db, today)
+  const watchers = await watchingAccounts(db, today)
   const counting = db
     .selectFrom('account')
     .where((where) =>
@@ -40,7 +40,9 @@ export async function notClosed(db: Reader, today: Day): Promise<{dockets: Docke
       ]),
     )
   // a query cannot be the value of a promise
-  return {dockets: db.selectFrom('docket').where('docket.id', 'not in', closed)}
+  return {
+    dockets: db.selectFrom('docket').where('docket.id', 'not in', closed).where('docket.state', '<>', 'withdrawn'),
+  }
 }
 
 async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{dockets: Dockets}> {
@@ -62,6 +64,7 @@ export async function publicFigures(db: Reader, of: Counting, year: number, toda
 export async function readYear(db: Reader, among: Dockets, year: number, until: Day) {
   const dockets = among
     .where('docket.kind', '=', 'complaint')
+    .where('docket.state', '<>', 'withdrawn')
     .where('docket.joinedToId', 'is', null)
     .where('docket.receivedOn', '>=', fiscalYearStart(year))
     .where('docket.receivedOn', '<=', fiscalYearEnd(year))

@@ -10,6 +10,7 @@ import {stepSubject} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {lockDocket, restand} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
+import {isSignerBarred} from '../power/commander.ts'
 import {coveringMemo} from './covering-memo.ts'
 import {type ArchivedDocument, stepTemplate, stepToSign} from './paper.ts'
 import {follow} from './step.actions.ts'
@@ -72,6 +73,7 @@ async function ended(tx: Tx, id: string, {state, on, words: text, signature}: En
   const at = stepContext(tx, deps, dossier, row.accusedId)
   const step = {...dossier.proposed.find((each) => each.id === id), onDay: on} as Step
   if ((row.accusedId !== null && !at.who) || !kind?.when(at)) throw conflict('docket.problem.overtaken')
+  if (await isSignerBarred(at, signature?.[0] ?? '')) throw conflict('docket.problem.signerBarred')
   const [problem] = (await kind.problems?.(at, step)) ?? []
   if (problem) throw new Refusal('conflict', problem.message)
   const signed = {state: 'done', place: nextPlace(dossier), onDay: on, signature: JSON.stringify(signature)} as const

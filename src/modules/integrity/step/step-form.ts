@@ -12,6 +12,7 @@ import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {unnamedProblems} from '../inquiry/unnamed.ts'
+import {isSignerBarred} from '../power/commander.ts'
 import * as ask from './ask.ts'
 import {isOrder, orderNumberProblems} from './order-number.ts'
 import type {At, Draft, Refuse, Shared, StepKind} from './step.ts'
@@ -125,6 +126,8 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], sent
   if (onDay > today) refuse('onDay', 'docket.problem.notYet')
   if (earliest && onDay < earliest) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
   if (at.fromPaper && scans.length === 0) refuse('scans', 'paperRecord.problem.scan')
+  if (at.fromPaper && (await isSignerBarred(at, String(answers.signer))))
+    refuse('signer', 'docket.problem.signerBarred')
   if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
   if (kind.handed) problems.push(...unnamedProblems(at, {words: text}, true))
   const isDated = !problems.some(({field}) => field === 'onDay')

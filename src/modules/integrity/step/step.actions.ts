@@ -25,13 +25,16 @@ import {recordedUntil, typedDay} from './true-day.ts'
 
 /** Whether the step can be taken now. One that waits for a signature is not proposed a second time. */
 export const whenOf = (kind: StepKind, now: Now) =>
+  now.docket.state === 'withdrawn' ||
   now.proposed.some((step) => step.kind === kind.kind && step.accusedId === (now.who?.id ?? null))
     ? false
     : kind.when(now)
 
 /** Today or, for a step that bears its own day, the earlier day on which it was still possible. */
 export const openOn = (kind: StepKind, now: Now, isDated: boolean) =>
-  [now.today, ...(isDated ? [recordedUntil(now)] : [])].find((today) => whenOf(kind, {...now, today}))
+  [now.today, ...(isDated ? [recordedUntil(now), ...(kind.lapsedAfter?.(now) ?? [])] : [])].find((today) =>
+    whenOf(kind, {...now, today}),
+  )
 
 /** How often it was taken. A form tells what this was when it was opened, as a step that can recur stays possible. */
 export const timesTaken = (kind: StepKind, now: Now): number => ever(now, kind.kind).length
@@ -61,7 +64,9 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const {docketId, accusedId = null, body, uploads = []} = taken
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
-  const dossier = await lockDocketFor(tx, docketId, kind.by)
+  const opened = await lockDocketFor(tx, docketId, kind.by)
+  // whoever took an office since must not sign the paper if it concerns him
+  const dossier = kind.signed ? await guard(tx, docketId) : opened
   const now = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
   const fromPaper = Boolean(kind.signed && taken.fromPaper)
   const isDated = fromPaper || !kind.signed
@@ -84,9 +89,9 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   return id
 }
 
-async function submit(tx: Tx, deps: Deps, kind: StepKind, id: string, {docket, who}: At): Promise<void> {
-  // whoever took an office since must not get the paper if it concerns him
-  const route = await routeFor(tx, kind, await guard(tx, docket.id))
+async function submit(tx: Tx, deps: Deps, kind: StepKind, id: string, at: At): Promise<void> {
+  const {docket, who} = at
+  const route = await routeFor(tx, kind, at)
   for (const earlier of await stepRowsOf(tx.db, docket.id))
     if (earlier.state === 'returned' && earlier.kind === kind.kind && earlier.accusedId === (who?.id ?? null))
       await withdrawReturned(tx, stepSubject, earlier.id)

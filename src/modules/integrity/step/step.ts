@@ -61,6 +61,8 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]
   /** The first day it can bear, where that is not the day on which the complaint came. */
   earliest?(now: Now): Day | undefined
+  /** Last days that have passed, by which it may have been done on paper. */
+  lapsedAfter?(now: Now): Day[]
   /** Another record that gives it its day and number and stands for its files, so that the form asks none of them. */
   takenFrom?(now: Now): Pick<Draft, 'onDay' | 'letter'> | undefined
   asks?(at: At): A | Promise<A>

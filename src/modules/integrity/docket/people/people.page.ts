@@ -9,6 +9,7 @@ import {accusation, outsider, ownAdmission, removal, takesAccused} from './accus
 import {barring, isAccused, lifting, recusal} from './bar.actions.ts'
 import {correction} from './correction.actions.ts'
 import {admission, assignment, ending, isLapsed, reader} from './duty.actions.ts'
+import {entryWithdrawal, mayReword, mayWithdrawEntry, rewording} from './entry.actions.ts'
 import {accountsOf, dutiesToAdmit} from './people.store.ts'
 import {formPath, type PeopleForm} from './people.ts'
 
@@ -34,6 +35,8 @@ export async function accusedActions(reading: Reading) {
     of: new Map(of),
     add: [accusation, outsider].flatMap((form) => link(form, takesAccused(opened))),
     correct: link(correction, true)[0] ?? null,
+    reword: link(rewording, mayReword(opened))[0] ?? null,
+    withdraw: link(entryWithdrawal, mayWithdrawEntry(opened))[0] ?? null,
   }
 }
 

@@ -10,9 +10,10 @@ import {accusation, outsider, ownAdmission, removal} from './accused.actions.ts'
 import {barring, lifting, recusal} from './bar.actions.ts'
 import {correction} from './correction.actions.ts'
 import {admission, assignment, ending, reader} from './duty.actions.ts'
+import {entryWithdrawal, rewording} from './entry.actions.ts'
 import {formPath, refuseAll} from './people.ts'
 
-const ofAccused = [accusation, outsider, removal, ownAdmission, correction]
+const ofAccused = [accusation, outsider, removal, ownAdmission, correction, rewording, entryWithdrawal]
 
 export function peopleRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'dockets')

@@ -5,11 +5,11 @@ import {relativesOf} from '#modules/personnel'
 import {holders, renewAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
-import {concerns, officialsIn} from '../concern.ts'
+import {concerns, officialsIn, type Watcher} from '../concern.ts'
 import {accusedRows, dossiersOf, duties} from '../docket.store.ts'
 import {desks} from '../docket.ts'
 import {ofHr} from '../duty-over.store.ts'
-import {type Watcher, watchersOn} from '../guard.store.ts'
+import {registeredOn, watchersOn} from '../guard.store.ts'
 import {deskAmong, guard, stops} from '../guard.ts'
 import {
   accusedWith,
@@ -90,12 +90,13 @@ export async function followChanges(tx: Tx, events: readonly Recorded[]): Promis
     grants.some(({role}) => desks.some((desk) => desk === role)) ||
     (await isOfOffice(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
   if (ofOffice || accountIds.length + entryIds.length > 0) {
-    const watchers = await watchersOn(tx.db, tx.today)
+    const registered = await registeredOn(tx.db, tx.today)
+    const watchers = await watchersOn(tx.db, tx.today, registered)
     const officialIds = entryIds.length > mostNamed ? null : await officialsOfEntries(tx.db, entryIds)
     const isTouched = ({accountId, officialId}: Watcher) =>
       accountIds.includes(accountId ?? '') || officialIds?.includes(officialId ?? '')
     const whose = ofOffice || !officialIds || watchers.some(isTouched) ? null : {officialIds, accountIds}
-    for await (const id of unguarded(tx.db, tx.today, watchers, whose)) await guard(tx, id)
+    for await (const id of unguarded(tx.db, tx.today, watchers, whose)) await guard(tx, id, [], registered)
   }
   await tx.flush()
 }
@@ -109,9 +110,10 @@ export const guardAll: JobRunner = async (deps, {caller, signal}) => {
     for (const {unitId, ...duty} of over) await duties.change(tx, duty, {endedOn: today}, 'duty-ended', {unitId})
     if (over.length > 0) await renewAbilities(tx)
   })
-  for await (const id of unguarded(db, today, await watchersOn(db, today), null)) {
+  const registered = await registeredOn(db, today)
+  for await (const id of unguarded(db, today, await watchersOn(db, today, registered), null)) {
     if (signal.aborted) return null
-    await transact(deps, caller, (tx) => guard(tx, id))
+    await transact(deps, caller, (tx) => guard(tx, id, [], registered))
   }
   return {}
 }

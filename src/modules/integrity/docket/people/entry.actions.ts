@@ -1,0 +1,119 @@
+// Slips in the entry of a docket that staff typed: its words and channel, or that it was entered at all.
+import {conflict} from '#lib'
+import {withdrawMarks} from '#services/from-paper'
+import {complainantsOf} from '../../complainant/complainant.store.ts'
+import {bodies} from '../../complaint/complaint.ts'
+import {matterFields} from '../../complaint/letter.ts'
+import {kindOf} from '../../kinds.ts'
+import {idsJoinedTo} from '../../screening/joined.store.ts'
+import {takeOut} from '../../slip/withdrawal.actions.ts'
+import * as ask from '../../step/ask.ts'
+import {thai} from '../../step/paper.ts'
+import type {At} from '../../step/step.ts'
+import {stepContext, writeStep} from '../../step/step-write.ts'
+import {dockets, stepRowsOf} from '../docket.store.ts'
+import {type Channel, channels, docketSubject} from '../docket.ts'
+import type {Dossier, Step} from '../dossier.ts'
+import {lockDocket} from '../lock.ts'
+import {peopleForm, problem} from './people.ts'
+import {requireEditable} from './whom.ts'
+
+const typedChannels: Channel[] = channels.filter((channel) => channel !== 'web' && channel !== 'damrongtham')
+
+/** What came through the public page or the centre is no slip of the staff, who must not make it disappear. */
+export const mayReword = ({docket}: Dossier): boolean =>
+  typedChannels.includes(docket.channel) && docket.state !== 'withdrawn'
+
+const involvesOthers = (step: Step) =>
+  step.decisionId !== null ||
+  step.kind === 'committee-answered' ||
+  (step.kind === 'sent-on' && step.details.route === 'service')
+
+export const mayWithdrawEntry = (dossier: Dossier): boolean =>
+  mayReword(dossier) && ![...dossier.steps, ...dossier.proposed].some(involvesOthers)
+
+const reason = () => ask.lines(1000, {label: 'dockets.field.reason'})
+
+export const entryWithdrawal = peopleForm({
+  name: 'withdrawal',
+  path: 'withdrawal',
+  by: 'assign',
+  isSlip: true,
+  async asks(at) {
+    const {db, docket} = at
+    const wasSigned = (await stepRowsOf(db, docket.id)).some(
+      (row) => row.state === 'revoked' && row.decisionId !== null,
+    )
+    if (!mayWithdrawEntry(at) || wasSigned || (await idsJoinedTo(db, docket.id)).length > 0)
+      throw conflict('dockets.problem.notWithdrawable')
+    return {reason: reason()}
+  },
+  async act(tx, at, {reason}) {
+    const {deps, docket} = at
+    const proceedings = at.steps.filter(({kind}) => kind !== 'grievance-filed' && !kindOf(kind)?.aside)
+    await takeOut(tx, deps, at, proceedings, {state: 'withdrawn', reason})
+    await withdrawMarks(tx, {subject: docketSubject, id: docket.id}, reason)
+    const emptied = stepContext(tx, deps, await lockDocket(tx, docket.id))
+    await writeStep(tx, emptied, {kind: 'entry-withdrawn', details: {}, words: reason})
+  },
+})
+
+const texts = ['against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
+
+function rewordingAsks(at: At): ask.Asks {
+  if (!mayReword(at)) throw conflict('dockets.problem.notTyped')
+  const {docket} = at
+  const textAsk = (name: (typeof texts)[number]): ask.Ask<string | null> => {
+    const {help: _, ...widget} = matterFields[name].widget
+    const {schema} = matterFields[name]
+    return {schema, widget: {...widget, label: `docket.field.${name}`}, first: docket[name] ?? '', say: (text) => text}
+  }
+  if (docket.kind === 'grievance') return {what: textAsk('what')}
+  return {
+    channel: ask.one(ask.worded('docket.channel', typedChannels), {
+      label: 'docket.field.channel',
+      first: docket.channel,
+    }),
+    ...Object.fromEntries(texts.map((name) => [name, textAsk(name)])),
+  }
+}
+
+/** An answer that could not be read counts as changed. */
+const changedIn = (at: At, input: Record<string, unknown>) =>
+  (['channel', ...texts] as const).filter((name) => name in rewordingAsks(at) && input[name] !== at.docket[name])
+
+/** What the entry derives from the channel. */
+async function arrivalBy({db, docket}: At, channel: string) {
+  if (bodies.includes(channel)) return {sender: thai(`docket.channel.${channel}`), anonymous: 0}
+  const complainants = await complainantsOf(db, docket.id)
+  return {sender: null, anonymous: Number(complainants.every(({identitySealed}) => identitySealed === null))}
+}
+
+/** The complainant's name is not taken out of the new text: an officer could try names until one vanished. */
+export const rewording = peopleForm({
+  name: 'rewording',
+  path: 'rewording',
+  by: 'edit',
+  versioned: true,
+  isSlip: true,
+  asks: (at): ask.Asks => ({...rewordingAsks(at), reason: reason()}),
+  problems: (at, input) => (changedIn(at, input).length === 0 ? [problem('what', 'unchanged')] : []),
+  async act(tx, at, input) {
+    const {docket} = at
+    const changed = changedIn(at, input)
+    const arrival = changed.includes('channel') && (await arrivalBy(at, String(input.channel)))
+    await dockets.change(
+      tx,
+      docket,
+      {...Object.fromEntries(changed.map((name) => [name, input[name]])), ...arrival},
+      'corrected',
+    )
+    const summary = changed.map((name) => ({
+      label: `dockets.rewording.${name}Was`,
+      value: rewordingAsks(at)[name]?.say(docket[name]) ?? '-',
+    }))
+    if (arrival && docket.sender) summary.push({label: 'dockets.correction.senderWas', value: docket.sender})
+    await writeStep(tx, at, {kind: 'note', details: {}, words: String(input.reason), said: summary})
+    await requireEditable(tx, at)
+  },
+})

@@ -1,0 +1,92 @@
+import test from 'ava'
+import {readYear} from '#modules/integrity/statistics/statistics.store.ts'
+import {runJobs} from '#services/jobs'
+import {decidingOffice, reduction} from '../../support/decided.ts'
+import {correct, reason, tryOut} from '../../support/docket-slips.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+
+test('a docket entered by mistake counts nowhere, and stays readable with the reason', async (t) => {
+  const {deps, minor, docket, file, head, officer, governor, accused} = await decidingOffice(t)
+  const {address, reference, fromPaper, page, send, id, accusedIds} = await minor()
+  await fromPaper('penalty-ordered', {...reduction, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'})
+  async function counts() {
+    await runJobs(deps)
+    const results = JSON.stringify(await deps.db.selectFrom('ruleResult').selectAll().execute())
+    return [
+      (await readYear(deps.db, deps.db.selectFrom('docket'), 2570, '2027-09-30')).length > 0,
+      [id, ...accusedIds].some((each) => results.includes(each)),
+      JSON.stringify((await page()).sections).includes('lastDay'),
+      (await officer.get('/')).text.includes(reference),
+      (await file()).salary !== 2_845_500,
+    ]
+  }
+  t.deepEqual(await counts(), Array(5).fill(true))
+  t.is((await officer.post(`${address}/withdrawal`, {reason})).status, 403)
+  const {questions, confirm} = await tryOut(head, (await page()).withdrawal.href)
+  t.regex(questions, /คำสั่งลงโทษ/)
+  t.is((await confirm()).status, 303)
+  t.deepEqual(await counts(), Array(5).fill(false))
+  t.like(await page(governor), {state: 'withdrawn', steps: [{words: reason}]})
+  const {next, otherWays, withdrawal} = await page()
+  t.deepEqual([next, otherWays, withdrawal], [[], [], null])
+  t.is((await accused.get(address)).status, 404)
+  t.is((await send('note', {words: 'ก'})).status, 409)
+  t.is((await head.post(`${address}/withdrawal`, {reason})).status, 409)
+  t.deepEqual(refusedAt(await (await docket({}, [accused])).send('joined', {reference})), ['reference'])
+})
+
+test('what others sent in, or was submitted or signed here, is not withdrawn', async (t) => {
+  const {docket, head} = await docketOffice(t)
+  const refuses = async ({address}: {address: string}, form = 'withdrawal') =>
+    t.is((await head.post(`${address}/${form}`, {reason})).status, 409)
+  for (const channel of ['web', 'damrongtham'] as const) {
+    await refuses(await docket({channel}))
+    await refuses(await docket({channel}), 'rewording')
+  }
+  const earlier = await docket()
+  await (await docket({channel: 'web'})).take('joined', {reference: earlier.reference})
+  await refuses(earlier)
+  const screened = await docket()
+  await screened.send('screened', {marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'รับ'})
+  await refuses(screened)
+  await screened.sign()
+  await refuses(screened)
+  await screened.take('revoked', {step: (await screened.page()).steps[0].id, words: 'ผิดเรื่อง'})
+  await refuses(screened)
+  const sent = await docket()
+  await sent.put('sent-on', {to: 'ศูนย์ดำรงธรรม', route: 'service'})
+  await refuses(sent)
+})
+
+test('a grievance of the wrong person is withdrawn', async (t) => {
+  const {docket, head} = await docketOffice(t)
+  const {address, put, page} = await docket({kind: 'grievance'}, [])
+  await put('grievance-filed', {causeKnownOn: '2026-09-20', cause: 'below'})
+  t.is((await head.post(`${address}/withdrawal`, {reason})).status, 303)
+  t.like(await page(), {state: 'withdrawn', steps: [{kind: 'entry-withdrawn'}, {state: 'done'}]})
+})
+
+test('typed text and channel are corrected; the old text stays, with its bars, and can be masked', async (t) => {
+  const {deps, officer, chief, governor} = await docketOffice(t)
+  const letter = {channel: 'letter', receivedOn: '1/12/2569', title: 'ก', category: 'duty', signed: 'no'}
+  const entered = await officer.post('/integrity/complaints/new', {...letter, what: chief.name, witnesses: 'แม่ค้าหน้าวัด'})
+  const address = entered.location?.replace(/\?.*/, '') ?? ''
+  const form = `${address}/rewording`
+  const stored = () => deps.db.selectFrom('docket').selectAll().executeTakeFirstOrThrow()
+  t.deepEqual(refusedAt(await correct(officer, form)), ['what'])
+  t.deepEqual(refusedAt(await correct(officer, form, {channel: 'web', what: ''})), ['channel', 'what'])
+  await correct(officer, form, {channel: 'nacc', what: governor.name, witnesses: ''})
+  t.like(await stored(), {channel: 'nacc', anonymous: 0, what: governor.name, witnesses: null})
+  const bars = await deps.db
+    .selectFrom('docketBar')
+    .select('name')
+    .where('liftedReason', 'is', null)
+    .orderBy('id')
+    .execute()
+  t.deepEqual(bars, [{name: chief.name}, {name: governor.name}])
+  await correct(officer, form, {channel: 'telephone'})
+  t.like(await stored(), {sender: null, anonymous: 1})
+  t.regex((await officer.get(address)).text, /แม่ค้าหน้าวัด/)
+  await officer.post(`${address}/complainant/masking`, {phrases: 'แม่ค้าหน้าวัด', reason})
+  t.notRegex((await officer.get(address)).text, /แม่ค้าหน้าวัด/)
+})
