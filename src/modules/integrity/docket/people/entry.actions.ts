@@ -1,4 +1,5 @@
 // Slips in the entry of a docket that staff typed: its words and channel, or that it was entered at all.
+import type {Reader} from '#core'
 import {conflict} from '#lib'
 import {withdrawMarks} from '#services/from-paper'
 import {complainantsOf} from '../../complainant/complainant.store.ts'
@@ -29,8 +30,12 @@ const involvesOthers = (step: Step) =>
   step.kind === 'committee-answered' ||
   (step.kind === 'sent-on' && step.details.route === 'service')
 
-export const mayWithdrawEntry = (dossier: Dossier): boolean =>
-  mayReword(dossier) && ![...dossier.steps, ...dossier.proposed].some(involvesOthers)
+export async function mayWithdrawEntry(db: Reader, dossier: Dossier): Promise<boolean> {
+  const {docket, steps, proposed} = dossier
+  if (!mayReword(dossier) || [...steps, ...proposed].some(involvesOthers)) return false
+  const wasSigned = (await stepRowsOf(db, docket.id)).some((row) => row.state === 'revoked' && row.decisionId !== null)
+  return !wasSigned && (await idsJoinedTo(db, docket.id)).length === 0
+}
 
 const reason = () => ask.lines(1000, {label: 'dockets.field.reason'})
 
@@ -40,12 +45,7 @@ export const entryWithdrawal = peopleForm({
   by: 'assign',
   isSlip: true,
   async asks(at) {
-    const {db, docket} = at
-    const wasSigned = (await stepRowsOf(db, docket.id)).some(
-      (row) => row.state === 'revoked' && row.decisionId !== null,
-    )
-    if (!mayWithdrawEntry(at) || wasSigned || (await idsJoinedTo(db, docket.id)).length > 0)
-      throw conflict('dockets.problem.notWithdrawable')
+    if (!(await mayWithdrawEntry(at.db, at))) throw conflict('dockets.problem.notWithdrawable')
     return {reason: reason()}
   },
   async act(tx, at, {reason}) {

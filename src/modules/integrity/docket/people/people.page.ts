@@ -36,7 +36,7 @@ export async function accusedActions(reading: Reading) {
     add: [accusation, outsider].flatMap((form) => link(form, takesAccused(opened))),
     correct: link(correction, true)[0] ?? null,
     reword: link(rewording, mayReword(opened))[0] ?? null,
-    withdraw: link(entryWithdrawal, mayWithdrawEntry(opened))[0] ?? null,
+    withdraw: link(entryWithdrawal, opened.allowed.assign && (await mayWithdrawEntry(deps.db, opened)))[0] ?? null,
   }
 }
 
