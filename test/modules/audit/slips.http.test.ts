@@ -238,6 +238,33 @@ test('a member’s days are corrected, and one who was never on the team is with
   t.is((await members()).length, 2)
 })
 
+test('corrected days do not give a team two leads', async (t) => {
+  const {chief, auditor, address} = await audited(t)
+  const [lead, member] = (await read(chief, `${address}/team`)).members
+  await resend(t, chief, member.mistake)
+  await resend(t, chief, lead.correct, {fromDay: '5/11/2569'})
+  await resend(t, chief, lead.removal, {toDay: '1/12/2569'})
+  await resend(t, chief, `${address}/team/members/new`, {
+    officialId: auditor.caller.actor.officialId ?? '',
+    role: 'lead',
+    fromDay: '15/1/2570',
+  })
+  await resend(t, chief, lead.correct, {toDay: '15/1/2570'}, 422)
+  await resend(t, chief, lead.correct, {toDay: '14/1/2570'})
+})
+
+test('nobody who is barred withdraws a verdict, not even the head of the unit', async (t) => {
+  const {chief, auditor, address, issued, answered} = await auditedAgency(t)
+  const id = await issued()
+  await answered(id)
+  await resend(t, auditor, `/audit/findings/${id}/verification`, {outcome: 'not-verified', words: 'ไม่ครบ'})
+  const [verdict] = await mistakeLinks(chief, `/audit/findings/${id}`)
+  for (const who of [auditor, chief]) {
+    await resend(t, who, `${address}/team/impairments/new`, {what: 'เพื่อนสนิท'})
+    await resend(t, who, verdict, {}, 403)
+  }
+})
+
 test('a charter was last reviewed on the day of the review that is left', async (t) => {
   const {chief, record, deps} = await unitWithPast(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'กฎบัตร'})
