@@ -30,6 +30,8 @@ export const qualityAddresses: Record<string, May> = {
   'POST /audit/quality/assessments/:id/edition': heads,
   'POST /audit/quality/assessments/:id/draft': heads,
   'POST /audit/quality/assessments/:id/answers': works,
+  'GET /audit/quality/assessments/:id/revision': heads,
+  'POST /audit/quality/assessments/:id/revision': heads,
   'POST /audit/quality/assessments/:id/reopening': heads,
   'GET /audit/quality/assessments/:id/conclusion': heads,
   'POST /audit/quality/assessments/:id/conclusion': heads,

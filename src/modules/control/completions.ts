@@ -2,6 +2,7 @@ import type {Completion} from '#modules/duties'
 import {bangkokDay, type Day} from '#thai'
 import {planSubject, reportSubject} from './control.ts'
 import {risksIn} from './plan/plan.ts'
+import {firstSentOn} from './report/report.ts'
 import type {PlanTable} from './tables.ts'
 import {ofYear} from './year.store.ts'
 
@@ -25,6 +26,9 @@ export const completions: Record<string, Completion> = {
   'risk-report': ofPlan(({reportedOn}, earlier) => reportedOn && (earlier ?? reportedOn)),
   'control-report': {
     hears: [reportSubject],
-    dayOf: async (db, {unitId, fiscalYear}) => (await ofYear(db, 'controlReport', unitId, fiscalYear))?.sentOn ?? null,
+    async dayOf(db, {unitId, fiscalYear}) {
+      const report = await ofYear(db, 'controlReport', unitId, fiscalYear)
+      return report ? firstSentOn(report) : null
+    },
   },
 }

@@ -3,7 +3,7 @@ import type {LivePage} from '#services/live-pages'
 import {assessmentsOf} from './assessment/assessment.store.ts'
 import {risksPage} from './plan/plan.paper.ts'
 import {reviewOf} from './report/report.store.ts'
-import {mergedOf} from './report/report.ts'
+import {firstSentOn, mergedOf} from './report/report.ts'
 import {longDay, thai} from './sheet.ts'
 import {ofYear} from './year.store.ts'
 
@@ -24,8 +24,8 @@ const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
   }
   const days = {
     ...(!onPaper && {'ผู้ตรวจสอบภายในสอบทาน (ปค.6)': review?.state === 'signed' ? review.signedOn : null}),
-    'ผู้ว่าราชการจังหวัดลงนาม (ปค.1)': report.signedOn,
-    ส่งรายงาน: report.sentOn,
+    'ผู้ว่าราชการจังหวัดลงนาม (ปค.1)': mergedOf(report)?.amends?.signedOn ?? report.signedOn,
+    ส่งรายงาน: firstSentOn(report),
   }
   const counted = Object.entries(counts).flatMap(([what, those]) => (those ? [[what, String(those.length)]] : []))
   const dated = Object.entries(days).map(([what, day]) => [what, day ? longDay(day) : 'ยังไม่ได้ดำเนินการ'])

@@ -1,8 +1,10 @@
 // The report and the plan as facts for the rules.
+
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {planPath, planSubject, reportPath, reportSubject} from './control.ts'
+import {firstSentOn} from './report/report.ts'
 import {firstReportDays, toJudge} from './year.store.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
@@ -24,17 +26,19 @@ export const reportRuleSubject: RuleSubject = {
   record: reportSubject,
   keeper: 'control-secretary',
   facts: async ({db}, which) =>
-    (await toJudge(db, 'controlReport', which)).map(({id, unitId, fiscalYear, sentOn}) => ({
-      id,
-      unitId,
-      label: `รายงานการควบคุมภายใน ปีงบประมาณ ${fiscalYear}`,
-      facts: {
-        fiscalYear,
-        fiscalYearEndsOn: fiscalYearEnd(fiscalYear),
-        filedOn: sentOn,
-        formsFiled: sentOn ? forms : [],
-      },
-    })),
+    (await toJudge(db, 'controlReport', which))
+      .map((report) => ({...report, sentOn: firstSentOn(report)}))
+      .map(({id, unitId, fiscalYear, sentOn}) => ({
+        id,
+        unitId,
+        label: `รายงานการควบคุมภายใน ปีงบประมาณ ${fiscalYear}`,
+        facts: {
+          fiscalYear,
+          fiscalYearEndsOn: fiscalYearEnd(fiscalYear),
+          filedOn: sentOn,
+          formsFiled: sentOn ? forms : [],
+        },
+      })),
   mend: reportPath,
   mayMend: (ability, record) => can(ability, 'edit', reportSubject, record),
 }

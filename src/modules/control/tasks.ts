@@ -17,6 +17,7 @@ import {
 import {plans} from './plan/plan.store.ts'
 import {hasBegun} from './plan/plan.ts'
 import {reportsIn} from './report/report.store.ts'
+import {firstSentOn} from './report/report.ts'
 
 /** The last day on which the report of a year is sent in time, while it is not sent. */
 export async function lastDays(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
@@ -53,7 +54,10 @@ async function ofReports(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const lastDay = await lastDays(deps)
   return found
     .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'edit', reportSubject, it)))
-    .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportPath(id), lastDay(fiscalYear)))
+    .map((report) => {
+      const {id, state, fiscalYear} = report
+      return task(state, 'report', {fiscalYear}, reportPath(id), firstSentOn(report) ? null : lastDay(fiscalYear))
+    })
 }
 
 async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {

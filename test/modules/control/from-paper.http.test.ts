@@ -1,7 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
+import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit-office.ts'
 import {controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
 import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
+import {watchWrites} from '../../support/written.ts'
 
 const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}
 const reason = 'พิมพ์ผิด'
@@ -49,6 +51,7 @@ test('a report that was signed and sent on paper needs no agency and no review h
   t.deepEqual((await pageOf(secretary, report)).notices, [])
   t.notRegex((await live('control-report', 2569)) ?? '', /ยังไม่ได้ดำเนินการ/)
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /ตามไฟล์สแกน/)
+  t.is((await fill(secretary, `${report}/revision`, {reason})).status, 409)
   t.is(await correct(report, '26/11/2569'), 422)
   t.is(await correct(report, '24/11/2569'), 303)
   t.regex((await live('control-report', 2569)) ?? '', /24 พฤศจิกายน/)
@@ -71,4 +74,35 @@ test('a risk plan counts from the day on which it was approved on paper', async 
   await record(plan)
   await send(secretary, `${plan}/revision`, {reason: 'เพิ่มความเสี่ยง'})
   t.deepEqual([await record(plan), await withdraw(plan)], [409, 409])
+})
+
+test('a signed report is amended by a second one; both stay, and the first day of sending counts', async (t) => {
+  const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
+  const {report, reviewed, merge, review} = await call()
+  const found = await watchWrites(deps)
+  async function signAndSend() {
+    await decide(await send(secretary, `${report}/proposal`), 'sign')
+    await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
+  }
+  const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
+  await reviewed()
+  t.is((await fill(secretary, `${report}/revision`, {reason})).status, 409)
+  await signAndSend()
+  await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
+  const first = await judged()
+  t.is((await fill(auditor, `${report}/revision`, {reason})).status, 403)
+  for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
+    await send(secretary, (await sectionOf(secretary, report, 'merged')).ways.at(-1).href, {reason})
+    await merge({addressee})
+    t.deepEqual(await judged(), first)
+    t.is((await fill(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
+    t.is(await record(report), 422, 'not before the first was signed')
+    await review()
+    await signAndSend()
+  }
+  t.deepEqual(await judged(), first)
+  t.is((await pageOf(secretary, report)).papers.length, 3)
+  t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
+  t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
+  t.deepEqual(found().unread, [])
 })

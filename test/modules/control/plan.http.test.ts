@@ -72,3 +72,22 @@ test('an auditor writes neither plan nor report, even where he is also their sec
   t.deepEqual(await mayEdit('control-secretary'), [true, true])
   t.deepEqual(await mayEdit('control-secretary', 'auditor'), [false, false])
 })
+
+test('a draft of the wrong year is removed with its risks, unless it has gone up', async (t) => {
+  const {secretary, auditor, send} = await controlOffice(t, await auditOffice(t))
+  async function begin() {
+    const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2569'})
+    await send(secretary, `${plan}/risks/new`, risk)
+    return plan
+  }
+  const reason = 'ผิดปี'
+  const wrong = await begin()
+  const {href} = (await sectionOf(secretary, wrong, 'risks')).ways.at(-1)
+  t.is((await fill(auditor, href, {reason})).status, 403)
+  t.is((await fill(secretary, href)).status, 422)
+  await send(secretary, href, {reason})
+  t.is((await secretary.client.get(wrong)).status, 404)
+  const plan = await begin()
+  await send(secretary, `${plan}/proposal`)
+  t.is((await fill(secretary, `${plan}/removal`, {reason})).status, 409)
+})

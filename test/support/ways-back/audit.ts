@@ -37,7 +37,11 @@ export const auditWaysBack: Record<string, WayBack> = {
   auditor_training: ['/audit/auditors/:id/trainings/:training/removal'],
   cross_reference: [`${engagement}/references/:fromId/:toId/removal`],
   distribution: [`${engagement}/distribution/:paper/:entry/mistake`, `${engagement}/correction`],
-  document_request: [`${engagement}/requests/:request/withdrawal`, `${engagement}/requests/:request/delivery/mistake`],
+  document_request: [
+    `${engagement}/requests/:request/files/removal`,
+    `${engagement}/requests/:request/withdrawal`,
+    `${engagement}/requests/:request/delivery/mistake`,
+  ],
   engagement: [
     `${engagement}/plan`,
     `${engagement}/correction`,
@@ -82,6 +86,7 @@ export const auditWaysBack: Record<string, WayBack> = {
   // An agency's next report of progress replaces its last.
   follow_up: [
     `${finding}/follow-ups/:step/mistake`,
+    `${finding}/agency-files/removal`,
     `${finding}/reopening`,
     '/audits/findings/:id/progress',
     '/recorded-later/:id/withdrawal',

@@ -2,6 +2,7 @@ import type {WayBack} from './way-back.ts'
 
 export const controlWaysBack: Record<string, WayBack> = {
   control_report: [
+    '/duties/control/reports/:id/revision',
     '/duties/control/reports/:id/call',
     '/duties/control/reports/:id/withdrawal',
     '/duties/control/reports/:id/merge',
@@ -17,7 +18,12 @@ export const controlWaysBack: Record<string, WayBack> = {
   ],
   control_row: ['/duties/control/assessments/:id/rows/:row', '/duties/control/assessments/:id/rows/:row/removal'],
   control_review: ['/duties/control/reports/:id/review'],
-  risk_plan: ['/duties/control/plans/:id/revision', '/recorded-later/:id/correction', '/recorded-later/:id/withdrawal'],
+  risk_plan: [
+    '/duties/control/plans/:id/removal',
+    '/duties/control/plans/:id/revision',
+    '/recorded-later/:id/correction',
+    '/recorded-later/:id/withdrawal',
+  ],
   planned_risk: [
     '/duties/control/plans/:id/risks/:risk',
     '/duties/control/plans/:id/risks/:risk/removal',

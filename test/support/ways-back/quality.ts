@@ -2,6 +2,7 @@ import type {WayBack} from './way-back.ts'
 
 export const qualityWaysBack: Record<string, WayBack> = {
   quality_assessment: [
+    '/audit/quality/assessments/:id/revision',
     '/audit/quality/assessments/:id/reopening',
     '/audit/quality/assessments/:id/removal',
     '/audit/quality/assessments/:id/sending',

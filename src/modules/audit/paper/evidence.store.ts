@@ -1,4 +1,5 @@
 import {type Reader, type Writer, withEvents} from '#core'
+import {invalidField} from '#lib'
 
 export const evidence = withEvents('evidence', {
   subject: 'WorkingPaper',
@@ -22,3 +23,9 @@ export const sameContent = (db: Reader, engagementId: string, sha256: string) =>
     .where('evidence.engagementId', '=', engagementId)
     .where('evidence.sha256', '=', sha256)
     .executeTakeFirst()
+
+/** A working paper refers to an agency's file without copying it. @throws Refusal invalid at `wrongScans` */
+export async function assertNotEvidence(db: Reader, fileIds: readonly string[]): Promise<void> {
+  const used = await db.selectFrom('evidence').select('id').where('fileId', 'in', fileIds).executeTakeFirst()
+  if (used) throw invalidField('wrongScans', 'auditSlip.problem.isEvidence')
+}

@@ -1,12 +1,15 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {type Attached, attachAll} from '#services/files'
+import {removeScans} from '#services/from-paper'
 import type {Upload} from '#web'
 import {engagementFor} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
+import {assertNotEvidence} from '../paper/evidence.store.ts'
 import {requireTeam} from '../team/team.ts'
+import type {WrongFiles} from '../wrong-files-form.ts'
 import type {ByHand, RequestsInput} from './document-request.fields.ts'
 import {requests, visibleRequest} from './document-request.store.ts'
 import {linesOf, requestSubject} from './document-request.ts'
@@ -104,4 +107,12 @@ export async function withdrawDelivery(tx: Tx, engagementId: string, id: string,
   const row = await requests.locked(tx, id, version, {engagementId})
   const waiting = {deliveredOn: null, deliveredByName: null, deliveryNote: null}
   await requests.change(tx, row, waiting, 'delivery-withdrawn', {reason})
+}
+
+/** The receipt and its day stay; `withdrawDelivery` takes them back. */
+export async function removeDeliveredFiles(tx: Tx, engagementId: string, id: string, input: WrongFiles) {
+  await askingOf(tx, engagementId)
+  await requests.locked(tx, id, null, {engagementId})
+  await assertNotEvidence(tx.db, input.wrongScans)
+  await removeScans(tx, requestSubject, id, input)
 }

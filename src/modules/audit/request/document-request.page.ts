@@ -53,6 +53,7 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
       delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
       line: open && may.ask ? linePath('request', agencyRequestPath(row.id), row.dueOn) : null,
       withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
+      wrongFiles: files.get(row.id)?.length && may.ask ? `${path}/${row.id}/files/removal` : null,
       mistake: row.deliveredOn && may.ask ? `${path}/${row.id}/delivery/mistake` : null,
     }
   })

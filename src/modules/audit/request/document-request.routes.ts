@@ -1,13 +1,20 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {filesForMany} from '#services/files'
+import {filesForMany, filesOfRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {mistakeForm} from '../mistake-form.ts'
-import {askForDocuments, recordDelivery, withdrawDelivery, withdrawRequest} from './document-request.actions.ts'
+import {wrongFilesForm} from '../wrong-files-form.ts'
+import {
+  askForDocuments,
+  recordDelivery,
+  removeDeliveredFiles,
+  withdrawDelivery,
+  withdrawRequest,
+} from './document-request.actions.ts'
 import {checkRequests, handDeliveryFields, requestFields} from './document-request.fields.ts'
 import {crumbsOf, requestsPage} from './document-request.page.ts'
 import {requestsOf} from './document-request.store.ts'
@@ -96,6 +103,12 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     }),
     version: ({entry}) => entry.version,
     run: (tx, {id, entry}, {reason}, {version}) => withdrawDelivery(tx, id, entry.id, {reason, version}),
+  })
+  form('files', {
+    path: `${one}/files/removal`,
+    load: ofRequest.load,
+    ...wrongFilesForm(({request}: WithRequest) => filesOfRecord(deps.db, requestSubject, request.id)),
+    run: (tx, {id, request}, input) => removeDeliveredFiles(tx, id, request.id, input),
   })
   form('hand', {
     path: `${one}/delivery`,

@@ -1,10 +1,10 @@
 import type {Reader} from '#core'
 import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {propose} from '#services/approvals'
+import {decisionsOf, propose} from '#services/approvals'
 import {addMonths} from '#thai'
 import type {Input} from '#web'
-import {matters, mostRows, planPath} from '../control.ts'
+import {matters, mostRows, planPath, planSubject} from '../control.ts'
 import type {PlanTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import {plans, risks, risksOf} from './plan.store.ts'
@@ -74,6 +74,14 @@ export async function revisePlan(tx: Tx, id: string, reason: string, version: nu
   const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
   await plans.change(tx, plan, {state: 'draft'}, 'revised', {reason})
+}
+
+/** For a year that was begun by mistake. @throws Refusal conflict: a paper went up, which needs its record */
+export async function removePlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const plan = await plans.lockForUpdate(tx, id, 'edit', version)
+  if ((await decisionsOf(tx.db, planSubject, id)).length > 0) throw conflict('control.problem.planWentUp')
+  for (const risk of await risksOf(tx.db, id)) await risks.remove(tx, risk, 'risk-removed')
+  await plans.remove(tx, plan, 'removed', {reason})
 }
 
 export async function requireRisks(db: Reader, id: string): Promise<void> {

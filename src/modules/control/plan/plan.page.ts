@@ -67,6 +67,7 @@ export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, to
           drafts && link('addRisk', 'risks/new'),
           drafts && !approvedOn && risks.length > 0 && link('planFromPaper', 'from-paper'),
           revises && link('revise', 'revision'),
+          drafts && !approvedOn && link('removePlan', 'removal'),
         ],
       },
     ],

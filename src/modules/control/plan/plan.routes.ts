@@ -2,9 +2,10 @@ import type {Translate} from '#core'
 import {notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {addMonths, fiscalYearOf} from '#thai'
 import {type Ctx, type DefinePages, field, loadById, queryOf, readerOf} from '#web'
-import {planPath, planSubject} from '../control.ts'
+import {controlPath, planPath, planSubject} from '../control.ts'
 import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {showRecord} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
@@ -75,6 +76,15 @@ export const planRoutes: DefinePages = (router, deps) => {
     fields: {reason: field.textarea(2000, {rows: 3})},
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => act.revisePlan(tx, id, reason, version),
+  })
+  form('removePlan', {
+    path: `${one}/removal`,
+    load: editable,
+    fields: {reason: slipReason},
+    version: ({version}) => version,
+    page: () => ({grave: true}),
+    run: (tx, {id}, {reason}, {version}) => act.removePlan(tx, id, reason, version),
+    redirect: () => controlPath,
   })
   form('addRisk', {
     path: `${one}/risks/new`,

@@ -14,14 +14,16 @@ import {reportSheets} from './report.paper.ts'
 import {reportById, reports, reviewOf} from './report.store.ts'
 import {type Merged, mergedOf} from './report.ts'
 
-function assertYearOver({fiscalYear}: ReportTable, doneOn: Day): void {
-  if (doneOn < fiscalYearEnd(fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
+function assertSignable(report: ReportTable, doneOn: Day): void {
+  if (doneOn < fiscalYearEnd(report.fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
+  const day = mergedOf(report)?.amends?.signedOn
+  if (day && doneOn < day) throw invalidField('doneOn', 'control.problem.beforeFirst', {day})
 }
 
 /** What was merged and reviewed here before that day is what he signed. Otherwise only the scan tells. */
 export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
   const report = await openReport(tx, id, version)
-  assertYearOver(report, input.doneOn)
+  assertSignable(report, input.doneOn)
   await markFromPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
   const reviewedOn = report.state === 'reviewed' && (await reviewOf(tx.db, id))?.signedOn
   const province = (await directoryOn(tx.db)).get(report.unitId)?.name ?? ''
@@ -41,7 +43,7 @@ export const reportSigned: PaperAct = {
   async correct(tx, entry, facts, deps) {
     const report = await reports.locked(tx, entry.subjectId, null)
     const {doneOn: on} = facts
-    assertYearOver(report, on)
+    assertSignable(report, on)
     if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
     await reports.change(tx, report, signedAs(report, facts))
     await correctEarlierApproval(tx, deps, entry, facts)

@@ -2,13 +2,14 @@ import {assertUnchanged, type Deps, differs, insertOrRefuse, type Reader, type T
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
 import {propose} from '#services/approvals'
+import {paperEntriesOf} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {assessments, assessmentsOf, rowsOfReport} from '../assessment/assessment.store.ts'
-import {matters} from '../control.ts'
+import {matters, reportSubject} from '../control.ts'
 import type {AssessmentTable, ReportTable} from '../tables.ts'
 import {reports, reviewOf, reviews} from './report.store.ts'
-import {isOpen, type Merged, mergedOf, type mergeFields, verdictOf} from './report.ts'
+import {firstSentOn, isOpen, type Merged, mergedOf, type mergeFields, verdictOf} from './report.ts'
 
 type Call = {dueOn: Day; agencies: string[]}
 
@@ -106,6 +107,8 @@ export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeF
   const province = (await directoryOn(tx.db)).get(report.unitId)?.name ?? ''
   const merged: Merged = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
   if (verdict === 'inadequate') merged.inadequate = true
+  const amends = mergedOf(report)?.amends
+  if (amends) merged.amends = amends
   const changes = {...texts, content: JSON.stringify(merged)}
   if (report.state !== 'collecting' && !differs(report, changes)) return
   const after = {verdict, rowsMerged: rows.length, ...(leftOut.length > 0 && {leftOut: leftOut.map(({risk}) => risk)})}
@@ -129,4 +132,19 @@ export async function sendReport(tx: Tx, id: string, input: {letter: string; sen
   const report = await reports.lockForUpdate(tx, id, 'edit', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
   await reports.change(tx, report, {...input, state: 'sent'}, 'sent')
+}
+
+/** A signature that was recorded from paper has its way back at its mark. */
+export const isAmendable = async (db: Reader, {id, signedOn}: ReportTable): Promise<boolean> =>
+  signedOn !== null && (await paperEntriesOf(db, {subject: reportSubject, id})).length === 0
+
+/** Opens a signed report, to be signed and sent again. Its paper and its forms stay. @throws Refusal conflict */
+export async function amendReport(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const report = await reports.lockForUpdate(tx, id, 'edit', version)
+  if (!(await isAmendable(tx.db, report))) throw conflict('control.problem.notAmendable')
+  const merged = mergedOf(report)
+  const amends = {reason, signedOn: merged?.amends?.signedOn ?? report.signedOn, sentOn: firstSentOn(report)}
+  const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null}
+  const content = JSON.stringify({...merged, amends})
+  await reports.change(tx, report, {...unsigned, content, state: 'reviewed'}, 'revised', {reason})
 }

@@ -7,7 +7,7 @@ import {assessmentPath, eachComponent, reportPath, reportSubject, reviewSubject}
 import {badgeOf, factsOf, type Section, stepLink, type View} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {lastDays} from '../tasks.ts'
-import {isUntouched} from './report.actions.ts'
+import {isAmendable, isUntouched} from './report.actions.ts'
 import {reviewOf} from './report.store.ts'
 import {isDisputed, isOpen, mergedOf, verdictOf} from './report.ts'
 
@@ -55,7 +55,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
   const canEdit = can(ability, 'edit', reportSubject, report)
   const isAuditor = can(ability, 'write', reviewSubject, report)
   const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
-  const onPaper = mergedOf(report)?.onPaper
+  const {onPaper, amends} = mergedOf(report) ?? {}
   const merged = state === 'collecting' || onPaper ? null : mergedOf(report)
   const open = isOpen(report)
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
@@ -73,12 +73,15 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     badge: badgeOf(state, t),
     lead: sentOn
       ? t('control.sentOn', {day: sentOn, letter: letter ?? ''})
-      : t('control.lastDay', {day: lastDay(fiscalYear) ?? ''}),
+      : amends?.sentOn
+        ? t('control.firstSentOn', {day: amends.sentOn})
+        : t('control.lastDay', {day: lastDay(fiscalYear) ?? ''}),
     way: days.map((day, at) => ({
       ...{place: at + 1, label: t(`control.way.${at + 1}`), on: short(day)},
       ...{done: at < done, current: at === done},
     })),
     notices: [
+      amends && {tone: 'info', title: t('control.amends', {day: amends.signedOn}), text: amends.reason},
       review?.state === 'void' && {tone: 'attention', title: t('control.voided')},
       open &&
         merged &&
@@ -117,6 +120,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
           merged && merge,
           canEdit && open && isOver && link('reportFromPaper', 'from-paper'),
           canEdit && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},
+          canEdit && (await isAmendable(deps.db, report)) && link('amend', 'revision'),
         ],
       },
       {

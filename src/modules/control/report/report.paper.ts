@@ -24,7 +24,7 @@ const governorOf = ({province}: Merged) => `ผู้ว่าราชการ
 /** Management certifies its own finding, and does not hide that the auditors signed a worse one. */
 function formOne(report: ReportTable, merged: Merged, review: ReviewTable | undefined): Leaf {
   const {fiscalYear, addressee, conclusion} = report
-  const {province, rows, missing, inadequate} = merged
+  const {province, rows, missing, inadequate, amends} = merged
   const open = rows.filter(({improvement}) => improvement !== null)
   const listed = (part: number, describe: (row: SheetRow) => string) =>
     open.map((row, at) => text(`${part}.${at + 1} ${describe(row)}`))
@@ -40,6 +40,7 @@ function formOne(report: ReportTable, merged: Merged, review: ReviewTable | unde
     head: ['หนังสือรับรองการประเมินผลการควบคุมภายใน', '(ระดับหน่วยงานของรัฐ)'],
     to: addressee ?? '',
     blocks: [
+      ...(amends ? [text(`ฉบับแก้ไขของรายงานที่ลงนามเมื่อวันที่ ${longDay(amends.signedOn)} เหตุที่แก้ไข: ${amends.reason}`)] : []),
       text(
         `${province} ได้ประเมินผลการควบคุมภายในของหน่วยงาน สำหรับปีสิ้นสุดวันที่ ${yearEnd(fiscalYear)} ด้วยวิธีการที่หน่วยงานกำหนด ซึ่งเป็นไปตาม${standard} ${assurance}`,
       ),
@@ -145,7 +146,7 @@ export const certificateApproval: ApprovalKind = {
     const merged = report && mergedOf(report)
     if (!report || !merged) return null
     const {sent, missing, province} = merged
-    const title = `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}`
+    const title = `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}${merged.amends ? ' (ฉบับแก้ไข)' : ''}`
     const about = {unitId: report.unitId, unitName: province, title, amount: null}
     if (merged.onPaper) return {...about, document: {opening: seeScan, blocks: [], closing: ''}}
     if (review?.state !== 'signed' || !review.signedOn) return null
@@ -170,7 +171,8 @@ export const certificateApproval: ApprovalKind = {
   async reopen(tx, id) {
     const report = await reports.locked(tx, id, null)
     const isFromPaper = (await paperEntriesOf(tx.db, {subject: reportSubject, id})).length > 0
-    if (isFromPaper || (report.state !== 'reviewed' && report.state !== 'signed'))
+    const isBeingAmended = report.signedOn === null && mergedOf(report)?.amends
+    if (isFromPaper || isBeingAmended || (report.state !== 'reviewed' && report.state !== 'signed'))
       throw conflict('decision.problem.tookEffect')
     await reports.change(tx, report, {state: 'proposed', signedOn: null, signature: null}, 'proposed')
   },

@@ -3,6 +3,7 @@ import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
 import {problemAt, ticked} from '#web/fields'
@@ -158,6 +159,13 @@ export const reportRoutes: DefinePages = (router, deps) => {
     fields: approvalFields,
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => recordSignedReport(tx, deps, id, input, version),
+  })
+  form('amend', {
+    path: `${one}/revision`,
+    load: editable,
+    fields: {reason: slipReason},
+    version: ({version}) => version,
+    run: (tx, {id}, {reason}, {version}) => act.amendReport(tx, id, reason, version),
   })
   form('send', {
     path: `${one}/sending`,

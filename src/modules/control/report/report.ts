@@ -1,4 +1,5 @@
 // The province's report on internal control: called for, merged, reviewed, signed and sent.
+import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {optionalChoice, problemAt, ticked} from '#web/fields'
 import {eachComponent} from '../control.ts'
@@ -22,6 +23,8 @@ export type Merged = {
   inadequate?: true
   /** It was merged and reviewed outside the program, so only its scan says what was signed. */
   onPaper?: true
+  /** It amends a signed report: why, and when the report was first signed and first sent. */
+  amends?: {reason: string; signedOn: Day; sentOn: Day | null}
 }
 
 const verdicts = ['adequate', 'inadequate'] as const
@@ -31,6 +34,9 @@ export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined
   !inadequate && review?.state === 'signed' && review.opinion === 'inadequate'
 
 export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null => content && JSON.parse(content)
+
+/** An amendment does not make a report late that was sent in time. */
+export const firstSentOn = (report: ReportTable): Day | null => mergedOf(report)?.amends?.sentOn ?? report.sentOn
 
 export const longestMerged = 16_000
 

@@ -1,20 +1,31 @@
 // The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
+
 import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
 import {auditProposal} from '#modules/audit'
 import {showIssued} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {edition} from '../standard/standard.ts'
 import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
 import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
 import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
-import {assessmentPath, assessmentsPath, isCompleted, isHeard, isOfPast, isOpen, takesOverall} from './assessment.ts'
+import {
+  assessmentPath,
+  assessmentsPath,
+  isBeingAmended,
+  isCompleted,
+  isHeard,
+  isOfPast,
+  isOpen,
+  takesOverall,
+} from './assessment.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
-import {concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
+import {amendAssessment, concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
 import {lacksOf} from './practice-rows.page.ts'
 import {returnAnswers, sendDraft} from './practice-score.actions.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
@@ -58,6 +69,7 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
       if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
     },
     fields: conclusionFields,
+    adapt: (row) => (isBeingAmended(row) ? {completedOn: null, improvementPlanOn: null, reportedOn: null} : {}),
     widgets: async (row) => ({
       overall: takesOverall(row, await scoresOfAssessments(deps.db, [row.id]), deps.clock.today())
         ? {
@@ -105,14 +117,21 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   form('sendingForm', {
     path: `${one}/sending`,
     load: loadAssessment(deps, 'edit'),
-    requireOpen({reportedOn}) {
-      if (reportedOn === null) throw conflict('assessment.problem.notReported')
+    requireOpen({state}) {
+      if (state !== 'reported') throw conflict('assessment.problem.notReported')
     },
     fields: sendingFields,
     values: (row) => row,
     ...named,
     run: (tx, {id}, input, {version}) => sendAssessment(tx, deps, id, {...input, version}),
     flash: 'assessment.said.sent',
+  })
+  form('amend', {
+    path: `${one}/revision`,
+    load: loadAssessment(deps, 'propose'),
+    fields: {reason: slipReason},
+    ...named,
+    run: (tx, {id}, {reason}, {version}) => amendAssessment(tx, id, reason, version),
   })
   givingUpRoutes(router, deps)
   router.get(`${one}/print`, (ctx) => showDocument(ctx, deps, 'print'))
@@ -141,6 +160,7 @@ function givingUpRoutes(router: Routes, deps: Deps): void {
 
 /** Shows the memorandum to the governor, or the letter that sends the results to the Department afterwards. */
 async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
-  const {id} = await assessmentOf(ctx, deps)
-  await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, id)
+  const row = await assessmentOf(ctx, deps)
+  const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)
+  await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting})
 }

@@ -4,7 +4,7 @@ import {formatDay} from '#thai'
 import type {AssessorTable} from '../assessor/tables.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import type {Edition} from '../standard/standard.ts'
-import {isSelf} from './assessment.ts'
+import {isBeingAmended, isSelf} from './assessment.ts'
 import {externalKind} from './external-kind.ts'
 import {concluded, practicesOf, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -33,6 +33,7 @@ export function assessmentDocument(reported: Reported): DocumentBody {
   return {
     opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorText(row)}) ดังนี้`,
     blocks: [
+      ...lines(isBeingAmended(row) ? `ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่ ${day(row.reportedOn)}` : null),
       {kind: 'facts', rows: factsOf(reported)},
       ...lines(row.summary),
       ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),

@@ -17,7 +17,7 @@ export const assessmentLetter: DocumentTemplate = {
   view: 'audit/letter',
   async draw(deps, db, id) {
     const row = await assessmentById(db, id)
-    const content = row?.reportedOn ? await contentNow(db, row) : null
+    const content = row?.state === 'reported' ? await contentNow(db, row) : null
     if (!row || !content) return null
     const names = await officeNames(deps, db, row.unitId)
     const from = await letterheadOf(deps, db, row.unitId)

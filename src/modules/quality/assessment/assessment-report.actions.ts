@@ -1,10 +1,10 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {type Ended, propose} from '#services/approvals'
+import {decisionsOf, type Ended, propose} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import type {Sending} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {assessmentMatter} from './assessment.ts'
+import {assessmentMatter, assessmentSubject, isBeingAmended} from './assessment.ts'
 import {assessmentDocument} from './assessment-document.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {reportedOf} from './read-report.ts'
@@ -28,8 +28,10 @@ export async function proposeAssessment(
 /** Sent back or recalled, the assessment is concluded again and may be reopened. */
 export async function assessmentEnded(tx: Tx, id: string, {state, on, decisionId}: Ended): Promise<void> {
   const row = await assessments.locked(tx, id, null)
+  // an amended report needs a letter of its own
+  const noted = isBeingAmended(row) ? {sentOn: null, sentLetter: null} : {reportedOn: on}
   const changes =
-    state === 'noted' ? {state: 'reported' as const, reportedOn: on} : {state: 'concluded' as const, document: null}
+    state === 'noted' ? {state: 'reported' as const, ...noted} : {state: 'concluded' as const, document: null}
   await assessments.change(tx, row, {...changes, decisionId}, state, {after: {day: on}})
 }
 
@@ -38,7 +40,9 @@ export async function reopenReport(tx: Tx, id: string): Promise<void> {
   const row = await assessments.locked(tx, id, null)
   if (row.state !== 'reported' || row.document === null || row.sentOn !== null)
     throw conflict('decision.problem.tookEffect')
-  await assessments.change(tx, row, {state: 'proposed', reportedOn: null}, 'proposed')
+  const [, ...earlier] = await decisionsOf(tx.db, assessmentSubject, id)
+  const reportedOn = earlier.some(({state}) => state === 'noted') ? row.reportedOn : null
+  await assessments.change(tx, row, {state: 'proposed', reportedOn}, 'proposed')
 }
 
 /**
@@ -52,7 +56,7 @@ export async function sendAssessment(
   {sentOn, sentLetter, version}: Sending,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
-  if (row.reportedOn === null) throw conflict('assessment.problem.notReported')
+  if (row.reportedOn === null || isBeingAmended(row)) throw conflict('assessment.problem.notReported')
   if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
   await assessments.change(tx, row, {sentOn, sentLetter}, 'sent')

@@ -122,7 +122,7 @@ async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
 export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   const next = standardsOn(tx.today)
-  if (!isOpen(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
+  if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
   const there = new Set(practicesOf(next).map(({practice}) => practice.code))
   const gone = rows.filter(({practice}) => !there.has(practice))

@@ -33,7 +33,7 @@ export const conclusionFields = {
     optionalText(60),
   ),
   summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
-  completedOn: field.date({label: 'assessment.fact.completedOn'}),
+  completedOn: field.omissible(field.date({label: 'assessment.fact.completedOn'})),
   improvementPlanOn: dayOnPaper('improvementPlanOn'),
   reportedOn: dayOnPaper('reportedOn'),
 }

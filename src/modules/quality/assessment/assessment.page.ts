@@ -19,10 +19,12 @@ import {
   awaitsSteps,
   isAssessorsTurn,
   isBeforeReport,
+  isBeingAmended,
   isCompleted,
   isHeard,
   isOpen,
   isSelf,
+  mayAmend,
   mayReopen,
 } from './assessment.ts'
 import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
@@ -61,7 +63,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
     guide: guideOf(read, reader),
     ...deeds(read, reader),
     replaced: replaced(row, by, reader),
-    lacks: may('score') && !isCompleted(row) ? lacksOf(read, t) : null,
+    lacks: may('score') && (!isCompleted(row) || isBeingAmended(row)) ? lacksOf(read, t) : null,
     remarks: remarksOf(read, may('answer'), t),
     result: resultOf(row, by, scores, reader),
     facts: factsOf(row, by, scores, reader),
@@ -120,6 +122,8 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   const {version} = row
   const scored = !scores.some((each) => lackForDraft(each, read.by.scale))
   const complete = lacksOf(read, t) === null
+  const isSendable = row.state === 'reported' && !isSelf(row)
+  const item = (key: string, icon: string, path: string) => ({label: t(key), icon, href: `${pagePath}/${path}`})
   const confirm = (verb: string, path: string, danger?: true) =>
     confirmButton(
       {
@@ -145,14 +149,11 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
     reopen: mayReopen(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
     print: isCompleted(row) ? `${pagePath}/print` : null,
     menu: [
-      ...(row.reportedOn !== null && !isSelf(row)
-        ? [{label: t('assessment.report.letter'), icon: 'mail', href: `${pagePath}/letter`}]
-        : []),
-      ...(row.reportedOn !== null && !isSelf(row) && may('edit')
-        ? [{label: t('assessment.sendingForm.title'), icon: 'pencil', href: `${pagePath}/sending`}]
-        : []),
+      ...(isSendable ? [item('assessment.report.letter', 'mail', 'letter')] : []),
+      ...(isSendable && may('edit') ? [item('assessment.sendingForm.title', 'pencil', 'sending')] : []),
+      ...(mayAmend(row) && may('propose') ? [item('assessment.amend.title', 'pencil', 'revision')] : []),
       ...(isBeforeReport(row) && !isCompleted(row) && may('edit')
-        ? [{label: t('assessment.giveUp.title'), icon: 'trash', href: `${pagePath}/removal`}]
+        ? [item('assessment.giveUp.title', 'trash', 'removal')]
         : []),
     ],
   }
@@ -167,7 +168,7 @@ function replaced(
   {ability, lang, today, t}: PageReader,
   next = standardsOn(today),
 ) {
-  if (!isOpen(row) || next.edition === row.edition) return null
+  if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) return null
   const names = {old: by.name[lang], now: next.name[lang]}
   return {
     callout: {

@@ -37,11 +37,17 @@ export const takesOverall = (row: QualityAssessmentTable, scores: readonly Pract
   isOfPast(row, today) && scores.every(({score}) => score === null)
 
 /**
- * Once the governor has seen the report in the program, it stays as it is. What was entered from paper may be
+ * Once the governor has seen the report in the program, it is amended. What was entered from paper may be
  * corrected.
  */
 export const mayReopen = ({state, decisionId}: Pick<QualityAssessmentTable, 'state' | 'decisionId'>): boolean =>
   state === 'concluded' || (state === 'reported' && decisionId === null)
+
+/** Whether a report that the governor has seen is on its way to him again. The first one's days go on counting. */
+export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable, 'state' | 'reportedOn'>): boolean =>
+  reportedOn !== null && state !== 'reported'
+
+export const mayAmend = (row: QualityAssessmentTable): boolean => row.state === 'reported' && !mayReopen(row)
 
 export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean => completedOn !== null
 

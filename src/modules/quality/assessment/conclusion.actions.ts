@@ -1,11 +1,21 @@
-import type {Deps, Tx} from '#core'
+import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {noteLateEntry, type PaperAct} from '#services/from-paper'
 import {planImprovements} from '../improvement/improvement-plan.actions.ts'
 import {edition, type Scale} from '../standard/standard.ts'
 import type {ConclusionText} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {assessmentSubject, isHeard, isOfPast, isOpen, isSelf, mayReopen, takesOverall} from './assessment.ts'
+import {
+  assessmentSubject,
+  isBeingAmended,
+  isHeard,
+  isOfPast,
+  isOpen,
+  isSelf,
+  mayAmend,
+  mayReopen,
+  takesOverall,
+} from './assessment.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded, lackOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -34,6 +44,9 @@ export async function concludeAssessment(
   const isOverall = overall !== null && takesOverall(row, rows, tx.today)
   const band = isOverall ? bandNamed(overall, scale) : bandScored(row, rows, scale)
   const planned = !isOverall && (await planImprovements(tx, row, rows))
+  const event = {after: {conclusion: band.th}}
+  if (isBeingAmended(row))
+    return assessments.change(tx, row, {state: 'concluded', conclusion: band.name, summary}, 'concluded', event)
   const changes = {
     state: reportedOn === null ? 'concluded' : 'reported',
     reportedOn,
@@ -42,8 +55,9 @@ export async function concludeAssessment(
     completedOn,
     improvementPlanOn: improvementPlanOn ?? (planned ? tx.today : null),
   } as const
-  await assessments.change(tx, row, changes, 'concluded', {after: {conclusion: band.th}})
-  await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: id, unitId: row.unitId}, completedOn)
+  await assessments.change(tx, row, changes, 'concluded', event)
+  if (completedOn)
+    await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: id, unitId: row.unitId}, completedOn)
 }
 
 function bandNamed(overall: string, {conclusion}: Scale) {
@@ -68,5 +82,16 @@ export async function reopenAssessment(tx: Tx, id: string): Promise<void> {
   if (!mayReopen(row)) throw conflict('assessment.problem.state')
   const state = isSelf(row) || row.onPaper === 1 ? 'scoring' : 'finalising'
   const open = {state, conclusion: null, completedOn: null, reportedOn: null} as const
-  await assessments.change(tx, row, open, 'reopened')
+  await assessments.change(tx, row, isBeingAmended(row) ? {state} : open, 'reopened')
+}
+
+/**
+ * Begins the amendment of a report that the governor has noted; his paper stays. What assessors from outside scored in
+ * the program is reopened only by them. @throws Refusal conflict
+ */
+export async function amendAssessment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const row = await assessments.lockForUpdate(tx, id, 'propose', version)
+  if (!mayAmend(row)) throw conflict('assessment.problem.state')
+  const state = can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
+  await assessments.change(tx, row, {state, document: null}, 'revised', {reason})
 }

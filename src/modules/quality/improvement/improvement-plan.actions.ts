@@ -1,5 +1,7 @@
 // The plan that follows an assessment: its gaps with their remedies, and what earlier plans left open.
+
 import type {Tx} from '#core'
+import {isBeingAmended} from '../assessment/assessment.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {actionsOfAssessment, deleteAction, followUps, improvements, standingActions} from './improvement.store.ts'
 import {isPlanned, isStanding} from './improvement.ts'
@@ -17,9 +19,9 @@ export async function planImprovements(
   rows: readonly PracticeScoreTable[],
 ): Promise<boolean> {
   const own = await actionsOfAssessment(tx.db, assessment.id)
-  const earlier = (await standingActions(tx.db, assessment.unitId)).filter(
-    ({assessmentId}) => assessmentId !== assessment.id,
-  )
+  // the first conclusion took over the earlier plans, so what stands elsewhere now belongs to later ones
+  const standing = isBeingAmended(assessment) ? [] : await standingActions(tx.db, assessment.unitId)
+  const earlier = standing.filter(({assessmentId}) => assessmentId !== assessment.id)
   const wanted = needed(rows)
   await renew(tx, own, wanted)
   const fresh = wanted

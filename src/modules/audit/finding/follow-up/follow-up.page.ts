@@ -39,6 +39,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   })
   const confirmed = responses.filter(isConfirmed)
   const response = confirmed.at(-1)
+  const fromAgency = [...confirmed, ...steps.filter(({kind}) => kind === 'progress')]
   const goesOn = open && finding.engagementState !== 'cancelled'
   const replies = response && linkTo('follow-up', 'reply', goesOn && mayReply(response, finding.reportSubmittedOn))
   const extensionRequest =
@@ -92,6 +93,11 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
       closure: linkTo('close', 'closure', open && finding.verifiedOn !== null),
       reopening: linkTo('close', 'reopening', finding.state === 'closed' && finding.engagementState !== 'closed'),
     },
+    wrongFiles: linkTo(
+      'follow-up',
+      'agency-files/removal',
+      fromAgency.some(({id}) => files.get(id)?.length),
+    ),
     notYet: notYetOf(open && finding.verifiedOn === null, waiting, t),
   }
 }

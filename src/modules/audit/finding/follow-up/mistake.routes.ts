@@ -3,6 +3,7 @@ import {slipReason} from '#services/from-paper'
 import type {Routes} from '#web'
 import {field, formGroup, loadById} from '#web'
 import {mistakeForm} from '../../mistake-form.ts'
+import {wrongFilesForm} from '../../wrong-files-form.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {crumbsFromBoard} from '../finding-forms.ts'
@@ -10,6 +11,7 @@ import type {FindingTable} from '../tables.ts'
 import {standingSteps} from './follow-up.store.ts'
 import {withdrawnBy} from './follow-up.ts'
 import {settersOf, withdrawFollowUp} from './mistake.actions.ts'
+import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
 
 const fields = {
   returned: field.money({zero: true}, {help: true, optional: true}),
@@ -20,6 +22,13 @@ const fields = {
 export function followUpMistakeRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<FindingTable>(router, deps, {messages: 'auditSlip', above: crumbsFromBoard})
   const followable = loadById(deps, findings, 'follow-up')
+  form('files', {
+    path: `${findingPath(':id')}/agency-files/removal`,
+    load: followable,
+    ...wrongFilesForm(({id}: FindingTable) => filesFromAgency(deps.db, id)),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => removeAgencyFiles(tx, id, input, version),
+  })
   form('mistake', {
     path: `${findingPath(':id')}/follow-ups/:step/mistake`,
     ...mistakeForm({

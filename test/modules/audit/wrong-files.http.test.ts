@@ -1,0 +1,56 @@
+import test from 'ava'
+import {fill, scan} from '../../support/audit-paper.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {mistakeLinks, resend} from '../../support/audit-slips.ts'
+import {answer, auditedAgency} from '../../support/follow-up.ts'
+import {written} from '../../support/working-papers.ts'
+
+const files = [{...scan, field: 'files'}]
+
+test('an auditor deletes what came with an answer or progress, but not the last evidence of a verdict', async (t) => {
+  const {auditor, contact, head, issued, rowOf, address, deps} = await auditedAgency(t)
+  const id = await issued()
+  const page = `/audit/findings/${id}`
+  const form = `${page}/agency-files/removal`
+  const fileOf = async (subject: string) =>
+    (await deps.db.selectFrom('file').select('id').where('subject', '=', subject).executeTakeFirstOrThrow()).id
+  await fill(contact.client, `/audits/findings/${id}/response`, answer(), files)
+  const wrongScans = await fileOf('AgencyAnswer')
+  await resend(t, auditor, form, {wrongScans, version: String((await rowOf(id)).version)}, 422)
+  await send(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  await fill(head.client, `/audits/findings/${id}/progress`, {percent: '100', words: 'ครบ'}, files)
+  await resend(t, auditor, `${page}/verification`, {outcome: 'verified', words: 'ครบ'})
+  t.true((await auditor.client.get(page)).text.includes(form))
+  await resend(t, contact, form, {wrongScans}, 404)
+  await resend(t, auditor, form, {wrongScans, reason: ''}, 422)
+  const paper = await send(t, auditor, `${address}/papers`, {...written, reference: 'A-1'})
+  await send(t, auditor, `${paper}/evidence/sent`, {sent: wrongScans})
+  await resend(t, auditor, form, {wrongScans}, 422)
+  const evidence = await deps.db.selectFrom('evidence').select('id').executeTakeFirstOrThrow()
+  await send(t, auditor, `${paper}/evidence/${evidence.id}/removal`)
+  await resend(t, auditor, form, {wrongScans})
+  t.is((await head.client.get(`/files/${wrongScans}`)).status, 404)
+  const last = {wrongScans: await fileOf('AgencyFollowUp')}
+  await resend(t, auditor, form, last, 409)
+  await resend(t, auditor, (await mistakeLinks(auditor, page))[0])
+  await resend(t, auditor, form, last)
+  const {text} = await auditor.client.get(page)
+  t.false(text.includes(form))
+  t.regex(text, /ลบไฟล์ที่หน่วยรับตรวจส่งผิด/)
+})
+
+test('the team deletes a file of one request, and its receipt stays; a working paper keeps its evidence', async (t) => {
+  const {auditor, contact, address, bring} = await auditedAgency(t)
+  await bring({notifiedOn: '2026-11-01'})
+  const items = async () => (await read(auditor, `${address}/requests`)).items
+  await resend(t, auditor, `${address}/requests/new`, {what: 'สัญญา\nทะเบียน', dueOn: '1/2/2570'})
+  for (const {id} of await items()) await contact.client.upload(`/audits/requests/${id}/delivery`, {}, files)
+  const [one, other] = await items()
+  await resend(t, auditor, one.wrongFiles, {wrongScans: other.files[0].id}, 422)
+  await resend(t, contact, one.wrongFiles, {wrongScans: one.files[0].id}, 404)
+  await resend(t, auditor, one.wrongFiles, {wrongScans: one.files[0].id})
+  t.deepEqual(await items(), [{...one, files: [], wrongFiles: null}, other])
+  const paper = await send(t, auditor, `${address}/papers`, {...written, reference: 'A-1'})
+  await send(t, auditor, `${paper}/evidence/sent`, {sent: other.files[0].id})
+  t.regex(await resend(t, auditor, other.wrongFiles, {wrongScans: other.files[0].id}, 422), /ใช้เป็นหลักฐาน/)
+})

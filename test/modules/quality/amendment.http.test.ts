@@ -1,0 +1,75 @@
+import test, {type ExecutionContext} from 'ava'
+import {conclude, practice, score} from '../../support/assessments.ts'
+import {auditOffice, type Staff} from '../../support/audit-office.ts'
+import {idIn, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
+import {resend} from '../../support/audit-slips.ts'
+import {assessed} from '../../support/quality.ts'
+import {watchWrites} from '../../support/written.ts'
+
+async function report(
+  t: ExecutionContext,
+  {chief, governor}: Record<'chief' | 'governor', Staff>,
+  page: string,
+  outcome = takenNote,
+) {
+  const paper = await send(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
+  await send(t, governor, `${paper}/signature`, outcome)
+}
+
+test('an amended report keeps the first one and its days, and leaves a later plan alone', async (t) => {
+  const office = await auditOffice(t)
+  const {chief, auditor, deps} = office
+  async function assess(year: string) {
+    const page = await send(t, auditor, '/audit/quality/assessments', {year})
+    await score(t, auditor, page, '4')
+    await practice(t, auditor, page, (await read(auditor, page)).groups[0].items[0].code, {gap: 'ขาด', remedy: 'เติม'})
+    await conclude(t, chief, page, 'ข้อความแรก')
+    return page
+  }
+  const page = await assess('2569')
+  await resend(t, chief, `${page}/revision`, {}, 409)
+  await report(t, office, page)
+  const days = {completedOn: '2026-10-05', reportedOn: '2026-10-09'}
+  await deps.db.updateTable('qualityAssessment').set(days).execute()
+  const later = await assess('2570')
+  const {actions} = await read(chief, later)
+  const found = await watchWrites(deps)
+  await resend(t, auditor, `${page}/revision`, {}, 403)
+  await resend(t, chief, (await read(chief, page)).menu[0].href)
+  await resend(t, chief, `${page}/conclusion`)
+  await report(t, office, page, sendBack)
+  await send(t, chief, `${page}/reopening`)
+  await resend(t, chief, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
+  await report(t, office, page)
+  t.like(await deps.db.selectFrom('qualityAssessment').selectAll().where('id', '=', idIn(page)).execute(), [
+    {...days, state: 'reported'},
+  ])
+  t.regex((await chief.client.get(`${page}/print`)).text, /ฉบับแก้ไขของ.*ข้อความหลัง/s)
+  t.regex((await chief.client.get(`${page}/print?edition=1`)).text, /ข้อความแรก/)
+  t.deepEqual((await read(chief, later)).actions, actions)
+  t.deepEqual(found().unread, [])
+})
+
+test('only its assessor changes an external assessment, and the amendment is sent once it is noted', async (t) => {
+  const office = await assessed(t)
+  const {chief, assessor, assessment: page, deps} = office
+  async function sendLetter(sentLetter: string, status: number) {
+    const {version} = await deps.db.selectFrom('qualityAssessment').select('version').executeTakeFirstOrThrow()
+    await resend(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570', version: String(version)}, status)
+  }
+  await score(t, assessor, page, '4')
+  await send(t, assessor, `${page}/draft`, {version: '2'})
+  await send(t, chief, `${page}/answers`)
+  await conclude(t, assessor, page, 'ข้อความแรก')
+  await report(t, office, page)
+  await sendLetter('มห 1', 303)
+  await resend(t, chief, `${page}/revision`)
+  t.is((await chief.client.post(`${page}/reopening`, {})).status, 403)
+  await send(t, assessor, `${page}/reopening`)
+  await resend(t, assessor, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
+  await sendLetter('มห 2', 409)
+  await report(t, office, page)
+  t.regex((await chief.client.get(`${page}/letter`)).text, /ข้อความหลัง/)
+  await sendLetter('มห 2', 303)
+  t.regex((await chief.client.get(`${page}/letter?edition=1`)).text, /ข้อความแรก/)
+})
