@@ -1,19 +1,18 @@
-// A record that was only begun may go without a disposal list. Once its row is gone, no list would find its trail.
+// A record that was only begun may go without a disposal list. One that was worked on may not: no list would find its trail.
 import type {Tx} from '#core'
 import {conflict} from '#lib'
 import {holdsOn} from '#services/jobs'
-import {type Records, wipePayloads} from './wipe.store.ts'
+import type {Records} from './wipe.store.ts'
 
 /**
- * Deletes the payloads that beginning a record wrote, such as copies from the year before. `records`: it and its parts.
+ * `records`: it and its parts.
  * @throws Refusal conflict with `refusal`: somebody has worked on it since, or a hold names it or its kind
  */
-export async function wipeUnused(tx: Tx, kind: string, records: Records, refusal: string): Promise<void> {
+export async function assertUnused(tx: Tx, kind: string, records: Records, refusal: string): Promise<void> {
   const ids = Object.values(records).flat()
   const events = await tx.db
     .selectFrom('event')
-    .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
-    .select(['eventId', 'requestId', 'accountId'])
+    .select(['requestId', 'accountId'])
     .where('subject', 'in', Object.keys(records))
     .where('subjectId', 'in', ids)
     .orderBy('event.id')
@@ -26,8 +25,4 @@ export async function wipeUnused(tx: Tx, kind: string, records: Records, refusal
     ({scope, recordId}) => scope === 'kind' || ids.includes(recordId ?? ''),
   )
   if (isUsed || isHeld) throw conflict(refusal)
-  await wipePayloads(
-    tx,
-    events.flatMap(({eventId}) => eventId ?? []),
-  )
 }

@@ -66,6 +66,11 @@ export function viewLabels(lang: Lang) {
       yearChoice(present(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
     /** The panels that name this tab; with null, those that name none. */
     ofTab: (panels: {tab?: string}[], tab: string | null) => panels.filter((panel) => (panel.tab ?? null) === tab),
+    /** Many offices begin their address with the hall, which a letterhead may have named in the line above. */
+    addressUnder: (address: string, from: string, hall: boolean) => {
+      const above = hall ? `ศาลากลาง${from}` : from
+      return address.startsWith(above) ? address.slice(above.length).trim() : address
+    },
     asset: (name: string) => assetUrl(name),
   }
 }

@@ -276,7 +276,7 @@ test('a letter keeps the address and telephone of its day, and goes with the fil
   const smtp = await withMail(t, deps)
   const set = (key: 'office.address' | 'office.phone', value: string) =>
     past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {[key]: value}))
-  await set('office.address', 'ถนนวิวิธสุรการ มห 49000')
+  await set('office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000')
   await set('office.phone', '0 4261 0000')
   const link = await (await sorted()).sent()
   await set('office.phone', '0 4261 9999')
@@ -292,6 +292,7 @@ test('a letter keeps the address and telephone of its day, and goes with the fil
   await mail(t, officer, (await papersOn(officer, link.address))[0]?.href, 'saraban@example.go.th')
   const [got] = await smtp.deliver()
   t.regex(await textOf(got), /เอกสารแนบ 2 ไฟล์.*ถนนวิวิธสุรการ มห 49000.*โทร\. 0 4261 0000/s)
+  t.notRegex(await textOf(got), /(ศาลากลางจังหวัดมุกดาหาร\s*){2}/)
   t.deepEqual(got?.attachments.find(({filename}) => filename === photo.name)?.content, Buffer.from(samples.png))
 })
 

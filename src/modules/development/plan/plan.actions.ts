@@ -1,7 +1,7 @@
 import {can, differs, type EventExtras, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService} from '#modules/personnel'
-import {wipeUnused} from '#services/disposal'
+import {assertUnused} from '#services/disposal'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
@@ -216,6 +216,6 @@ export async function withdrawPlan(tx: Tx, id: string, reason: string, version: 
   const plan = await plans.lockForUpdate(tx, id, 'transcribe', version)
   if (plan.state !== 'draft') return reopen(tx, plan, {reason})
   if ((await activitiesOf(tx.db, id)).length > 0) throw conflict('individualPlan.problem.stays')
-  await wipeUnused(tx, 'development-plan', {[planSubject]: [id]}, 'individualPlan.problem.stays')
+  await assertUnused(tx, 'development-plan', {[planSubject]: [id]}, 'individualPlan.problem.stays')
   await plans.remove(tx, plan, 'removed', {reason})
 }

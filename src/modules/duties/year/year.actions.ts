@@ -2,7 +2,7 @@ import type {Deps, Reader, Tx} from '#core'
 import {conflict, idsOf, invalid, invalidField, type Message, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {decisionsOf} from '#services/approvals'
-import {wipeUnused} from '#services/disposal'
+import {assertUnused} from '#services/disposal'
 import {archiveIssued} from '#services/documents'
 import {addYears} from '#thai'
 import {removedCopies} from '../disposal/years.store.ts'
@@ -120,7 +120,7 @@ export async function removeDuty(tx: Tx, id: string, version: number, reason: st
     throw conflict('duty.hasWork')
   const copies = await removedCopies(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
   const itemIds = [...idsOf(await itemsOf(tx.db, id)), ...copies]
-  await wipeUnused(tx, 'duty', {[dutySubject]: [id], [itemSubject]: itemIds}, 'duty.hasWork')
+  await assertUnused(tx, 'duty', {[dutySubject]: [id], [itemSubject]: itemIds}, 'duty.hasWork')
   await deleteDrafts(tx.db, id)
   await duties.remove(tx, duty, 'removed', {reason})
 }

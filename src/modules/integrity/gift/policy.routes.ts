@@ -20,7 +20,7 @@ const yearField = (years: string[]) =>
 const routeOptions = (t: Translate) => policyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
 export function policyRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {...policyList(deps), view: 'integrity/gift/policies'})
+  listRoutes(router, deps, policyList(deps))
   const years = () => yearsOpen(deps.clock.today())
   const form = formGroup(router, deps, {
     messages: 'giftPolicy',
@@ -125,6 +125,8 @@ const policyList = (deps: Deps) =>
     },
     place: (reader) => ({
       ...giftTabs(policiesPath, reader),
-      fromPaper: canSome(reader.ability, 'propose', policySubject) ? policyPath('from-paper') : null,
+      otherAdd: canSome(reader.ability, 'propose', policySubject)
+        ? {label: reader.t('giftPolicy.fromPaper.title'), href: policyPath('from-paper')}
+        : null,
     }),
   })
