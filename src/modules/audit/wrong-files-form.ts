@@ -25,7 +25,7 @@ export const wrongFilesForm = <R>(filesOf: (record: R) => Promise<{id: string; n
     title: t('auditSlip.files.title'),
     lead: t('auditSlip.files.lead'),
     verb: t('auditSlip.files.submit'),
-    grave: true,
+    grave: true as const,
   }),
   flash: 'auditSlip.files.said',
 })

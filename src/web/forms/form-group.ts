@@ -1,7 +1,7 @@
 // Serves a declared form: load and authorise, show, validate, run in a transaction, redirect.
 import {z} from 'zod'
 import {type Ability, type Deps, type Reader, type Translate, transact} from '#core'
-import {invalid, newId} from '#lib'
+import {invalid, newId, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {done, show, translatorFor} from '../rendering/page.ts'
@@ -92,6 +92,16 @@ export const formGroup =
       return typeof message === 'string' ? {key: message} : message
     }
 
+    /** A record that can no longer be shown is left to the change, whose refusal says why. */
+    async function storedValues(record: R, ctx: Ctx) {
+      try {
+        return await form.values?.(record, ctx)
+      } catch (error) {
+        if (error instanceof Refusal) return null
+        throw error
+      }
+    }
+
     async function submit(ctx: Ctx): Promise<Done | null> {
       const record = await load(ctx)
       const fields = await fieldsFor(record, ctx)
@@ -109,7 +119,7 @@ export const formGroup =
       const isAsked = canBeAsked(ctx) && problems.length === 0
       const today = deps.clock.today()
       const past = pastActDays(fields, read.partial, today)
-      const stored = isAsked || past.length > 0 ? await form.values?.(record, ctx) : null
+      const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null
       const newlyPast = past.flatMap(([name, day]) => (stored && Reflect.get(stored, name) === day ? [] : day))
       const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today}, t) : []
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []

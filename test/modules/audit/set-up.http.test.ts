@@ -36,7 +36,7 @@ test('a new office is led to what it lacks before it types anything', async (t) 
   for (const path of [`${plan}/items/new`, '/audit/schedule/leaves/new', '/audit/schedule/slots/new'])
     await leads(path, '/audit/auditors')
   await officialIn(deps, units.find(({kind}) => kind === 'audit-unit')!.id)
-  await leads('/audit/schedule/slots/new', '/audit/plans')
+  t.like(await read({client}, '/audit/schedule/slots/new'), {refused: {items: [{href: '/audit/plans'}]}})
   t.like(await read({client}, '/audit/auditors'), {isUnlisted: true, items: [{withoutAccount: true}]})
   const concluded = await client.post('/audit/risk/conclusion', {year: '2570', summary: 'ก'})
   t.regex(concluded.text, /<li><a href="\/audit\/universe/)
@@ -57,7 +57,7 @@ test('an example workbook is imported once its row has an agency, and not before
     [`${plan}/import`, 'planItem', 1],
     ['/audit/findings/import', 'finding', 0],
   ] as const) {
-    const url = chief.client.url + (await read(chief, path)).example
+    const url = chief.client.url + /href="([^"]+)" download/.exec((await chief.client.get(path)).text)?.[1]
     const bytes = await (await fetch(url, {headers: {cookie: chief.cookie}})).bytes()
     async function rowsAfter(content: Uint8Array) {
       await chief.client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: Buffer.from(content)})

@@ -266,7 +266,7 @@ test('a withdrawn question is held and goes as others do, and no report counts i
   t.is(await live('ethics-report'), report)
 })
 
-test('a plan or a year is removed only while unused and not held, and leaves no copies behind', async (t) => {
+test('a plan or a year is removed only while unused and not held, and its trail stays', async (t) => {
   const {deps, who, head, province: unitId, bySystem, send, hold} = await office(t)
   const open = (fiscalYear: number) =>
     bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear, copy: true}))
@@ -283,5 +283,5 @@ test('a plan or a year is removed only while unused and not held, and leaves no 
     await release()
     t.is(await retype(head, path), 303)
   }
-  t.deepEqual(await tablesWith(deps, word), ['duty_item'])
+  t.deepEqual(await tablesWith(deps, word), ['duty_item', 'event_payload'])
 })

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idPattern, notFound, once} from '#lib'
+import {forbidden, idPattern, notFound, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, type FormState, field, formGroup, type Input, type Routes, readerOf, show, translatorFor} from '#web'
@@ -58,10 +58,13 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       // Read once when the form is shown, and not at all when it is sent.
       return once(() => readChoices(ctx, deps))
     },
-    async requireOpen(offer, ctx) {
-      await requireAuditors(deps)(offer, ctx)
-      if ((await offer()).placeables.length === 0)
-        throw conflict('schedule.problem.nothingToPlace', {remedy: {label: 'auditStart.plan.label', href: plansPath}})
+    requireOpen: requireAuditors(deps),
+    async model(offer, {page}, ctx) {
+      const t = translatorFor(ctx)
+      const shown = await page()
+      if (shown.refused || (await offer()).placeables.length > 0) return shown
+      const items = [{text: t('auditStart.plan.label'), href: plansPath}]
+      return {...shown, refused: {tone: 'info', title: t('schedule.problem.nothingToPlace'), text: null, items}}
     },
     // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
     fields: {what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)), ...slotFields},
