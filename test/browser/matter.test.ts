@@ -19,7 +19,14 @@ async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
   async function use(role: 'link' | 'button', name: string) {
     t.deepEqual(await tooWide(page), [], page.url())
 
-    await Promise.all([page.waitForEvent('load'), page.locator('main').getByRole(role, {name}).first().click()])
+    await Promise.all([
+      page.waitForEvent('load'),
+      page
+        .locator('main')
+        .getByRole(role, {name, exact: role === 'button'})
+        .first()
+        .click(),
+    ])
   }
   return {
     page,

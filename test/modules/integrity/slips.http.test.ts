@@ -74,7 +74,7 @@ test('service entered as 2/2 for 5/2: the accused sees the right last day, and h
 })
 
 test("'9 times' for 6 in a signed order is amended by an order, and the accused reads both", async (t) => {
-  const {minor, officer, accused} = await decidingOffice(t)
+  const {minor, officer, accused, deps} = await decidingOffice(t)
   const {take, send, page, address} = await minor()
   await take('penalty-ordered', {...cut, words: 'มาสาย 9 ครั้ง'})
   const [order] = (await page()).steps
@@ -84,6 +84,8 @@ test("'9 times' for 6 in a signed order is amended by an order, and the accused 
   const amendment = {...(await prefilled(officer, order.amend)), was: '9 ครั้ง', reads: '6 ครั้ง', words: reason}
   t.deepEqual(refusedAt(await send('amended', {...amendment, was: '6 ครั้ง'})), ['was', 'reads'])
   await take('amended', amendment)
+  const memo = await deps.db.selectFrom('decision').select('content').orderBy('id', 'desc').executeTakeFirstOrThrow()
+  t.regex(memo.content, /ข้อพิจารณา.*9 ครั้ง.*6 ครั้ง.*ข้อเสนอ/)
   const [first, second] = (await ownMatter(accused)).items.slice(-2)
   for (const words of [/มาสาย 9 ครั้ง/, /แก้ไขโดยเอกสารที่/]) t.regex((await accused.get(first.href)).text, words)
   t.regex((await accused.get(second.href)).text, /ตามคำสั่งที่ 1\/2570.*9 ครั้ง.*6 ครั้ง/s)

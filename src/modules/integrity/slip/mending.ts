@@ -50,7 +50,7 @@ export function mendingKinds(kindOf: (name: string) => StepKind | undefined): St
   }
 
   /** It is of the same form as the paper that it puts right, and goes to the same person. */
-  async function headOf(at: At, step: Step, verb: string) {
+  async function headOf(at: At, step: Step, verb: string, opinion: string) {
     const document = await documentOf(at, step.id)
     const kind = kindOf(step.kind)
     const form = document?.form ?? (kind && isOrder(kind, step) ? 'order' : 'record')
@@ -58,6 +58,7 @@ export function mendingKinds(kindOf: (name: string) => StepKind | undefined): St
     return {
       form,
       ...(document?.to && {to: document.to}),
+      ...(form === 'order' && {forSigner: opinion}),
       title: `${verb}${noun}`,
       opening: `ตาม${noun}${citedAs(step)} เรื่อง ${document?.title ?? thai(`docket.step.${step.kind}`)} นั้น`,
     }
@@ -91,7 +92,7 @@ export function mendingKinds(kindOf: (name: string) => StepKind | undefined): St
     },
     problems: (at, {details, onDay}) => problemsOf(at, [stepIn(at, details.paperStepId)], onDay),
     paper: async (at, {words: reason}, {step, was, reads}) => ({
-      ...(await headOf(at, stepIn(at, step), 'แก้ไข')),
+      ...(await headOf(at, stepIn(at, step), 'แก้ไข', `${reason} เห็นควรแก้ไขข้อความ จาก "${was}" เป็น "${reads}"`)),
       blocks: [...lines(reason), text(`จึงแก้ไขข้อความ จาก "${was}" เป็น "${reads}"`)],
       closing: 'นอกนั้นให้เป็นไปตามเดิม',
     }),
@@ -117,7 +118,7 @@ export function mendingKinds(kindOf: (name: string) => StepKind | undefined): St
       ...details.stepIds.slice(1).map((id) => ({label: 'docket.revoked.also', value: cited(stepIn(at, id))})),
     ],
     paper: async (at, {details: {stepIds}, words: reason}) => ({
-      ...(await headOf(at, stepIn(at, stepIds[0]), 'เพิกถอน')),
+      ...(await headOf(at, stepIn(at, stepIds[0]), 'เพิกถอน', `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`)),
       blocks: [
         ...lines(reason),
         text('จึงเพิกถอนการดำเนินการดังต่อไปนี้'),
