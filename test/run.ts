@@ -117,6 +117,8 @@ async function browser(files: string[]): Promise<unknown> {
   return Promise.all([...walks.map((file) => together(file, [file])), together('browser', others)])
 }
 
+const waysBack = async () => isWhole && together('ways back', ['test/ways-back-used.ts'], {TEST_FORM_WRITES: records})
+
 function quick(): Promise<unknown> {
   rmSync(records, {recursive: true, force: true})
   mkdirSync(records, {recursive: true})
@@ -125,7 +127,7 @@ function quick(): Promise<unknown> {
     start({title: 'style', command: bin('biome'), args: ['check', '--error-on-warnings']}),
     start({title: 'unused code', command: bin('knip'), args: []}),
     browser(inBrowser.filter(isQuick)),
-    together('embedded database', inNode, {TEST_SLOW: 'skip', TEST_RECORDS: records}),
+    together('embedded database', inNode, {TEST_SLOW: 'skip', TEST_RECORDS: records}).then(waysBack),
   ])
 }
 

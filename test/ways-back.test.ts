@@ -1,13 +1,9 @@
-import {readdirSync, readFileSync} from 'node:fs'
+import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {housekeeping} from '#core/transaction.ts'
 import {addresses} from './support/addresses.ts'
-import type {WayBack} from './support/ways-back/way-back.ts'
+import {ways} from './support/all-ways-back.ts'
 
-const lists = await Promise.all(
-  readdirSync('test/support/ways-back').map((file) => import(`./support/ways-back/${file}`)),
-)
-const ways: Record<string, WayBack> = Object.assign({}, ...lists.flatMap((list) => Object.values(list)))
 const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
 
 test('every table of the office’s records has a way back from a slip, or a reason why it has none', (t) => {

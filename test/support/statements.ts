@@ -5,6 +5,7 @@ import {join} from 'node:path'
 import {StatementSync} from 'node:sqlite'
 import {getCallSites} from 'node:util'
 import {DefaultQueryCompiler} from 'kysely'
+import {recordFormWrites} from './form-writes.ts'
 
 /** `always`: the test runs on MariaDB even if others send all its statements. */
 export type TestRecord = {file: string; title: string; always: boolean; queries: number; statements: string[]}
@@ -50,16 +51,19 @@ export function recordStatements(folder: string) {
   const shapes = new Map<string, string>()
   const texts = new WeakMap<StatementSync, string>()
   const isOfTests = watchBuilders()
+  const noteWrite = recordFormWrites(folder)
   // not at `prepare`, because a prepared statement serves many tests
   for (const name of ['all', 'run', 'iterate'] as const) {
     const original = StatementSync.prototype[name]
     StatementSync.prototype[name] = function (this: StatementSync, ...values: unknown[]) {
       queries += 1
-      sent.add(texts.getOrInsertComputed(this, () => this.sourceSQL))
+      const sql = texts.getOrInsertComputed(this, () => this.sourceSQL)
+      sent.add(sql)
+      noteWrite(sql)
       try {
         return Reflect.apply(original, this, values)
       } catch (error) {
-        refused.add(`refused: ${texts.get(this)}`)
+        refused.add(`refused: ${sql}`)
         throw error
       }
     }
