@@ -1,6 +1,6 @@
 // Whoever may read an approval request may read its events and its scans.
 
-import {canSome, type RecordKind} from '#core'
+import {canSome, type RecordKind, recordKinds} from '#core'
 import {decisionById, decisionTitles, readableIds} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
 import {isSecretRequest} from './secret-paper.ts'
@@ -19,6 +19,10 @@ export const records: Record<string, RecordKind> = {
     async isSecret(deps, id) {
       const decision = await decisionById(deps.db, id)
       return decision !== undefined && isSecretRequest(deps, decision)
+    },
+    async isBarred(deps, ability, id) {
+      const about = await decisionById(deps.db, id)
+      return Boolean(about && (await recordKinds(deps).get(about.subject)?.isBarred?.(deps, ability, about.subjectId)))
     },
   },
 }

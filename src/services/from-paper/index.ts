@@ -13,10 +13,13 @@ export {scansOf} from './paper-record.ts'
 export const fromPaper: Module = {
   name: 'from-paper',
   pages: {under: ['recorded-later'], read: async () => (await import('./paper-record.routes.ts')).paperRecordRoutes},
-  abilities({allow, provinces}) {
+  abilities({actor, allow, provinces}) {
     allow('list', 'PaperRecord', {
       provinceId: {$in: provinces('chief-auditor', 'auditor', 'governor', 'head-of-office')},
     })
+    // no program learns of a docket
+    if (actor.kind === 'account' && !actor.token)
+      allow('inspect', 'PaperRecord', {provinceId: {$in: provinces('chief-auditor', 'auditor')}})
   },
   onPastDays: notePastDays,
   panels: lazy(async () => (await import('./paper-record.panel.ts')).paperPanels),

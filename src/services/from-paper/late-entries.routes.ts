@@ -14,27 +14,29 @@ const gaps = [0, 7, 30]
 const chosenGap = (ctx: Ctx): number => gaps.find((days) => String(days) === queryOf(ctx).over) ?? 0
 const gapOf = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
-/**
- * Whether even a nameless row would tell too much to somebody who may not read the record: it is secret, or it is a
- * complaint and he reads others, so that he would know that this one is kept from him.
- */
-async function leavesNoTrace(deps: Deps, ability: Ability, {subject, subjectId}: PaperRecordTable) {
+/** How much of an entry the reader gets. Of a `secret` one he gets only the days, so that all of them look alike. */
+type Access = 'open' | 'nameless' | 'secret' | 'hidden'
+
+/** For a record that he may not read. A complaint counts as secret if he reads others, since it would stand out. */
+async function accessTo(deps: Deps, ability: Ability, {subject, subjectId}: PaperRecordTable): Promise<Access> {
   const kind = recordKinds(deps).get(subject)
   const isDiscreet = deps.modules.some(({discreet, records}) => discreet && records?.[subject])
   const standsOut = isDiscreet && readableOf(deps.db, ability, kind) !== null
-  return standsOut || kind?.isSecret?.(deps, subjectId)
+  if (!standsOut && !(await kind?.isSecret?.(deps, subjectId))) return 'nameless'
+  if (!canSome(ability, 'inspect', 'PaperRecord')) return 'hidden'
+  return (await kind?.isBarred?.(deps, ability, subjectId)) ? 'hidden' : 'secret'
 }
 
 /** Hidden entries are left out before the list is cut into pages, since a short page would give them away. */
 async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over}: Range) {
-  const found: (PaperRecordTable & {isOpen: boolean})[] = []
+  const found: (PaperRecordTable & {access: Access})[] = []
   for await (const batch of lateEntries(deps.db, ability)) {
     const entries = batch.filter((entry) => gapOf(entry) > over)
     const readable = await readableEntries(deps, deps.db, ability, entries)
     for (const entry of entries) {
-      const isOpen = readable.has(entry.id)
-      if (!isOpen && (await leavesNoTrace(deps, ability, entry))) continue
-      if (found.push({...entry, isOpen}) - offset >= limit) return found.slice(offset)
+      const access = readable.has(entry.id) ? 'open' : await accessTo(deps, ability, entry)
+      if (access === 'hidden') continue
+      if (found.push({...entry, access}) - offset >= limit) return found.slice(offset)
     }
   }
   return found.slice(offset)
@@ -46,18 +48,22 @@ const actText = async ({modules}: Deps, act: string, t: Translate): Promise<stri
 /** Of a record that the auditor may not read he learns the kind, the days and who typed it, but not which it is. */
 async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
   const entries = await entriesFor(deps, ability, range)
-  const open = entries.filter(({isOpen}) => isOpen)
+  const open = entries.filter(({access}) => access === 'open')
   const names = await recordNames(deps, open, lang)
-  const items = entries.map(async ({isOpen, ...entry}) => {
+  const items = entries.map(async ({access, ...entry}) => {
+    const days = {doneOn: entry.doneOn, recordedOn: entry.recordedOn, days: gapOf(entry)}
+    if (access === 'secret') {
+      const labels = {name: t('paperRecord.secret'), under: t('paperRecord.askGovernor')}
+      return {href: '', ...labels, ...days, recordedBy: t('paperRecord.withheld'), hasScan: null}
+    }
+    const isOpen = access === 'open'
     const kind = recordKinds(deps).get(entry.subject)
     const act = isOpen ? await actText(deps, entry.act, t) : t('paperRecord.closed')
     return {
       href: (isOpen && kind?.href?.(entry.subjectId)) || '',
       name: (isOpen && names.get(entry.subjectId)) || t(kind?.label ?? 'paperRecord.one'),
       under: entry.withdrawnOn ? t('paperRecord.withdrawnOn', {act, day: entry.withdrawnOn}) : act,
-      doneOn: entry.doneOn,
-      recordedOn: entry.recordedOn,
-      days: gapOf(entry),
+      ...days,
       recordedBy: entry.recordedByName,
       // the scan of any other late entry is with its record
       hasScan: entry.fromPaper ? entry.scans !== '[]' : null,

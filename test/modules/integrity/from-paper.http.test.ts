@@ -57,6 +57,18 @@ test('clocks and the register count from the day on the paper, whose scan is sea
   t.notRegex(list.text, new RegExp(`${reference}|2101/|/integrity/steps`))
 })
 
+test('auditors see the gap of a back-dated step and nothing else, unless the docket concerns them', async (t) => {
+  const {caseOf, order, colleague, deps} = await inquiryOffice(t)
+  const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
+  const concerned = await colleague('ญาติ สนิท', ['auditor'])
+  const {fromPaper, accusedIds} = await caseOf()
+  await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
+  await deps.db.updateTable('docketBar').set({officialId: concerned.officialId}).execute()
+  const [{name, href, cells}] = (await auditor.getJson('/recorded-later')).json().items
+  t.deepEqual([name, href, cells[2].text, cells[3].text], ['เรื่องลับ', '', '71', 'ไม่เปิดเผย'])
+  t.deepEqual((await concerned.getJson('/recorded-later')).json().items, [])
+})
+
 test('a paper needs its day, number, signer and scan, and they must fit', async (t) => {
   const {caseOf, order, officer} = await inquiryOffice(t)
   const {address, accusedIds} = await caseOf()

@@ -172,7 +172,12 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
   const rows = await rowsIn(deps, earlier)
   const secrets = await secretsOf(office, rows)
   const after = await pagesOf(outsiders.all, more, before)
-  t.deepEqual(changedPages(before, after), [])
+  // auditors whom it does not concern see the days of what was back-dated in it
+  const isGapList = (page: string) => /^\/recorded-later\S* as chief-auditor/.test(page)
+  t.deepEqual(
+    changedPages(before, after).filter((page) => !isGapList(page)),
+    [],
+  )
   t.deepEqual(pagesWith(after, secrets), [])
   t.deepEqual(await unlikeAbsent(outsiders.all, rows, links), [])
 

@@ -46,13 +46,14 @@ test('the auditor of another province sees none of it', async (t) => {
   t.deepEqual(await listOf(await as('auditor', other)), [])
 })
 
-test('secret records leave no row and no short page for somebody who may not read them', async (t) => {
-  const {deps, auditor} = await backDated(t)
+test('secret records leave no row and no short page for a governor who may not read them', async (t) => {
+  const {deps, as, id} = await backDated(t)
+  const governor = await as('governor', id)
   const entry = await deps.db.selectFrom('paperRecord').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
   const secret = Array.from({length: 600}, () => ({...entry, id: newId(), subject: 'Docket'}))
   await deps.db.insertInto('paperRecord').values(secret).execute()
-  t.deepEqual(await gapsFor(auditor), ['2', '11'])
-  t.deepEqual(await gapsFor(auditor, '?from=1'), ['11'])
+  t.deepEqual(await gapsFor(governor), ['2', '11'])
+  t.deepEqual(await gapsFor(governor, '?from=1'), ['11'])
 })
 
 test('a matter that is kept from the governor does not stand out in his list, and the auditor still sees its gap', async (t) => {

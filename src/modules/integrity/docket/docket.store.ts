@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
-import {type Reader, type RecordKind, withEvents} from '#core'
-import {docketsFor, maySome} from './access.store.ts'
+import {type Ability, type Reader, type RecordKind, withEvents} from '#core'
+import {docketsFor, maySome, notBarred} from './access.store.ts'
 import {docketPath, docketSubject, stepSubject} from './docket.ts'
 import type {Dossier, Step} from './dossier.ts'
 import type {DocketTable} from './tables.ts'
@@ -28,6 +28,12 @@ export const steps = withEvents('docketStep', {
   say: {details: digest, said: digest, typed: digest, paper: digest, signature: digest},
 })
 
+async function isBarred({db}: {db: Reader}, ability: Ability, id: string): Promise<boolean> {
+  const open = db.selectFrom('docket').select('joinedToId').where('id', '=', id).where(notBarred(ability))
+  const docket = await open.executeTakeFirst()
+  return !docket || (docket.joinedToId !== null && isBarred({db}, ability, docket.joinedToId))
+}
+
 export const docketRecords: Record<string, RecordKind> = {
   [docketSubject]: {
     label: 'docket.one',
@@ -38,6 +44,7 @@ export const docketRecords: Record<string, RecordKind> = {
     routine: [`${eventOptions.event}.viewed`],
     href: docketPath,
     isSecret: async () => true,
+    isBarred,
     readable: (db, ability) => (maySome(ability) ? docketsFor(db, ability).select('docket.id') : null),
     async names(db, ids) {
       const rows = await db.selectFrom('docket').select(['id', 'reference']).where('id', 'in', ids).execute()
@@ -48,6 +55,10 @@ export const docketRecords: Record<string, RecordKind> = {
     label: 'docket.stepRecord',
     href: (id) => `/integrity/steps/${id}`,
     isSecret: async () => true,
+    async isBarred({db}, ability, id) {
+      const step = await db.selectFrom('docketStep').select('docketId').where('id', '=', id).executeTakeFirst()
+      return !step || isBarred({db}, ability, step.docketId)
+    },
     confidential: true,
     readable: (db, ability) =>
       maySome(ability)
