@@ -58,7 +58,7 @@ export const laterOffices = (places: readonly number[]) =>
 
 export const paperFields = {
   ...signerFields,
-  signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.signedOnHelp'}),
+  signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.signedOnHelp', usualWithin: 330}),
   ...signatureFields,
   words,
   later: laterOffices([]),

@@ -18,9 +18,9 @@ export const hasUsualDays = (fields: Present): boolean =>
 
 export const canBeAsked = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
 
+/** Part of a form's model, so that every template sends it with `submission` and `version`. */
 export const confirmation = ({detail, values}: FormState) => ({
-  name: confirmedField,
-  value: String(detail.digest ?? values?.[confirmedField] ?? 'none'),
+  confirmed: String(detail.digest ?? values?.[confirmedField] ?? 'none'),
 })
 
 type FarDays = {fields: Present; input: object; stored: object | null | undefined; messages: string; today: Day}

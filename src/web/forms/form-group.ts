@@ -6,7 +6,15 @@ import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {done, show, translatorFor} from '../rendering/page.ts'
 import {pastActDays, withPastDays} from './act-days.ts'
-import {canBeAsked, confirmation, differences, farDays, hasUsualDays, requireConfirmed} from './ask-back.ts'
+import {
+  canBeAsked,
+  confirmation,
+  differences,
+  farDays,
+  hasUsualDays,
+  questionsNotice,
+  requireConfirmed,
+} from './ask-back.ts'
 import {
   type Fields,
   type Input,
@@ -74,13 +82,19 @@ export const formGroup =
       const shownValues = state.values ?? values
       const version = await form.version?.(record)
       const versioned = version === undefined ? {} : {version}
+      const askBack = form.follows || hasUsualDays(fields) ? confirmation(state) : {}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
-        if (form.follows || hasUsualDays(fields)) place.hidden = [...place.hidden, confirmation(state)]
-        return formPage(place, visible, state, t, values)
+        const whole = formPage(place, visible, state, t, values)
+        return {...whole, form: {...whole.form, ...askBack}}
       }
-      const bare = () => formModel({fields: visible, submission: newId(), ...versioned}, shownValues, state.problems, t)
+      const questions = questionsNotice(state, t)
+      const bare = () => ({
+        ...formModel({fields: visible, submission: newId(), ...versioned}, shownValues, state.problems, t),
+        ...askBack,
+        ...(questions && {summary: {title: questions.text, items: questions.items}}),
+      })
       const model = await (form.model ? form.model(record, {form: bare(), state, page}, ctx) : page())
       const view = typeof form.view === 'function' ? await form.view(record) : form.view
       show(ctx, deps, view ?? 'form', model, state.status)

@@ -204,6 +204,7 @@ export function formModel(
     summary: summaryOf(errors, t),
     submission,
     version: version ?? null,
+    confirmed: null as string | null,
     multipart: fields.some(({kind}) => kind === 'file'),
   }
 }

@@ -56,12 +56,29 @@ async function office(t: ExecutionContext) {
           requireVersion: true,
           run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
         })
+        formGroup(router, deps, {messages: 'control', keyOf: () => 'control.step.addRow', above})('own', {
+          path: '/trial/:id/own-page',
+          fields: {dueOn: field.actDay()},
+          model: async (_, {form, page}) => ({...(await page()), hidden: [], refused: null, form}),
+          run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
+        })
       },
     },
   }
   const deps = await testDeps(t, {modules: [...modules, trial]})
   return {deps, runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
 }
+
+once('a far day is asked back also on a page that shows nothing but the bare form', async (t) => {
+  const {client} = await office(t)
+  const path = '/trial/plain/own-page'
+  const send = ({text}: {text: string}) =>
+    client.post(path, {dueOn: '5/1/2569', confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})
+  const asked = await send(await client.get(path))
+  t.is(asked.status, 409)
+  t.regex(asked.text, /375 วัน/)
+  t.is((await send(asked)).status, 303)
+})
 
 once('a form shows stored values as they are typed, with its version and the path it is sent to', async (t) => {
   const {client} = await office(t)

@@ -38,7 +38,7 @@ const hours = z
 
 export const trainingFields = {
   topic: field.text(255, {label: 'audit.training.topic'}),
-  heldOn: field.date({label: 'audit.training.heldOn', help: 'audit.training.heldOnHelp'}),
+  heldOn: field.actDay({label: 'audit.training.heldOn', help: 'audit.training.heldOnHelp'}),
   hours: field.custom({kind: 'number', label: 'audit.training.hoursField', help: 'audit.training.hoursHelp'}, hours),
 }
 export type Training = Input<typeof trainingFields>

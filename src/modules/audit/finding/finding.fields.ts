@@ -22,7 +22,7 @@ export const amountField = () => field.money({zero: true}, {optional: true, widt
 export const findingFields = {
   title: titleField,
   severity: severityField,
-  seriousNotedOn: field.date({help: 'finding.form.seriousHelp', optional: true}),
+  seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
   agencyId: field.reference({label: 'audit.agency'}),
   ...each(longParts, (part) =>
     field.textarea(8000, {help: `finding.form.${part}Help`, optional: true, rows: part === 'conditionFound' ? 6 : 4}),

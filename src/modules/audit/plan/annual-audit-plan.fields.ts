@@ -71,7 +71,7 @@ export const itemFields = {
   budget: field.money({zero: true}, {label: `${item}.budget`}),
   orderedBy: field.text(200, {label: `${item}.orderedBy`, help: `${item}.orderedByHelp`, optional: true}),
   orderLetter: field.text(120, {label: `${item}.orderLetter`, optional: true}),
-  orderedOn: field.date({label: `${item}.orderedOn`, optional: true}),
+  orderedOn: field.actDay({label: `${item}.orderedOn`, optional: true}),
 }
 export type PlanItemValues = Input<typeof itemFields>
 export type PlanItemInput = Versioned<typeof itemFields>

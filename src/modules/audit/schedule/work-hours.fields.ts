@@ -27,7 +27,7 @@ function readQuarters(text: string): number | null {
 
 export const hoursFields = {
   officialId: field.custom({kind: 'select'}, optionalText(26)),
-  workedOn: field.date(),
+  workedOn: field.actDay(),
   hours: field.custom({kind: 'text', help: 'programme.hours.field.hoursHelp', width: 'short', max: 8}, quarters()),
   what: field.text(240),
 }

@@ -53,7 +53,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
       const page = await shown.page()
       return {
         ...page,
-        hidden: [{name: 'mobile', value: outingOf(ctx)}, ...page.hidden.filter(({name}) => name === 'confirmed')],
+        hidden: [{name: 'mobile', value: outingOf(ctx)}],
         usual: page.form.list.filter(({name}) => name in usualFields),
         seldom: page.form.list.filter(({name}) => !(name in usualFields)),
         unfolded: shown.state.values !== null || Boolean(queryOf(ctx).about),

@@ -54,7 +54,8 @@ export function slipRoutes(router: Routes, deps: Deps): void {
       ]
       const definition = {fields, submission: newId(), version: await versionOf(deps.db, row)}
       const values = state.values ?? (await storedAnswers(kind, at, row))
-      return {...(await page()), form: formModel(definition, values, state.problems, t)}
+      const shown = await page()
+      return {...shown, form: {...formModel(definition, values, state.problems, t), confirmed: shown.form.confirmed}}
     },
     async run(tx, {row}, _, {version, ctx: {state}}) {
       await correctStep(tx, deps, row, {body: state.body, uploads: state.uploads, version})

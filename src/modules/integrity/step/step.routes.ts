@@ -48,7 +48,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         ...shown,
         hidden: [{name: 'taken', value: String(timesTaken(kind, at))}, ...shown.hidden],
         otherForm: at.isProposed ? {label: t('docket.fromPaper.link'), href: withParam(ctx.url, 'paper=1')} : null,
-        form: formModel({fields, submission: newId()}, values, state.problems, t),
+        form: {...formModel({fields, submission: newId()}, values, state.problems, t), confirmed: shown.form.confirmed},
       }
     },
     async run(tx, {docket: {id}, kind, fromPaper}, _, {ctx}) {

@@ -9,7 +9,7 @@ export const assessorFields = {
   post: field.text(255, {optional: true}),
   qualifications: field.checkboxes(qualifications, 'assessor.qualifications', {optional: true}),
   experience: field.textarea(4000, {optional: true}),
-  declaredOn: field.date({help: true, optional: true}),
+  declaredOn: field.actDay({help: true, optional: true}),
   workedUntil: field.date({help: true, optional: true}),
   kin: field.textarea(2000, {help: true, optional: true, rows: 3}),
   assessedByUsOn: field.date({help: true, optional: true}),

@@ -17,7 +17,7 @@ export const ownSource = sourceOf(['own'])
 const letterFields = {
   source: sourceOf(otherSources),
   sourceLetter: field.text(120, {label: 'followUp.otherForm.letter'}),
-  issuedOn: field.date({label: 'followUp.otherForm.issuedOn'}),
+  issuedOn: field.actDay({label: 'followUp.otherForm.issuedOn'}),
   receivedOn: field.actDay({optional: true}),
   replyDueOn: field.date({help: 'others.replyDueHelp', optional: true}),
 }
