@@ -75,7 +75,7 @@ export async function takeFrom(
     await insertNumbers(tx.db, [
       {...numberRow(register, number, wanted.manner), ...recorded, state: 'taken', reason, reservedBy: null},
     ])
-  if (number > register.lastNumber) await updateRegister(tx.db, register, {lastNumber: number})
+  if (wanted.manner === 'next') await updateRegister(tx.db, register, {lastNumber: number})
   tx.record({
     ...eventOf('given', register),
     after: {number: writtenNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},

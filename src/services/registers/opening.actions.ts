@@ -4,7 +4,7 @@ import {invalidField} from '#lib'
 import type {Day} from '#thai'
 import {kindOf} from './number.actions.ts'
 import {beginAfter} from './register.actions.ts'
-import {lockRegister, registerOf} from './register.store.ts'
+import {hasNumbers, lockRegister, registerOf} from './register.store.ts'
 import {firstKinds, registerYear} from './register.ts'
 
 /** This year's registers of the usual kinds that have given no number yet. */
@@ -12,8 +12,8 @@ export async function unusedRegisters(db: Reader, provinceId: string | null, tod
   const unused = []
   for (const kind of firstKinds) {
     const register = provinceId ? await registerOf(db, {provinceId, code: kind.code}, registerYear(today)) : undefined
-    const {lastNumber = 0, begunAfter = 0, version = 0} = register ?? {}
-    if (lastNumber === begunAfter) unused.push({...kind, lastNumber, version})
+    const {lastNumber = 0, version = 0} = register ?? {}
+    if (!register || !(await hasNumbers(db, register.id))) unused.push({...kind, lastNumber, version})
   }
   return unused
 }
@@ -26,6 +26,6 @@ export async function openRegister(
 ): Promise<void> {
   tx.require('open', 'Register', {unitId: provinceId})
   const register = await lockRegister(tx.db, await kindOf(tx, {provinceId, code}), registerYear(tx.today))
-  if (register.lastNumber > register.begunAfter) throw invalidField(field, 'register.problem.inUse')
+  if (await hasNumbers(tx.db, register.id)) throw invalidField(field, 'register.problem.inUse')
   await beginAfter(tx, register, lastNumber, field)
 }

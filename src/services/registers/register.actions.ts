@@ -4,6 +4,7 @@ import type {Day} from '#thai'
 import {eventOf, kindOf, type NumberInput, numberRow, takeFrom, type WantedNumber} from './number.actions.ts'
 import {outsideDocumentsIn} from './outside.store.ts'
 import {
+  freeNumbers,
   insertKind,
   insertNumbers,
   kindsOf,
@@ -34,7 +35,7 @@ export async function reserveNumbers(
   {count, label}: {count: number; label: string},
 ): Promise<number[]> {
   const register = await registerFor(tx, registerId)
-  const numbers = Array.from({length: count}, (_, at) => register.lastNumber + 1 + at)
+  const numbers = await freeNumbers(tx.db, register, count)
   await insertNumbers(
     tx.db,
     numbers.map((number) => ({
@@ -50,7 +51,7 @@ export async function reserveNumbers(
       recordedByName: tx.actor.name,
     })),
   )
-  await updateRegister(tx.db, register, {lastNumber: register.lastNumber + count})
+  await updateRegister(tx.db, register, {lastNumber: Math.max(...numbers)})
   tx.record({...eventOf('reserved', register), after: {number: `${numbers[0]}–${numbers.at(-1)}`, label}})
   return numbers
 }
@@ -78,26 +79,36 @@ export async function enterOutsideDocument(
 }
 
 /**
- * Sets the last number given before this program began to keep the register.
- * @throws Refusal conflict when numbers have been given already
+ * Sets the last number given before this program began to keep the register. Numbers given since then stay.
+ * @throws Refusal conflict, invalid
  */
 export async function settleStanding(
   tx: Tx,
   registerId: string,
-  {lastNumber, version}: {lastNumber: number; version: number},
+  {lastNumber, reason, version}: {lastNumber: number; reason: string | null; version: number},
 ): Promise<void> {
   const register = await registerFor(tx, registerId)
   if (register.version !== version) throw conflict('register.problem.changed')
-  if (register.lastNumber > register.begunAfter) throw conflict('register.problem.inUse')
-  await beginAfter(tx, register, lastNumber, 'lastNumber')
+  await beginAfter(tx, register, lastNumber, 'lastNumber', reason)
 }
 
-/** Lets a locked register that has given no number go on after this one. A refusal is shown at `field`. */
-export async function beginAfter(tx: Tx, register: RegisterTable, lastNumber: number, field: string): Promise<void> {
+/** Lets a locked register go on after this number. A refusal is shown at `field`. */
+export async function beginAfter(
+  tx: Tx,
+  register: RegisterTable,
+  lastNumber: number,
+  field: string,
+  reason: string | null = null,
+): Promise<void> {
   const last = Math.max(0, ...(await outsideDocumentsIn(tx.db, register)).keys())
   if (lastNumber < last) throw invalidField(field, 'register.problem.belowRecorded', {last})
   await updateRegister(tx.db, register, {lastNumber, begunAfter: lastNumber})
-  tx.record({...eventOf('settled', register), before: {number: register.lastNumber}, after: {number: lastNumber}})
+  tx.record({
+    ...eventOf('settled', register),
+    before: {number: register.begunAfter},
+    after: {number: lastNumber},
+    ...(reason ? {reason} : {}),
+  })
 }
 
 /** Adds another kind of numbered document, with its register of the year. */

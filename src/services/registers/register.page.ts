@@ -89,9 +89,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
       ? [
           {label: t('register.reserve.title'), href: `${path}/reservations/new`, icon: 'flag'},
           {label: t('register.late.title'), href: `${path}/late-entries/new`, icon: 'history'},
-          ...(row.lastNumber === row.begunAfter
-            ? [{label: t('register.settle.title'), href: `${path}/standing`, icon: 'settings'}]
-            : []),
+          {label: t('register.settle.title'), href: `${path}/standing`, icon: 'settings'},
           {label: t('register.rename.title'), href: `${path}/name`, icon: 'settings'},
         ]
       : [],

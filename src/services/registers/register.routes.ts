@@ -19,6 +19,7 @@ import {numberStates, registerPage, registersPage, registerTitle} from './regist
 import {
   countsOf,
   editableProvince,
+  hasNumbers,
   numbersOf,
   type RegisterRow,
   visibleRegister,
@@ -118,7 +119,9 @@ function numberRoutes(router: Routes, deps: Deps): void {
         label: 'register.settle.lastNumber',
         help: 'register.settle.lastNumberHelp',
       }),
+      reason: field.textarea(2000, {label: 'paperRecord.field.reason', optional: true}),
     },
+    adapt: async ({id}) => ({reason: (await hasNumbers(deps.db, id)) ? slipReason : null}),
     version: ({version}) => version,
     lead,
     run: (tx, {id}, input, {version}) => settleStanding(tx, id, {...input, version}),

@@ -13,6 +13,30 @@ const withKind = (db: Reader) =>
     .selectAll('register')
     .select(['registerKind.code', 'registerKind.nameTh', 'registerKind.nameEn'])
 
+/** The next numbers that have no entry. Entries lie ahead only after a start that was too high has been corrected. */
+export async function freeNumbers(db: Reader, {id, lastNumber}: RegisterTable, count: number): Promise<number[]> {
+  const rows = await db
+    .selectFrom('registerNumber')
+    .select('number')
+    .where('registerId', '=', id)
+    .where('number', '>', lastNumber)
+    .execute()
+  const ahead = new Set(rows.map(({number}) => number))
+  const free: number[] = []
+  for (let number = lastNumber + 1; free.length < count; number += 1) if (!ahead.has(number)) free.push(number)
+  return free
+}
+
+/** Raises `lastNumber` until the number after it is free. */
+async function asItStands<R extends RegisterTable>(db: Reader, row: R): Promise<R> {
+  const register = await withOutsideDocuments(db, row)
+  const [next = 1] = await freeNumbers(db, register, 1)
+  return {...register, lastNumber: next - 1}
+}
+
+export const hasNumbers = async (db: Reader, registerId: string): Promise<boolean> =>
+  (await numbersOf(db, registerId, {state: null, below: null, limit: 1})).length > 0
+
 /** Registers the reader may see, latest year first. */
 export const visibleRegisters = (db: Reader, ability: Ability): Promise<RegisterRow[]> =>
   withKind(db)
@@ -20,14 +44,14 @@ export const visibleRegisters = (db: Reader, ability: Ability): Promise<Register
     .orderBy('register.year', 'desc')
     .orderBy('registerKind.id')
     .execute()
-    .then((rows) => Promise.all(rows.map((row) => withOutsideDocuments(db, row))))
+    .then((rows) => Promise.all(rows.map((row) => asItStands(db, row))))
 
 export const visibleRegister = (db: Reader, ability: Ability, id: string): Promise<RegisterRow | undefined> =>
   withKind(db)
     .where('register.id', '=', id)
     .where(visible(ability, 'read', 'Register', 'register'))
     .executeTakeFirst()
-    .then((row) => row && withOutsideDocuments(db, row))
+    .then((row) => row && asItStands(db, row))
 
 export const visibleRegisterIds = (db: Reader, ability: Ability) =>
   db
@@ -73,13 +97,13 @@ export async function lockRegister(
     db,
     db.selectFrom('register').selectAll().where('kindId', '=', id).where('year', '=', year),
   ).executeTakeFirstOrThrow()
-  return withOutsideDocuments(db, {...locked, code})
+  return asItStands(db, {...locked, code})
 }
 
 export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | undefined> =>
   lockRow(db, db.selectFrom('register').selectAll().where('id', '=', id))
     .executeTakeFirst()
-    .then((row) => row && withOutsideDocuments(db, row))
+    .then((row) => row && asItStands(db, row))
 
 export const updateKind = (db: Writer, {id, version}: RegisterKindTable, changes: Partial<RegisterKindTable>) =>
   db
@@ -144,7 +168,7 @@ export const registerOf = (db: Reader, {provinceId, code}: {provinceId: string; 
     .where('code', '=', code)
     .where('year', '=', year)
     .executeTakeFirst()
-    .then((row) => row && withOutsideDocuments(db, row))
+    .then((row) => row && asItStands(db, row))
 
 export const provinceName = async (db: Reader, id: string): Promise<string> =>
   (await db.selectFrom('unit').select('name').where('id', '=', id).executeTakeFirstOrThrow()).name

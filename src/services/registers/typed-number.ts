@@ -4,7 +4,7 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type Holder, recordOutsideNumber, type Which} from './number.actions.ts'
 import {outsideDocumentsIn} from './outside.store.ts'
-import {numberIn, provinceName, registerOf} from './register.store.ts'
+import {hasNumbers, numberIn, provinceName, registerOf} from './register.store.ts'
 import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
 
 /** `cited`: the document was issued outside the program, so the register may have it already, under its day. */
@@ -28,7 +28,7 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
   const problem = (name: string) => ({key: `register.problem.${name}${typed.cited ? 'Cited' : 'Typed'}`, values})
   if (holder) return isSameDocument ? null : problem('given')
   // a register that has given no number yet does not know where the office's book stands
-  const isInUse = register.lastNumber > register.begunAfter
+  const isInUse = await hasNumbers(db, register.id)
   return isInUse && running.number > (typed.cited ? register.lastNumber : next) ? problem('ahead') : null
 }
 

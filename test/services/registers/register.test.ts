@@ -6,6 +6,7 @@ import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
+import {retype} from '../../support/retype.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -103,7 +104,7 @@ test('a register in use before begins after the last number given by hand', asyn
   t.is(before?.key, 'register.problem.beforeBegun')
   const ahead = await refusalOf(t, () => take('2027-01-05', {manner: 'back-filled', number: 500, reason: 'ลืม'}))
   t.is(ahead?.key, 'register.problem.notPassed')
-  t.is((await client.post(`${order.href}/standing`, {lastNumber: '5', version: '3'})).status, 409)
+  t.is((await client.post(`${order.href}/standing`, {lastNumber: '5', version: '3'})).status, 422)
 })
 
 test('the Chief of the Provincial Office reads the registers and gives no number; HR adds kinds', async (t) => {
@@ -121,4 +122,26 @@ test('the Chief of the Provincial Office reads the registers and gives no number
   for (const form of ['entries/new', 'reservations/new', 'late-entries/new', 'standing'])
     t.is((await client.get(`${items[0].href}/${form}`)).status, 200, form)
   t.is((await client.post(`${items[0].href}/entries`, {label: 'ก', takenOn: '5/1/2570'})).status, 303)
+})
+
+test('a start that was too low or too high is corrected with a reason, and no number is given twice', async (t) => {
+  const {client, take} = await house(t)
+  const next = async () => (await take('2027-01-05')).number
+  await next()
+  const [{href}] = (await client.getJson('/registers')).json().items
+  const settle = (lastNumber: string, reason = 'พิมพ์เลขผิด') => retype(client, `${href}/standing`, {lastNumber, reason})
+  const reserve = (count: string) => client.post(`${href}/reservations`, {count, label: 'งานพิธี'})
+  t.true((await client.get(href)).text.includes(`${href}/standing`))
+  t.is(await settle('20'), 303)
+  t.is(await next(), 21)
+  await reserve('1')
+  t.is(await settle('18'), 303)
+  t.is(await settle('17', ''), 422)
+  await take('2027-01-05', {manner: 'reserved', number: 22, reason: null})
+  t.is(await next(), 19)
+  t.is((await reserve('2')).status, 303)
+  t.is(await next(), 24)
+  t.is(await settle('17'), 303)
+  t.deepEqual([await next(), await next()], [18, 25])
+  t.regex((await client.get(href)).text, /พิมพ์เลขผิด/)
 })
