@@ -222,3 +222,11 @@ test('a complaint that HR sends to the centre is closed to an officer there whom
   const path = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
   t.deepEqual([(await named.get(path)).status, (await clerk.get(path)).status], [404, 200])
 })
+
+test('what the centre handed over is neither reworded nor withdrawn by HR', async (t) => {
+  const {send, take, head, lastDocket} = await bothGroups(t)
+  await take(await send(accusation), 'handover', handing)
+  const {id} = await lastDocket()
+  for (const form of ['rewording', 'withdrawal'])
+    t.is((await head.post(`/integrity/dockets/${id}/${form}`, {reason: 'บันทึกผิด'})).status, 409)
+})

@@ -3,6 +3,7 @@ import {wordType} from '#services/documents'
 import type {Client} from '../../support/app.ts'
 import {everythingIn, letter, openOffice, writer} from '../../support/complaints.ts'
 import {refusedAt} from '../../support/dockets.ts'
+import {retype} from '../../support/retype.ts'
 import {jpeg, maker} from '../../support/telling-files.ts'
 
 const entry = '/integrity/complaints/new'
@@ -138,4 +139,15 @@ test('the custodian replaces the lost code of somebody who signed, and all his e
     answers.map(({status}) => status),
     [422, 422, 200],
   )
+})
+
+test('a complaint typed from the centre’s letter is reworded and withdrawn, and keeps its channel', async (t) => {
+  const {deps, officer, head} = await openOffice(t)
+  const handed = {channel: 'damrongtham', letter: 'ศดธ. 12/2570', centreOn: '12/1/2570', handedBy: 'นายส่ง มอบดี'}
+  const address = (await officer.post(entry, {...byPost, ...handed})).location ?? ''
+  const what = 'เรียกรับเงินค่าออกใบอนุญาตจากผู้ประกอบการ'
+  t.true((await officer.get(address)).text.includes(`${address}/rewording`))
+  t.is(await retype(officer, `${address}/rewording`, {what, channel: 'letter'}), 303)
+  t.is((await head.post((await head.getJson(address)).json().withdrawal.href, {reason: 'บันทึกซ้ำ'})).status, 303)
+  t.like(await deps.db.selectFrom('docket').selectAll().execute(), [{what, channel: 'damrongtham', state: 'withdrawn'}])
 })

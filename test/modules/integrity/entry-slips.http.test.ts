@@ -39,10 +39,8 @@ test('what others sent in, or was submitted or signed here, is not withdrawn', a
   const {docket, head} = await docketOffice(t)
   const refuses = async ({address}: {address: string}, form = 'withdrawal') =>
     t.is((await head.post(`${address}/${form}`, {reason})).status, 409)
-  for (const channel of ['web', 'damrongtham'] as const) {
-    await refuses(await docket({channel}))
-    await refuses(await docket({channel}), 'rewording')
-  }
+  await refuses(await docket({channel: 'web'}))
+  await refuses(await docket({channel: 'web'}), 'rewording')
   const earlier = await docket()
   await (await docket({channel: 'web'})).take('joined', {reference: earlier.reference})
   await refuses(earlier)

@@ -9,3 +9,12 @@ export const stepsForCentre = (db: Reader, docketIds: string[]) =>
     .where('kind', 'in', ['told', 'sent-on'])
     .orderBy('onDay')
     .execute()
+
+/** Whether the centre itself made this docket of one of its matters. */
+export const wasHandedOver = async (db: Reader, docketId: string): Promise<boolean> =>
+  (await db
+    .selectFrom('handover')
+    .select('id')
+    .where('docketId', '=', docketId)
+    .where('handedOn', 'is not', null)
+    .executeTakeFirst()) !== undefined

@@ -2,6 +2,7 @@
 import type {Reader} from '#core'
 import {conflict} from '#lib'
 import {withdrawMarks} from '#services/from-paper'
+import {wasHandedOver} from '../../centre/centre.store.ts'
 import {complainantsOf} from '../../complainant/complainant.store.ts'
 import {bodies} from '../../complaint/complaint.ts'
 import {matterFields} from '../../complaint/letter.ts'
@@ -21,9 +22,11 @@ import {requireEditable} from './whom.ts'
 
 const typedChannels: Channel[] = channels.filter((channel) => channel !== 'web' && channel !== 'damrongtham')
 
-/** What came through the public page or the centre is no slip of the staff, who must not make it disappear. */
-export const mayReword = ({docket}: Dossier): boolean =>
-  typedChannels.includes(docket.channel) && docket.state !== 'withdrawn'
+/** What the public page or the centre itself entered is no slip of the staff, who must not make it disappear. */
+export async function mayReword(db: Reader, {docket}: Dossier): Promise<boolean> {
+  if (docket.channel === 'web' || docket.state === 'withdrawn') return false
+  return docket.channel !== 'damrongtham' || !(await wasHandedOver(db, docket.id))
+}
 
 const involvesOthers = (step: Step) =>
   step.decisionId !== null ||
@@ -32,7 +35,7 @@ const involvesOthers = (step: Step) =>
 
 export async function mayWithdrawEntry(db: Reader, dossier: Dossier): Promise<boolean> {
   const {docket, steps, proposed} = dossier
-  if (!mayReword(dossier) || [...steps, ...proposed].some(involvesOthers)) return false
+  if (!(await mayReword(db, dossier)) || [...steps, ...proposed].some(involvesOthers)) return false
   const wasSigned = (await stepRowsOf(db, docket.id)).some((row) => row.state === 'revoked' && row.decisionId !== null)
   return !wasSigned && (await idsJoinedTo(db, docket.id)).length === 0
 }
@@ -61,7 +64,6 @@ export const entryWithdrawal = peopleForm({
 const texts = ['against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
 
 function rewordingAsks(at: At): ask.Asks {
-  if (!mayReword(at)) throw conflict('dockets.problem.notTyped')
   const {docket} = at
   const textAsk = (name: (typeof texts)[number]): ask.Ask<string | null> => {
     const {help: _, ...widget} = matterFields[name].widget
@@ -69,12 +71,15 @@ function rewordingAsks(at: At): ask.Asks {
     return {schema, widget: {...widget, label: `docket.field.${name}`}, first: docket[name] ?? '', say: (text) => text}
   }
   if (docket.kind === 'grievance') return {what: textAsk('what')}
+  const textAsks = Object.fromEntries(texts.map((name) => [name, textAsk(name)]))
+  // the hand-over record and the clocks rest on this channel
+  if (docket.channel === 'damrongtham') return textAsks
   return {
     channel: ask.one(ask.worded('docket.channel', typedChannels), {
       label: 'docket.field.channel',
       first: docket.channel,
     }),
-    ...Object.fromEntries(texts.map((name) => [name, textAsk(name)])),
+    ...textAsks,
   }
 }
 
@@ -96,7 +101,10 @@ export const rewording = peopleForm({
   by: 'edit',
   versioned: true,
   isSlip: true,
-  asks: (at): ask.Asks => ({...rewordingAsks(at), reason: reason()}),
+  async asks(at): Promise<ask.Asks> {
+    if (!(await mayReword(at.db, at))) throw conflict('dockets.problem.notTyped')
+    return {...rewordingAsks(at), reason: reason()}
+  },
   problems: (at, input) => (changedIn(at, input).length === 0 ? [problem('what', 'unchanged')] : []),
   async act(tx, at, input) {
     const {docket} = at

@@ -35,7 +35,7 @@ export async function accusedActions(reading: Reading) {
     of: new Map(of),
     add: [accusation, outsider].flatMap((form) => link(form, takesAccused(opened))),
     correct: link(correction, true)[0] ?? null,
-    reword: link(rewording, mayReword(opened))[0] ?? null,
+    reword: link(rewording, await mayReword(deps.db, opened))[0] ?? null,
     withdraw: link(entryWithdrawal, opened.allowed.assign && (await mayWithdrawEntry(deps.db, opened)))[0] ?? null,
   }
 }
