@@ -80,11 +80,12 @@ export async function approveEarlier(
   }
 }
 
-type Approved = {subject: string; subjectId: string}
+/** `decisionId` names the approval if it need not be the record's latest. */
+type Approved = {subject: string; subjectId: string; decisionId?: string | null}
 
 /** @throws Refusal conflict when the record has gone up again since */
-async function lastApproval(tx: Tx, {subject, subjectId}: Approved) {
-  const [decision] = await decisionsOf(tx.db, subject, subjectId)
+async function lastApproval(tx: Tx, {subject, subjectId, decisionId}: Approved) {
+  const decision = (await decisionsOf(tx.db, subject, subjectId)).find(({id}) => !decisionId || id === decisionId)
   const step = decision && (await stepsOf(tx.db, decision.id)).at(-1)
   if (!decision || !step?.onPaper || step.signedBy !== null || !isIssuedState(decision.state))
     throw conflict('decision.earlier.superseded')

@@ -3,6 +3,7 @@ import {verifyTrail} from '#services/history'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {sign} from '../../support/paper-office.ts'
 
 const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: samples.pdf}
 const paper = {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี', paperNumber: '12/2569'}
@@ -117,4 +118,27 @@ test('an outside signature that was recorded from paper is corrected at its mark
   await record()
   await deps.db.updateTable('agreement').set({framework: 'ministry'}).execute()
   t.regex((await hr.client.get(`${path}/signature/correction`)).text, /โปรดแก้ไขที่รายการนั้น/)
+})
+
+test('the first signature is corrected while a change is on its way and after it, and the change keeps its own', async (t) => {
+  const office = await drafted(t)
+  const {deps, hr, head, governor, path, record, row, mark} = office
+  await record()
+  const version = async () => String((await row()).version)
+  await sent(t, hr.client, `${path}/change`, {reason: 'ปรับเป้าหมาย', version: await version()})
+  await sent(t, hr.client, (await pageOf(hr, path)).indicators[0].href, {...indicators[0], target5: '95', version: '1'})
+  const request = await sent(t, hr.client, `${path}/proposal`, {version: await version()})
+  const {correct} = await mark()
+  const redate = (doneOn: string, version: string) =>
+    hr.client.post(correct, {...paper, doneOn, version, reason: 'พิมพ์ผิด'})
+  t.is((await redate('6/10/2569', '1')).status, 303)
+  for (const side of [head, governor]) t.is((await sign(office, side, request, {outcome: 'sign'})).status, 303)
+  t.is((await redate('5/10/2569', '2')).status, 303)
+  t.like(await row(), {signedOn: '2026-10-05', edition: 2})
+  t.deepEqual(await deps.db.selectFrom('decision').select('closedOn').orderBy('id').execute(), [
+    {closedOn: '2026-10-05'},
+    {closedOn: '2027-01-25'},
+  ])
+  deps.clock.today = () => '2027-01-26'
+  t.regex((await redate('26/1/2570', '3')).text, /ต้องไม่อยู่หลังวันที่ลงนามฉบับแก้ไข/)
 })

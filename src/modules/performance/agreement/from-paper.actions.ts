@@ -45,17 +45,17 @@ export const agreementSigned: PaperAct = {
   },
   async correct(tx, entry, facts, deps) {
     const row = await agreements.locked(tx, entry.subjectId, null)
-    if ((await changesOf(tx.db, row.id)).some(({state}) => state !== 'withdrawn'))
-      throw conflict('agreement.fromPaper.inUse')
     const {doneOn} = facts
+    const changedOn = (await changesOf(tx.db, row.id)).flatMap(({signedOn}) => signedOn ?? [])
+    if (changedOn.some((day) => day < doneOn)) throw invalidField('doneOn', 'agreement.fromPaper.afterChange')
     // a side that signed on the same day moves with it
     const makerSignedOn = row.makerSignedOn === entry.doneOn ? doneOn : (row.makerSignedOn ?? doneOn)
     if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     const receiverName = row.receiverName === entry.signer ? (facts.signer ?? row.receiverName) : row.receiverName
     await agreements.change(tx, row, {makerSignedOn, receiverSignedOn: doneOn, signedOn: doneOn, receiverName})
     const last = isOutside(row) ? {doneOn: makerSignedOn, signer: null} : facts
-    await correctEarlierApproval(tx, deps, entry, last)
-    await archiveIssued(tx, deps, agreementSheet, row.id, {on: doneOn})
+    await correctEarlierApproval(tx, deps, {...entry, decisionId: row.decisionId}, last)
+    await archiveIssued(tx, deps, agreementSheet, row.id, {on: changedOn[0] ?? doneOn})
   },
   async withdraw(tx, entry, reason) {
     const row = await agreements.locked(tx, entry.subjectId, null)
