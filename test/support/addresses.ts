@@ -827,6 +827,8 @@ export const addresses: Record<string, May> = {
   'POST /personnel/officials/:id/documents/:file/removal': registers,
   'GET /personnel/officials/:id/owner': officials,
   'POST /personnel/officials/:id/certification': officials,
+  'GET /personnel/officials/:id/certifications/:row/withdrawal': officials,
+  'POST /personnel/officials/:id/certifications/:row/withdrawal': officials,
   'GET /personnel/officials/:id/correction-requests/new': officials,
   'GET /personnel/officials/:id/correction-requests/:about': officials,
   'POST /personnel/officials/:id/correction-requests/:about': officials,

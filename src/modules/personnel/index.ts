@@ -107,7 +107,8 @@ export const personnel: Module = {
   name: 'personnel',
   api: {
     area: 'personnel',
-    closed: /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|annexes))/,
+    closed:
+      /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|annexes|certifications))/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities(define) {
@@ -171,7 +172,7 @@ export const personnel: Module = {
   calendar: {deadline: plainDeadline},
   firstSteps: lazy(async () => (await import('./hr-first-steps.ts')).hrFirstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
-  tasks: lazy(async () => (await import('./liaison/tasks.ts')).letterTasks),
+  tasks: lazy(async () => (await import('./tiles.ts')).tasks),
   listeners: [
     {listen: writeBuckets},
     {

@@ -5,7 +5,8 @@ import {certificatesPath} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
 import {contractsPath, foreseenUntil} from './contract/contract.ts'
 import {firstSteps} from './first-steps.ts'
-import {keyingTiles} from './liaison/tasks.ts'
+import {keyingTiles, letterTasks} from './liaison/tasks.ts'
+import {lostRoleTasks} from './official/forthcoming/index.ts'
 import {scopeOf} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
 import {countOrdersToNumber} from './order/list/list.store.ts'
@@ -71,3 +72,6 @@ export const tiles = tilesOf(
   keyingTiles,
   ownNews,
 )
+
+export const tasks: NonNullable<Module['tasks']> = async (deps, caller) =>
+  (await Promise.all([letterTasks(deps, caller), lostRoleTasks(deps, caller)])).flat()

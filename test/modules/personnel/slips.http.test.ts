@@ -181,3 +181,74 @@ test('a merger is taken back, and then the moves of its posts and people', async
   t.is(await withdrawLatest(desk, 'officialPosting'), 303)
   t.like(await file(), {unitId: treasury, positionId: id})
 })
+
+test('only its owner withdraws the certification of a file, and the one before it stays', async (t) => {
+  const {hr, as, official} = await hrDesk(t)
+  const owner = await as({officialId: official.id})
+  const base = `/personnel/officials/${official.id}`
+  const link = async () => (await owner.getJson(`${base}/owner`)).json().uncertify
+  await owner.post(`${base}/certification`)
+  const first = await link()
+  await owner.post(`${base}/certification`)
+  const second = await link()
+  t.is(await retype(hr, second), 403)
+  t.is(await retype(owner, second, {reason: ''}), 422)
+  t.deepEqual([await retype(owner, second), await retype(owner, second)], [303, 409])
+  t.is(await link(), first)
+  t.regex((await hr.get(base)).text, /ถอนการรับรองข้อมูลในแฟ้มของตน/)
+})
+
+const lostRoles = /สิ้นสุดเพราะรายการที่ถอนหรือแก้ไขแล้ว/
+
+for (const table of ['officialStatus', 'officialPosting'] as const)
+  test(`HR and the administrator hear of the roles that a withdrawn ${table} ended, until they are given again`, async (t) => {
+    const desk = await hrDesk(t)
+    const {deps, hr, as, official, named} = desk
+    const administrator = await as({roles: ['administrator']})
+    const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
+    const otherHr = await as({roles: ['hr-officer'], unitId})
+    await as({roles: ['hr-officer'], officialId: official.id})
+    await correct(hr, official.id, table === 'officialStatus' ? withStatus('พักราชการ') : {...posted, unitId})
+    t.notRegex((await administrator.get('/')).text, lostRoles)
+    t.is(await withdrawLatest(desk, table), 303)
+    const {accountId, role, scopeId} = await deps.db
+      .selectFrom('roleGrant')
+      .selectAll()
+      .where('revokedAt', 'is not', null)
+      .executeTakeFirstOrThrow()
+    t.regex(
+      (await hr.get(`/personnel/officials/${official.id}`)).text,
+      /ไม่กลับคืนเอง[\s\S]{0,300}เจ้าหน้าที่บริหารทรัพยากรบุคคล/,
+    )
+    t.regex((await hr.get('/')).text, lostRoles)
+    t.notRegex((await otherHr.get('/')).text, lostRoles)
+    t.true((await administrator.get('/')).text.includes(`/accounts/${accountId}`))
+    const again = {role, unitId: scopeId ?? '', fromDay: '15/1/2570', reason: 'คืนบทบาท'}
+    t.is((await administrator.post(`/accounts/${accountId}/grants`, again)).status, 303)
+    t.notRegex((await administrator.get('/')).text, lostRoles)
+  })
+
+test('roles that a true suspension ended are not called lost, though another entry is withdrawn', async (t) => {
+  const desk = await hrDesk(t)
+  const {deps, as, official} = desk
+  let instant = Date.parse('2027-01-15T03:00:00Z')
+  deps.clock.now = () => new Date(instant++).toISOString()
+  const hr = await as({roles: ['hr-head']})
+  await as({roles: ['hr-officer'], officialId: official.id})
+  await correct(hr, official.id, withStatus('พักราชการ'))
+  deps.clock.today = () => '2027-01-20'
+  t.is((await correct(hr, official.id, withStatus('ปฏิบัติราชการ', '20/1/2570'))).status, 303)
+  await correct(hr, official.id, {...posted, positionTitle: 'บรรณารักษ์'})
+  t.is(await withdrawLatest({...desk, hr}, 'officialPosting'), 303)
+  t.notRegex((await hr.get('/')).text, lostRoles)
+})
+
+test('HR hears of the roles that a cancelled order ended', async (t) => {
+  const {hr, as, official, inForce, record, enforce} = await hrDesk(t)
+  await as({roles: ['hr-officer'], officialId: official.id})
+  const at = await inForce({kind: 'resign'})
+  t.notRegex((await hr.get('/')).text, lostRoles)
+  const {location} = await record({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
+  await enforce(location?.split('?')[0] ?? '')
+  t.regex((await hr.get('/')).text, lostRoles)
+})

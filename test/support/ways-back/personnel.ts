@@ -31,10 +31,7 @@ export const personnelWaysBack: Record<string, WayBack> = {
   ],
   official_circumstance_past: {derived: 'It keeps what a file said before it was changed.'},
   official_trigram: {derived: 'It is the search index of the files.'},
-  official_certification: {
-    derived:
-      'It notes when an official confirmed his own file; nothing is typed, and later changes are counted against it.',
-  },
+  official_certification: ['/personnel/officials/:id/certifications/:row/withdrawal'],
   correction_request: ['/personnel/correction-requests/:id/answer', '/personnel/correction-requests/:id/reopening'],
   certificate: ['/personnel/certificates/:id/issue', '/personnel/certificates/:id/withdrawal'],
   personnel_order: [

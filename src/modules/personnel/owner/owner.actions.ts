@@ -7,7 +7,7 @@ import {entryKind} from '../entry/entry-kind.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import {askableFields, requestedChangesOf} from './correction-request.ts'
 import type {AnswerInput, RequestInput} from './owner.fields.ts'
-import {certifications, correctionRequests, type RequestRow, requestShown} from './owner.store.ts'
+import {certifications, correctionRequests, lastCertification, type RequestRow, requestShown} from './owner.store.ts'
 
 /** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
 export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
@@ -16,6 +16,20 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
   tx.require('certify', 'Official', row)
   const payload = {certifiedOn: tx.today, certifiedAt: tx.now, certifiedByName: tx.actor.name}
   await certifications.add(tx, {officialId, ...payload}, 'certified', {unitId: row.unitId})
+}
+
+/** The certification before it then counts. @throws Refusal not-found, forbidden; conflict unless it is the latest */
+export async function withdrawCertification(tx: Tx, officialId: string, id: string, reason: string): Promise<void> {
+  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
+  if (!row) throw notFound()
+  tx.require('certify', 'Official', row)
+  const last = await lastCertification(tx.db, officialId)
+  if (last?.id !== id) throw conflict('refusal.changed')
+  await certifications.remove(tx, last, 'certification-withdrawn', {
+    unitId: row.unitId,
+    before: {day: last.certifiedOn},
+    reason,
+  })
 }
 
 /** The part of the file, and the values that its form had when it was first shown. */

@@ -78,6 +78,7 @@ export function ownerPage({row, certified, changes, looks, requests, panels}: Ow
     certified: certified
       ? t('entry.owner.certified', {day: certified.certifiedOn, count: changes})
       : t('entry.owner.notCertified'),
+    uncertify: certified ? `${path}/certifications/${certified.id}/withdrawal` : null,
     certify: confirmButton(
       {
         action: `${path}/certification`,

@@ -14,12 +14,13 @@ import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {aboutText} from './ask.page.ts'
 import {askRoutes, ownFile} from './ask.routes.ts'
 import {requestsPath} from './correction-request.ts'
-import {answerCorrection, certifyFile, reopenRequest} from './owner.actions.ts'
+import {answerCorrection, certifyFile, reopenRequest, withdrawCertification} from './owner.actions.ts'
 import {answerFields} from './owner.fields.ts'
 import {ownerPage, requestItem, requestsPage} from './owner.page.ts'
 import {changesSince, lastCertification, looksAt, type RequestRow, requestShown, requestsShown} from './owner.store.ts'
 
 const one = '/personnel/officials/:id'
+const ownerPath = (id: string) => `${officialPath(id)}/owner`
 const mostShown = 100
 
 /** The page for the owner of a file, his statements about it, and HR's answers. */
@@ -30,8 +31,16 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
     postTo: `${one}/certification`,
     load: (ctx: Ctx) => ownFile(ctx, deps),
     run: (tx, {id}) => certifyFile(tx, id),
-    redirect: (_, {id}) => `${officialPath(id)}/owner`,
+    redirect: (_, {id}) => ownerPath(id),
     flash: 'entry.owner.saidCertified',
+  })
+  form('uncertify', {
+    path: `${one}/certifications/:row/withdrawal`,
+    load: (ctx: Ctx) => ownFile(ctx, deps),
+    fields: {reason: slipReason},
+    page: (row) => ({above: [{label: fullName(row), href: ownerPath(row.id)}], back: ownerPath(row.id)}),
+    run: (tx, {id}, {reason}, {param}) => withdrawCertification(tx, id, param('row'), reason),
+    redirect: (_, {id}) => ownerPath(id),
   })
   askRoutes(router, deps)
   listRoutes(router, deps, {path: requestsPath, view: 'personnel/owner/index', page: (ctx) => loadInbox(ctx, deps)})

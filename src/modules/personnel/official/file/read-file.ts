@@ -18,6 +18,7 @@ import {ownRequests} from '../../owner/own-requests.ts'
 import {officialPost} from '../../position/official-post.ts'
 import {isPostShared} from '../../position/shared-post.store.ts'
 import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {lostRolesPanel} from '../forthcoming/index.ts'
 import {type DatedRows, fileRowsOf} from '../official-file.store.ts'
 import {type OfficialRow, readableNationalId} from '../official-row.ts'
 
@@ -97,6 +98,7 @@ export async function readOfficialFile(
       ...(await actingPanel(deps, caller, {officialId: row.id}, unitName, lang)),
       ...ordersPanel(payload.orders, translator(lang)),
       ...certificatesPanel(payload.certificates, caller, row, lang),
+      ...(await lostRolesPanel(deps, caller, row.id, lang)),
       ...(await panelsOf(deps, caller, {subject: 'Official', id: row.id}, lang)),
     ],
     postShared: canCorrect && (await isPostShared(deps.db, row)),

@@ -6,7 +6,10 @@ import type {Day} from '#thai'
 import {datedRowsOf} from '../official-file.store.ts'
 import {leftService, suspended} from '../official-status.ts'
 
-const withoutDuty: readonly string[] = [leftService, suspended]
+export const withoutDuty: readonly string[] = [leftService, suspended]
+
+/** The reason in the trail of a role that ended with a move. */
+export const movedAway = 'ย้ายสังกัด'
 
 /** Events after which an official may have another status or unit. A merger moves whole units with their people. */
 const moving = /^personnel\.official\.(corrected|imported|import-reversed|ordered|took-effect)$/
@@ -34,7 +37,7 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
     const before = await movedOn(tx.db, officialId)
     if (before === null) continue
     await endOfOfficials(tx, [officialId], tx.today, before)
-    await endWithDuty(tx, accountId, {before, reason: 'ย้ายสังกัด'})
+    await endWithDuty(tx, accountId, {before, reason: movedAway})
   }
   await tx.flush()
 }
@@ -72,7 +75,7 @@ async function holdersAmong(db: Reader, officialIds: readonly string[]): Promise
 }
 
 /** The day on which an official last came from another office; null if he never did, as far as his file tells. */
-async function movedOn(db: Reader, officialId: string): Promise<Day | null> {
+export async function movedOn(db: Reader, officialId: string): Promise<Day | null> {
   const {posting} = await datedRowsOf(db, officialId)
   const begun = posting
     .filter(({pending, supersededAt}) => pending === 0 && supersededAt === null)
