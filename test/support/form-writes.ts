@@ -23,7 +23,7 @@ export function recordFormWrites(folder: string): (sql: string) => void {
     if (response.statusCode < 400) appendFileSync(join(folder, `${process.pid}.forms`), `${JSON.stringify(write)}\n`)
   })
   return (sql) => {
-    const table = latest && /^(?:insert (?:or \w+ )?into|update|delete from) `(\w+)`/.exec(sql)?.[1]
+    const table = latest && /^(?:insert (?:or \w+ )?into|update|delete from) ["`]?(\w+)/.exec(sql)?.[1]
     if (table) latest?.tables.add(table)
   }
 }
