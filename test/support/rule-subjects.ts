@@ -39,6 +39,7 @@ export async function engagementIn(deps: Deps, place: Place, own: Partial<Engage
     startedOn: '2026-11-02',
     fieldworkEndedOn: null,
     draftIssuedOn: null,
+    draftWithdrawnOn: null,
     responseDueOn: null,
     reportSubmittedOn: null,
     reportDecidedOn: null,

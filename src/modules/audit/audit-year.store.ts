@@ -8,7 +8,7 @@ import type {RiskAssessmentTable} from './tables.ts'
 export const auditYears = (db: Reader, unitId: string): Promise<RiskAssessmentTable[]> =>
   db.selectFrom('riskAssessment').selectAll().where('unitId', '=', unitId).orderBy('fiscalYear', 'desc').execute()
 
-const untouched = {completedOn: null, completedByName: null, summary: null, frozenAt: null}
+const untouched = {completedOn: null, completedByName: null, summary: null, frozenAt: null, correctingSince: null}
 
 /** A year without data. */
 export const emptyYear = (unitId: string, fiscalYear: number): RiskAssessmentTable => ({

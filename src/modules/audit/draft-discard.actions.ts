@@ -1,8 +1,11 @@
 // Discarding a draft deletes it; the trail keeps the reason. Papers that are approved or waiting for a decision cannot
 // be discarded.
-import {assertUnchanged, type Tx} from '#core'
+
+import {assertUnchanged, type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {withdrawReturned} from '#services/approvals'
+import {annualReports} from './annual-report/annual-report.store.ts'
+import {isFirstDraft} from './annual-report/annual-report.ts'
 import {charters} from './charter/audit-charter.store.ts'
 import {longTermPlanFor} from './long-term-plan/long-term-audit-plan.actions.ts'
 import {deleteItemsOf, longTermPlans} from './long-term-plan/long-term-audit-plan.store.ts'
@@ -67,4 +70,13 @@ export async function discardCharterDraft(tx: Tx, id: string, {reason, version}:
   await charters.remove(tx, row, 'discarded', {reason})
   await withdrawReturned(tx, 'AuditCharter', id)
   tx.record(eventOfUnit(row.unitId, name, reason))
+}
+
+/** @throws Refusal not-found, forbidden; conflict: it has gone up, was noted once, or changed since */
+export async function discardAnnualReportDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
+  const row = await annualReports.lockForUpdate(tx, id, 'draft', version)
+  if (!isFirstDraft(row)) throw conflict('audit.problem.notADraft')
+  await annualReports.remove(tx, row, 'discarded', {reason})
+  await withdrawReturned(tx, 'AnnualAuditReport', id)
+  tx.record(eventOfUnit(row.unitId, translator('th')('annualReport.ofYear', {year: row.fiscalYear}), reason))
 }

@@ -1,10 +1,13 @@
 import {type Ability, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {field, formGroup, type Routes, translatorFor} from '#web'
+import {annualReports} from './annual-report/annual-report.store.ts'
+import {annualReportsPath} from './annual-report/annual-report.ts'
 import {charters} from './charter/audit-charter.store.ts'
 import {chartersPath} from './charter/audit-charter.ts'
 import {
   type DraftDiscard,
+  discardAnnualReportDraft,
   discardCharterDraft,
   discardLongTermDraft,
   discardPlanDraft,
@@ -63,9 +66,19 @@ const kinds: Kind[] = [
     },
     discard: (tx, id, input) => discardCharterDraft(tx, id, input).then(() => chartersPath),
   },
+  {
+    list: annualReportsPath,
+    label: 'annualReport.many',
+    async find(db, ability, id, t) {
+      const row = await annualReports.one(db, ability, id)
+      if (row && !can(ability, 'draft', 'AnnualAuditReport', row)) throw forbidden()
+      return row && {...row, name: t('annualReport.ofYear', {year: row.fiscalYear})}
+    },
+    discard: (tx, id, input) => discardAnnualReportDraft(tx, id, input).then(() => annualReportsPath),
+  },
 ]
 
-/** Lets people discard drafts of plans and charters, with a reason. */
+/** Lets people discard drafts of plans, charters and annual reports, with a reason. */
 export function draftDiscardRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'audit', keyOf: (name) => `audit.${name}`})
   for (const {list, label, find, discard} of kinds)

@@ -141,6 +141,8 @@ export type RiskAssessmentTable = {
   completedByName: string | null
   summary: string | null
   frozenAt: string | null
+  /** Set while slips are put right under an approved plan. `completedOn` stays meanwhile. */
+  correctingSince: string | null
   things: number
   assessed: number
   stamp: number

@@ -47,7 +47,16 @@ async function paperIn(deps: Deps, {unitId}: Place, engagementId: string, own: P
   const id = newId()
   const row: WorkingPaperTable = {
     ...{id, engagementId, unitId, procedureId: null, reference: id, referenceKey: id, title: 'ตรวจนับ'},
-    ...{purpose: null, source: null, sample: null, ledgerResults: null, workDone: null, result: null, conclusion: null},
+    ...{
+      purpose: null,
+      source: null,
+      sample: null,
+      ledgerResults: null,
+      addenda: null,
+      workDone: null,
+      result: null,
+      conclusion: null,
+    },
     ...{state: 'draft', preparerId: null, reviewerId: null, editedById: null, hands: '[]', preparedOn: null},
     ...recorded,
     version: 1,

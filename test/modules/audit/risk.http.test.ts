@@ -106,7 +106,7 @@ test('what is settled from a later year holds from then on, for its scores, leve
   await send(t, auditor, `${later}/risk`, scores('5'))
   t.is((await read(chief, later)).risk.label, '5.00 สูง')
   t.is((await auditor.client.post(`${road}/risk`, scores('5'))).status, 422)
-  const used = await chief.client.post(`${risk}/basis`, basis('2572'))
+  const used = await chief.client.post(`${risk}/basis`, basis('2573', {scale: '3', highFrom: '2.30'}))
   t.is(used.status, 422)
   t.regex(problemsOf(used.text), /ให้คะแนนตามเกณฑ์เดิมแล้ว/)
   t.is((await auditor.client.post(`${risk}/basis`, basis('2580'))).status, 403)

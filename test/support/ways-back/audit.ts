@@ -10,7 +10,11 @@ export const auditWaysBack: Record<string, WayBack> = {
     '/recorded-later/:id/correction',
     '/recorded-later/:id/withdrawal',
   ],
-  annual_audit_report: ['/audit/annual-reports/:id/edit', '/audit/annual-reports/:id/revision'],
+  annual_audit_report: [
+    '/audit/annual-reports/:id/edit',
+    '/audit/annual-reports/:id/revision',
+    '/audit/annual-reports/:id/removal',
+  ],
   audit_charter: [
     '/audit/charter/:id',
     '/audit/charter/:id/removal',
@@ -27,7 +31,7 @@ export const auditWaysBack: Record<string, WayBack> = {
     `${engagement}/programme/procedures/:procedure/not-done/removal`,
   ],
   audit_tie: ['/audit/universe/:id/audits'],
-  auditable: ['/audit/universe/:id', '/audit/universe/:id/removal'],
+  auditable: ['/audit/universe/:id', '/audit/universe/:id/removal', '/audit/risk/correction'],
   auditor_acknowledgement: {
     derived: 'nothing is typed: it holds the day on which the auditor himself confirmed the code of ethics',
   },
@@ -125,7 +129,7 @@ export const auditWaysBack: Record<string, WayBack> = {
   ],
   plan_item: ['/audit/plans/:id/items/:item/edit', '/audit/plans/:id/items/:item/removal', '/audit/plans/:id/editions'],
   plan_omission: ['/audit/plans/:id/omissions/:thing', '/audit/plans/:id/editions'],
-  planning_basis: ['/audit/risk/basis'],
+  planning_basis: ['/audit/risk/basis', '/audit/risk/correction'],
   procedure_template: ['/audit/procedures/:id', '/audit/procedures/:id/withdrawal'],
   report_order: [
     `${engagement}/report/orders/:order/edit`,
@@ -136,8 +140,8 @@ export const auditWaysBack: Record<string, WayBack> = {
     `${engagement}/papers/:paperId/notes/:noteId/mistake`,
     `${engagement}/papers/:paperId/notes/:noteId/answer`,
   ],
-  risk_assessment: ['/audit/risk/reopening/:year', '/recorded-later/:id/correction'],
-  risk_opinion: ['/audit/universe/:id/risk', '/audit/risk/grid'],
+  risk_assessment: ['/audit/risk/reopening/:year', '/audit/risk/correction', '/recorded-later/:id/correction'],
+  risk_opinion: ['/audit/universe/:id/risk', '/audit/risk/grid', '/audit/risk/correction'],
   // Changing the text voids its signatures, which stay. An approval from paper is corrected with the engagement.
   sign_off: [
     `${engagement}/papers/:paperId/edit`,
@@ -149,5 +153,9 @@ export const auditWaysBack: Record<string, WayBack> = {
   tort_step: [`${finding}/tort/steps/:step`, `${finding}/tort/withdrawal`],
   universe_import: ['/audit/universe/imports/:import/removal', '/audit/universe/:id/removal'],
   work_hours: [`${engagement}/hours/:hours/removal`],
-  working_paper: [`${engagement}/papers/:paperId/edit`, `${engagement}/papers/:paperId/removal`],
+  working_paper: [
+    `${engagement}/papers/:paperId/edit`,
+    `${engagement}/papers/:paperId/removal`,
+    `${engagement}/papers/:paperId/addendum`,
+  ],
 }

@@ -14,6 +14,7 @@ import {
   annualReportsPath,
   type Counted,
   type Figures,
+  isFirstDraft,
   missingOf,
   typedParts,
 } from './annual-report.ts'
@@ -154,6 +155,7 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
     propose:
       draft && missing.length === 0 && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/proposal` : null,
     revise: row.state === 'noted' && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/revision` : null,
+    discard: isFirstDraft(row) && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/removal` : null,
     print: `${path}/print`,
   }
 }

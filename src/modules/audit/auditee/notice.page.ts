@@ -135,6 +135,12 @@ export function noticePage({notice, requests, findings, orders, since, successor
     ],
     badge: badgeOf(notice, reader),
     lead: t('auditee.notice.lead', {agency: notice.agencyName, year: notice.fiscalYear}),
+    draftWithdrawn: notice.draftWithdrawnOn && {
+      tone: notice.draftIssuedOn ? 'info' : 'attention',
+      title: t('auditSlip.draft.withdrawn', {day: notice.draftWithdrawnOn}),
+      text: null,
+      items: [],
+    },
     merged: mergedText(notice, successor, reader),
     facts: [
       {label: t('auditee.notice.kind'), value: t(`audit.kind.${notice.kind}`), href: null, note: null},

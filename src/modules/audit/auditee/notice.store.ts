@@ -23,6 +23,7 @@ const notices = (db: Reader, ability: Ability) =>
       'engagement.noticeLetter',
       'engagement.startedOn',
       'engagement.draftIssuedOn',
+      'engagement.draftWithdrawnOn',
       'engagement.responseDueOn',
       'engagement.reportDecidedOn',
       'engagement.closedOn',

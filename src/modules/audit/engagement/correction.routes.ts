@@ -53,6 +53,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       from: t(`engagement.state.${row.state}`),
       to: t(`engagement.state.${stateByDays({...row, ...clearedFrom[row.state]})}`),
     }),
+    page: ({state}, t) => (state === 'response' ? {lead: t('auditSlip.draft.lead')} : {}),
     run: (tx, {id}, input, {version}) => withdrawLastStep(tx, id, {...input, version}),
   })
 }

@@ -23,12 +23,13 @@ export const stateByDays = (row: EngagementTable): EngagementState =>
 // A signed programme takes effect with the notice, so the two are withdrawn together.
 const unnotified = {notifiedOn: null, noticeLetter: null, programmeApprovedOn: null}
 
-/** What withdrawing the last step clears. Issued findings change by editions, and a report is recalled. */
+/** What withdrawing the last step clears. A report is recalled instead. */
 export const clearedFrom: Partial<Record<EngagementState, Partial<EngagementTable>>> = {
   notified: unnotified,
   'programme-approved': unnotified,
   fieldwork: {startedOn: null},
   'draft-report': {fieldworkEndedOn: null},
+  response: {draftIssuedOn: null, responseDueOn: null},
   closed: {closedOn: null},
   cancelled: {cancelledOn: null, cancelReason: null},
 }

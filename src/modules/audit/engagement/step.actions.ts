@@ -7,7 +7,7 @@ import {archiveIssued} from '#services/documents'
 import {withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agencies} from '../agencies.ts'
-import {issueFindings} from '../finding/draft/draft.actions.ts'
+import {issueFindings, unissueFindings} from '../finding/draft/draft.actions.ts'
 import {dropEditionsIn} from '../finding/edition/edition.actions.ts'
 import {distributions, distributionsOf} from '../report/distribution.store.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
@@ -116,7 +116,15 @@ export async function withdrawLastStep(tx: Tx, id: string, {reason, version}: {r
     for (const entry of await distributionsOf(tx.db, id))
       await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
   }
-  await engagements.change(tx, row, {...cleared, state: stateByDays({...row, ...cleared})}, 'step-withdrawn', {reason})
+  const changes = {...cleared, state: stateByDays({...row, ...cleared})}
+  if ('draftIssuedOn' in cleared) {
+    await unissueFindings(tx, id, reason)
+    for (const entry of await distributionsOf(tx.db, id))
+      if (entry.paper === 'draft-report')
+        await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
+    changes.draftWithdrawnOn = tx.today
+  }
+  await engagements.change(tx, row, changes, 'step-withdrawn', {reason})
 }
 
 type Step = {onDay: Day; version: number}

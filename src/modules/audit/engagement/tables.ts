@@ -63,6 +63,8 @@ export type EngagementTable = Recorded & {
   startedOn: string | null
   fieldworkEndedOn: string | null
   draftIssuedOn: string | null
+  /** The last day on which an issued draft was taken back. */
+  draftWithdrawnOn: string | null
   responseDueOn: string | null
   reportSubmittedOn: string | null
   reportDecidedOn: string | null

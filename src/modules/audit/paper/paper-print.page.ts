@@ -5,6 +5,7 @@ import {translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, shownBlocks, shownDocument, text} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {shownAddenda} from './addendum.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
 import {sampleText, shortHash} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
@@ -23,6 +24,11 @@ const headOf = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName
 /** `annex`: the tables of the results that it holds. */
 export function paperPrint(read: PaperRead, unitName: string, annex: readonly DocumentBlock[]) {
   const {engagement, paper} = read
+  const addenda = shownAddenda(paper, t).flatMap((each) => [
+    heading(t('auditSlip.addendum.one')),
+    text(each.text),
+    text(each.origin),
+  ])
   return {
     title: `${t('paper.one')} ${paper.reference}`,
     crumbs: [],
@@ -32,7 +38,7 @@ export function paperPrint(read: PaperRead, unitName: string, annex: readonly Do
     reference: paper.reference,
     subject: paper.title,
     signatures: signatureLines(read),
-    annex: shownBlocks(annex),
+    annex: shownBlocks([...addenda, ...annex]),
     document: shownDocument({opening: '', blocks: blocksOf(read), closing: ''}),
   }
 }

@@ -1,6 +1,8 @@
 // The forms that start, write, sign, review and delete a working paper.
+
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {type FormState, field, formGroup, type Routes, translatorFor} from '#web'
 import {reviewMethodOf} from '../programme/review-method.ts'
 import {crumbsTo} from './paper-index.page.ts'
@@ -8,7 +10,7 @@ import {requestedPaperReview} from './paper-review.ts'
 import {paperForms, paperRoute, papersRoute} from './paper-route.ts'
 import {reviewPaper, signPaper} from './paper-sign-off.actions.ts'
 import {type PaperFile, paperFileOf, paperInFile, requireWrites} from './read-paper.ts'
-import {editPaper, openPaper, removePaper} from './working-paper.actions.ts'
+import {addAddendum, editPaper, openPaper, removePaper} from './working-paper.actions.ts'
 import {paperFields} from './working-paper.fields.ts'
 import {lastReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
 import {longTexts, nextReference, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
@@ -71,6 +73,23 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       theirs: theirsOf(paper, state, translatorFor(ctx)),
     }),
     run: (tx, {engagement, paper}, input, {version}) => editPaper(tx, engagement.id, paper.id, {...input, version}),
+  })
+  form('addendum', {
+    path: `${paperRoute}/addendum`,
+    async load(ctx) {
+      const file = await paperInFile(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'lead', 'Engagement', file.engagement)) throw forbidden()
+      return file
+    },
+    fields: {text: field.textarea(4000, {label: 'auditSlip.addendum.text'}), reason: slipReason},
+    version: ({paper}) => paper.version,
+    page: (_, t) => ({
+      title: t('auditSlip.addendum.title'),
+      lead: t('auditSlip.addendum.lead'),
+      verb: t('auditSlip.addendum.submit'),
+    }),
+    run: (tx, {engagement, paper}, input, {version}) => addAddendum(tx, engagement.id, paper.id, {...input, version}),
+    flash: 'auditSlip.addendum.said',
   })
   form('signed', {
     postTo: `${paperRoute}/signature`,

@@ -3,6 +3,7 @@ import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
+import {addendaOf, takesAddenda} from './addendum.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
 import type {WorkingPaperInput} from './working-paper.fields.ts'
 import {evidenceOf, notesOf, papers, procedureChoices, signaturesOf, unlessTaken} from './working-paper.store.ts'
@@ -124,4 +125,18 @@ export async function removePaper(tx: Tx, engagementId: string, paperId: string)
   await papers.remove(tx, paper)
   // by this event its history is found when the engagement is destroyed
   engagements.tell(tx, engagement, 'paper-removed')
+}
+
+/** @throws Refusal not-found, forbidden; conflict: the report has not gone up, or changed meanwhile */
+export async function addAddendum(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  {text, reason, version}: {text: string; reason: string; version: number},
+): Promise<void> {
+  const engagement = await engagements.lockForUpdate(tx, engagementId, 'lead', null)
+  if (!takesAddenda(engagement)) throw conflict('auditSlip.problem.notReported')
+  const paper = await lockPaper(tx, engagement, paperId, version)
+  const addenda = JSON.stringify([...addendaOf(paper), {text, reason, name: tx.actor.name, day: tx.today}])
+  await papers.change(tx, paper, {addenda}, 'addendum-added', {after: {addendum: text}, reason})
 }

@@ -3,6 +3,7 @@ import type {TimelineEvent} from '#services/history'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
+import {shownAddenda, takesAddenda} from './addendum.ts'
 import {referenceItems, referencesPath} from './cross-reference.page.ts'
 import {crumbsTo, stateBadge} from './paper-index.page.ts'
 import {reviewMethodRows, sampleText, shortHash, signaturesOfPage} from './paper-signature.page.ts'
@@ -33,6 +34,8 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
     waits: waits(read, {missing, open, writes}, t),
     facts: factsOf(read, t),
     texts: longTexts.map((part) => ({part, label: t(`paper.${part}`), text: paper[part]})),
+    addenda: shownAddenda(paper, t),
+    addAddendum: takesAddenda(engagement) && can(ability, 'lead', 'Engagement', engagement) ? `${path}/addendum` : null,
     sample: sampleOfPage(read, path, t),
     drawSample: writes ? `${path}/sample` : null,
     evidence: evidenceRows(read, path, t),

@@ -20,15 +20,3 @@ export const basesOf = (db: Reader, unitId: string): Promise<PlanningBasisTable[
 /** The planning basis of a unit for a fiscal year. */
 export const basisOfYear = async (db: Reader, unitId: string, year: number): Promise<PlanningBasis> =>
   basisFor(await basesOf(db, unitId), unitId, year)
-
-/** Whether risks of this fiscal year or a later one have been assessed. */
-export async function isAssessedSince(db: Reader, unitId: string, year: number): Promise<boolean> {
-  const row = await db
-    .selectFrom('auditable')
-    .select('id')
-    .where('risk', 'is not', null)
-    .where('auditable.unitId', '=', unitId)
-    .where('auditable.fiscalYear', '>=', year)
-    .executeTakeFirst()
-  return row !== undefined
-}

@@ -1,9 +1,9 @@
 import {can, type Tx} from '#core'
-import {conflict, invalidField, newId, notFound} from '#lib'
+import {conflict, newId, notFound} from '#lib'
 import {countYear, emptyYear} from '../audit-year.store.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import {planOfYear} from '../plan/annual-audit-plan.store.ts'
-import {bases, basesOf, isAssessedSince} from '../plan/planning-basis.store.ts'
+import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
+import {bases, basesOf} from '../plan/planning-basis.store.ts'
 import {factorKeys, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
 import {toUniverse} from '../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
@@ -11,8 +11,9 @@ import {openYear} from '../universe/auditable.actions.ts'
 import {auditables, remitAnew} from '../universe/auditable.store.ts'
 import type {NewBasis, NewOpinion} from './risk-assessment.fields.ts'
 import {insertAssessment, lockedAssessment, opinionsOf, riskAssessments, saveOpinion} from './risk-assessment.store.ts'
-import {meanRisk} from './risk-assessment.ts'
+import {isConcluded, meanRisk} from './risk-assessment.ts'
 import {assessedOnPaper, freezeAssessment} from './risk-freeze.ts'
+import {reweighYears} from './risk-reweigh.actions.ts'
 
 /**
  * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.
@@ -21,7 +22,7 @@ import {assessedOnPaper, freezeAssessment} from './risk-freeze.ts'
 export async function yearToScore(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
   const assessment = await lockedAssessment(tx.db, unitId, year)
   const basis = await openYear(tx, unitId, year)
-  if (assessment?.completedOn) throw conflict('audit.problem.concluded')
+  if (isConcluded(assessment)) throw conflict('audit.problem.concluded')
   return basis
 }
 
@@ -86,34 +87,56 @@ async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<Risk
  */
 export async function concludeAssessment(tx: Tx, unitId: string, {year, summary}: {year: number; summary: string}) {
   const row = await assessmentFor(tx, unitId, year)
-  if (row.completedOn) throw conflict('audit.problem.concluded')
+  if (isConcluded(row)) throw conflict('audit.problem.concluded')
   if (row.things === 0) throw conflict('risk.problem.empty', toUniverse(year))
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
-  // typing the scores of a paper later does not move its day
+  // typing the scores of a paper later, or correcting them, does not move its day
   const onPaper = await assessedOnPaper(tx.db, row)
-  const completed = {completedOn: onPaper ?? tx.today, completedByName: tx.actor.name, summary}
+  const completed = {
+    completedOn: row.completedOn ?? onPaper ?? tx.today,
+    correctingSince: null,
+    completedByName: row.completedOn ? row.completedByName : tx.actor.name,
+    summary,
+  }
   await riskAssessments.change(tx, row, completed, 'concluded', {after: {fiscalYear: year}, reason: summary})
   if ((await planOfYear(tx.db, unitId, year))?.approvedOn) await freezeAssessment(tx, row)
 }
 
 export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: number}): Promise<void> {
   const row = await assessmentFor(tx, unitId, year)
+  if (row.correctingSince) throw conflict('auditSlip.problem.correcting')
   const open = {completedOn: null, completedByName: null}
   await riskAssessments.change(tx, row, open, 'reopened', {after: {fiscalYear: year}})
 }
 
 /**
+ * Opens a frozen year until it is concluded again. The plan's paper was archived when it was approved.
+ * @throws Refusal forbidden; conflict: not frozen, or the governor has yet to decide on these risks
+ */
+export async function beginCorrection(tx: Tx, unitId: string, {year, reason}: {year: number; reason: string}) {
+  tx.require('conclude', 'RiskAssessment', {unitId})
+  const row = await lockedAssessment(tx.db, unitId, year)
+  const plan = await planOfYear(tx.db, unitId, year)
+  if (!row?.frozenAt || !plan) throw conflict('auditSlip.problem.notFrozen')
+  const [latest] = await editionsOfPlans(tx.db, [plan.id])
+  if (latest?.state === 'proposed') throw conflict('auditSlip.problem.planOnItsWay')
+  const open = {frozenAt: null, correctingSince: tx.today}
+  await riskAssessments.change(tx, row, open, 'correction-begun', {after: {fiscalYear: year}, reason})
+}
+
+/**
  * Sets the planning basis from a fiscal year on.
- * @throws Refusal invalid at `fromYear`: risks of that year or a later one were already scored by the old basis
+ * @throws Refusal invalid at `fromYear`: risks of that year or a later one cannot be worked out anew
  */
 export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Promise<void> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('settle', 'PlanningBasis', {unitId})
   const {fromYear, scale, highFrom, sources, reason} = input
-  if (await isAssessedSince(tx.db, unitId, fromYear)) throw invalidField('fromYear', 'audit.problem.scoredAlready')
   const factors = factorKeys.map((key) => ({key, weight: input[key]}))
   const later = (await basesOf(tx.db, unitId)).map((each) => each.fromYear).filter((year) => year > fromYear)
+  const years = {fromYear, before: later.length > 0 ? Math.min(...later) : null}
+  await reweighYears(tx, unitId, years, {scale: Number(scale), factors, reason})
   const row = {
     unitId,
     fromYear,
@@ -125,5 +148,5 @@ export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Prom
   }
   const weights = Object.fromEntries(factors.map(({key, weight}) => [key, weight / 100]))
   await bases.add(tx, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
-  await remitAnew(tx.db, unitId, {fromYear, before: later.length > 0 ? Math.min(...later) : null}, sources)
+  await remitAnew(tx.db, unitId, years, sources)
 }

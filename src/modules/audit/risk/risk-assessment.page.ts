@@ -38,7 +38,7 @@ export function riskPage(read: RiskRead, reader: PageReader) {
   const more = rows.length > pageSize && last
   const next = more ? withQuery(riskPath, {year, after: `${last.risk}.${last.id}.${before + shown.length}`}) : null
   const frozen = Boolean(assessment?.frozenAt)
-  const concluded = assessment?.completedOn ?? null
+  const concluded = assessment?.correctingSince ? null : (assessment?.completedOn ?? null)
   const may = !frozen && can(ability, 'conclude', 'RiskAssessment', {unitId})
   return {
     title,
@@ -68,6 +68,8 @@ export function riskPage(read: RiskRead, reader: PageReader) {
     unscored: things - assessed,
     conclude: may && !concluded && things > 0 && assessed === things ? `${riskPath}/conclusion?year=${year}` : null,
     reopen: may && concluded ? reopenButton(year, concluded, reader) : null,
+    correct:
+      frozen && can(ability, 'conclude', 'RiskAssessment', {unitId}) ? `${riskPath}/correction?year=${year}` : null,
     print: assessed > 0 ? `${riskPath}/print?year=${year}` : null,
     empty: {
       why: t('audit.risk.none', {year}),
@@ -78,11 +80,16 @@ export function riskPage(read: RiskRead, reader: PageReader) {
 }
 
 function stateOf(assessment: RiskAssessmentTable | undefined, t: Translate): string {
-  const {completedOn, completedByName, frozenAt} = assessment ?? {}
+  const {completedOn, completedByName, frozenAt, correctingSince} = assessment ?? {}
   const concluded = completedOn
     ? t('audit.risk.concluded', {day: completedOn, name: completedByName ?? ''})
     : t('audit.risk.open')
-  return [concluded, completedOn && notWhole(assessment, t), frozenAt && t('audit.risk.frozen')]
+  return [
+    concluded,
+    completedOn && notWhole(assessment, t),
+    frozenAt && t('audit.risk.frozen'),
+    correctingSince && t('auditSlip.risk.since', {day: correctingSince}),
+  ]
     .filter(Boolean)
     .join(' · ')
 }

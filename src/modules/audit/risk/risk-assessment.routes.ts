@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
@@ -9,12 +10,12 @@ import {basesOf} from '../plan/planning-basis.store.ts'
 import {boundsOf} from '../plan/planning-basis.ts'
 import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
 import {filtered, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
-import {concludeAssessment, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
+import {beginCorrection, concludeAssessment, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
 import {basisFields, checkBasis} from './risk-assessment.fields.ts'
 import {riskPage} from './risk-assessment.page.ts'
 import {riskDocument} from './risk-assessment.paper.ts'
-import {heatOf} from './risk-assessment.store.ts'
-import {carryPath, formatRisk, notWhole, riskOfYear, riskPath} from './risk-assessment.ts'
+import {assessmentOf, heatOf} from './risk-assessment.store.ts'
+import {carryPath, formatRisk, isConcluded, notWhole, riskOfYear, riskPath} from './risk-assessment.ts'
 import {requestedYear, riskForms, riskPanels} from './risk-forms.ts'
 import {gridPathOf} from './risk-grid.ts'
 import {opinionRoutes} from './risk-opinion.routes.ts'
@@ -35,6 +36,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       ...yearField,
       summary: field.textarea(8000, {label: 'audit.risk.summary', help: 'audit.risk.summaryHelp', rows: 6}),
     },
+    values: async ({unit, year}) => ({summary: (await assessmentOf(deps.db, unit.id, year))?.summary}),
     page: ({year}, t) => ({
       title: t('audit.risk.conclude'),
       lead: t('audit.risk.concludeLead', {year}),
@@ -45,7 +47,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     async model({unit, year}, {page}, ctx) {
       const t = translatorFor(ctx)
       const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
-      const title = assessment.completedOn || assessment.frozenAt ? null : notWhole(assessment, t)
+      const title = isConcluded(assessment) || assessment.frozenAt ? null : notWhole(assessment, t)
       const items = [
         {text: t('risk.grid.title'), href: gridPathOf(year, {show: 'none'})},
         {text: t('risk.carry.title'), href: `${carryPath}?year=${year}`},
@@ -55,6 +57,13 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {unit}, input) => concludeAssessment(tx, unit.id, input),
     flash: 'audit.said.concluded',
+  })
+  form('auditSlip.risk', {
+    path: `${riskPath}/correction`,
+    fields: {...yearField, reason: slipReason},
+    lead: ({year}) => ({year}),
+    page: ({year}) => ({hidden: hiddenYear(year)}),
+    run: (tx, {unit}, input) => beginCorrection(tx, unit.id, input),
   })
   form('reopening', {
     postTo: `${riskPath}/reopening/:year`,

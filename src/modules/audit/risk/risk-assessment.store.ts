@@ -9,7 +9,7 @@ export const riskAssessments = entity('riskAssessment', {
   page: {label: 'audit.record.risk', table: 'risk_assessment'},
   own: ['version'],
   // the event of the conclusion says who and when, with the summary as its reason
-  unlogged: ['completedOn', 'completedByName', 'summary', 'frozenAt', 'things', 'assessed', 'stamp'],
+  unlogged: ['completedOn', 'completedByName', 'summary', 'frozenAt', 'correctingSince', 'things', 'assessed', 'stamp'],
 })
 
 export const assessmentOf = (db: Reader, unitId: string, year: number): Promise<RiskAssessmentTable | undefined> =>

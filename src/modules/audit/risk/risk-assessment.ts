@@ -29,3 +29,7 @@ export const meanRisk = (risks: readonly number[]): number | null =>
 
 /** Hundredths as people write them: `2.30`. */
 export const formatRisk = (risk: number): string => (risk / 100).toFixed(2)
+
+/** Whether its conclusion keeps the scores from changing. */
+export const isConcluded = (year: RiskAssessmentTable | undefined): boolean =>
+  Boolean(year?.completedOn && !year.correctingSince)

@@ -9,7 +9,7 @@ import {readTrackRecords} from '../universe/track-record.store.ts'
 import {trackText} from '../universe/track-record.ts'
 import {lastScores} from './last-score.store.ts'
 import {assessmentOf} from './risk-assessment.store.ts'
-import {carryPath, formatRisk} from './risk-assessment.ts'
+import {carryPath, formatRisk, isConcluded} from './risk-assessment.ts'
 import {carryScores} from './risk-carry.actions.ts'
 import {riskForms} from './risk-forms.ts'
 
@@ -35,7 +35,7 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
     async requireOpen({unit, year}) {
       const assessment = await assessmentOf(deps.db, unit.id, year)
       if (assessment?.frozenAt) throw conflict('audit.problem.frozen')
-      if (assessment?.completedOn) throw conflict('audit.problem.concluded')
+      if (isConcluded(assessment)) throw conflict('audit.problem.concluded')
     },
     fields: {
       ...yearField,

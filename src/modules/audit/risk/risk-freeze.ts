@@ -1,4 +1,4 @@
-// A proposed plan is based on the risks as they are, so they cannot change after that.
+// A proposed plan is based on the risks as they are, so after that they change only by a correction.
 import type {Reader, Tx} from '#core'
 import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -11,7 +11,7 @@ type OfYear = {unitId: string; fiscalYear: number}
 export async function freezeAssessment(tx: Tx, {unitId, fiscalYear}: OfYear): Promise<void> {
   const known = await lockedAssessment(tx.db, unitId, fiscalYear)
   if (known?.frozenAt) return
-  if (known) return void (await riskAssessments.update(tx, known, {frozenAt: tx.now}))
+  if (known) return void (await riskAssessments.update(tx, known, {frozenAt: tx.now, correctingSince: null}))
   await insertAssessment(tx.db, {...emptyYear(unitId, fiscalYear), frozenAt: tx.now})
 }
 

@@ -10,7 +10,7 @@ import {auditablePath, universePath} from '../universe/auditable.ts'
 import {trackText} from '../universe/track-record.ts'
 import {yearLinks} from '../universe/universe.page.ts'
 import {changeOf} from './risk-assessment.page.ts'
-import {formatRisk, gridPath, riskPath, scoresOf} from './risk-assessment.ts'
+import {formatRisk, gridPath, isConcluded, riskPath, scoresOf} from './risk-assessment.ts'
 import {differing, type GridFilter, gridPathOf, gridViews, markOfOpinion} from './risk-grid.ts'
 import type {Grounded} from './risk-grounds.store.ts'
 
@@ -30,9 +30,9 @@ type GridRead = {
 
 export function gridPage(read: GridRead, formState: FormState, {ability, t}: PageReader) {
   const {assessment, basis, filter, rows, scorer} = read
-  const {fiscalYear: year, things, assessed, completedOn, frozenAt} = assessment
+  const {fiscalYear: year, things, assessed, frozenAt} = assessment
   const title = t('risk.grid.title')
-  const closed = frozenAt ? t('audit.risk.frozen') : completedOn && t('audit.problem.concluded')
+  const closed = frozenAt ? t('audit.risk.frozen') : isConcluded(assessment) ? t('audit.problem.concluded') : null
   // a grid that was refused keeps its fields, with what was typed
   const edits = scorer !== null && (!closed || formState.values !== null)
   const last = read.more ? (rows.at(-1)?.thing.id ?? null) : null

@@ -9,6 +9,7 @@ import {planPath} from '../plan/annual-audit-plan.ts'
 import {plansWith} from '../plan/plan-item.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {assessmentOf, opinionsOf} from '../risk/risk-assessment.store.ts'
+import {isConcluded} from '../risk/risk-assessment.ts'
 import {addAuditable, changeAuditable, copyFromLastYear, removeAuditable} from './auditable.actions.ts'
 import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
@@ -116,7 +117,7 @@ async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
       past: await sameElsewhere(deps.db, row),
       plans: plans.map(({planId, fiscalYear, what}) => ({fiscalYear, what, href: planPath(planId)})),
       open: !assessment?.frozenAt,
-      concluded: Boolean(assessment?.completedOn),
+      concluded: isConcluded(assessment),
       history: await timelineFor(deps, caller, 'Auditable', row.id, lang),
     },
     readerOf(ctx, deps),

@@ -6,10 +6,12 @@ import {engagementFor} from '../../engagement/engagement.actions.ts'
 import {isConsulting} from '../../engagement/engagement.ts'
 import type {EngagementTable, FindingTable} from '../../tables.ts'
 import {requireTeam} from '../../team/team.ts'
+import {editionsOf} from '../edition/edition.store.ts'
 import type {FindingInput} from '../finding.fields.ts'
-import {findings, lockedFindingsOf, nextFindingNumber} from '../finding.store.ts'
+import {findings, findingsOf, lockedFindingsOf, nextFindingNumber} from '../finding.store.ts'
 import {missingParts, takesDrafts} from '../finding.ts'
 import {citedBy, citePapers, papersToCite} from '../finding-reference.store.ts'
+import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
 
 /** The engagement, locked, if the actor may draft findings in it. @throws Refusal not-found, forbidden, conflict */
@@ -184,4 +186,19 @@ async function paperNames(
     .filter(({id}) => ids.includes(id))
     .map(({reference}) => reference)
     .join(', ')
+}
+
+/**
+ * Makes the issued findings drafts again. A draft can be rewritten, so nothing may refer to its text yet.
+ * @throws Refusal conflict: one has a response, a follow-up or an edition
+ */
+export async function unissueFindings(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  for (const {id, issuedOn} of await findingsOf(tx.db, engagementId)) {
+    if (issuedOn === null) continue
+    const row = await findings.locked(tx, id, null)
+    const editions = (await editionsOf(tx.db, id)).filter(({state}) => state !== 'dropped')
+    const later = [...editions, ...(await responsesOf(tx.db, id)), ...(await followUpsOf(tx.db, id))]
+    if (later.length > 0) throw conflict('auditSlip.problem.draftAnswered')
+    await findings.change(tx, row, {state: 'draft', issuedOn: null}, 'issue-withdrawn', {reason})
+  }
 }
