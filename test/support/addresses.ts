@@ -209,6 +209,8 @@ const teams: Record<string, May> = {
   'POST /audit/engagements/:id/team/peers': headsAudit,
   'GET /audit/engagements/:id/team/peers/:peer/end': headsAudit,
   'POST /audit/engagements/:id/team/peers/:peer/end': headsAudit,
+  'GET /audit/engagements/:id/team/peers/:peer/mistake': headsAudit,
+  'POST /audit/engagements/:id/team/peers/:peer/mistake': headsAudit,
   'GET /audit/auditors/:id/kin': audits,
   'POST /audit/auditors/:id/kin': audits,
   'GET /audit/auditors/:id/kin/new': audits,

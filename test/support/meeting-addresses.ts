@@ -173,6 +173,8 @@ export const meetingAddresses: Record<string, May> = {
   'POST /meetings/:id/record': keeps,
   'GET /meetings/:id/items/:item/vote': keeps,
   'POST /meetings/:id/items/:item/vote': keeps,
+  'GET /meetings/:id/items/:item/vote/withdrawal': keeps,
+  'POST /meetings/:id/items/:item/vote/withdrawal': keeps,
   'GET /meetings/:id/items/:item/dissents': keeps,
   'POST /meetings/:id/items/:item/dissents': keeps,
   'POST /meetings/:id/items/:item/dissents/:ballot/removal': keeps,

@@ -43,6 +43,8 @@ export {type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 
 export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)
+export const penApproval = lazy(async () => (await import('./signed-day.actions.ts')).penApproval)
+export const correctSignedDay = lazy(async () => (await import('./signed-day.actions.ts')).correctSignedDay)
 export const requestsToSign = lazy(async () => (await import('./inbox.briefing.ts')).requestsToSign)
 
 const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {

@@ -3,6 +3,7 @@ import {can} from '#core'
 import {newId} from '#lib'
 import {addresses} from '../../support/addresses.ts'
 import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
+import {resend} from '../../support/audit-slips.ts'
 import {onceOf} from '../../support/database.ts'
 import {opened} from '../../support/engagements.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -175,4 +176,23 @@ test('the head of another unit neither asks nor ends a peer here', async (t) => 
   const grant = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: idIn(engagement), unitId: unit}
   for (const action of ['grant', 'revoke'] as const) t.false(can(stranger.caller.ability, action, 'RoleGrant', grant))
   t.is((await stranger.client.post(`${engagement}/team/peers`, {accountName: 'x'})).status, 404)
+})
+
+test('a peer who was named by mistake leaves the team, unless he has signed a review', async (t) => {
+  const {deps, chief, peer, engagement, name, unit} = await office(t)
+  await name(peer)
+  const [{mistake}] = (await read(chief, `${engagement}/team`)).peers
+  await resend(t, peer, mistake, {}, 403)
+  await resend(t, chief, mistake)
+  t.deepEqual((await read(chief, `${engagement}/team`)).peers, [])
+  t.is((await peer.client.get(engagement)).status, 404)
+  await name(peer)
+  const engagementId = idIn(engagement)
+  const signed = {id: newId(), engagementId, unitId: unit, accountId: peer.accountId, name: 'ผู้สอบทาน', content: '{}'}
+  const when = {signedOn: '2027-01-15', signedVersion: 1, recordedAt: '2027-01-15T03:00:00.000Z'}
+  await deps.db
+    .insertInto('signOff')
+    .values({...signed, ...when, subject: 'programme', subjectId: engagementId, role: 'reviewer', way: 'peer'})
+    .execute()
+  await resend(t, chief, (await read(chief, `${engagement}/team`)).peers[0].mistake, {}, 409)
 })

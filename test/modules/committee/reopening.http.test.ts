@@ -168,3 +168,51 @@ test('confirmed minutes are amended by a later resolution, and both stay', async
   t.regex((await secretary.get(`${meeting}/minutes`)).text, /เพื่อลงมติแก้ไข[\s\S]*ให้สำรวจ 9 อำเภอ/)
   t.is((await secretary.getJson('/resolutions?q=สำรวจ')).json().items.length, 2)
 })
+
+test('a vote on the wrong item is withdrawn with its tasks, unless another record rests on it', async (t) => {
+  const {deps, secretary, members, meeting, item, items, post, reopen, refusal, states} = await office(t, {
+    items: [matter(), matter()],
+  })
+  const form = 'vote/withdrawal'
+  const choices = Object.fromEntries(members.map(({id}) => [`choice-${id}`, 'for']))
+  async function vote(path = item) {
+    await post(`${path}/opening`)
+    await post(`${path}/resolution`, {way: 'by-name', text: 'ให้สำรวจ', ...choices})
+  }
+  await post(`${meeting}/opening`)
+  await vote()
+  await post(`${item}/tasks`, {what: 'สำรวจถนน', who: 'อำเภอ'})
+  for (const path of [`${meeting}/ending`, `${meeting}/minutes`]) await post(path)
+  t.regex(await refusal(item, form), /งดประชุมก่อน/)
+  await reopen(meeting)
+  await deps.db
+    .updateTable('minutes')
+    .set({confirmedItemId: item.slice(-26)})
+    .execute()
+  t.regex(await refusal(item, form), /ใช้รับรองรายงาน/)
+  await deps.db.updateTable('minutes').set({confirmedItemId: null}).execute()
+  await deps.db.updateTable('agendaItem').set({sourceSubject: 'DocketStep'}).execute()
+  t.regex(await refusal(item, form), /ลงในสำนวน/)
+  await deps.db.updateTable('agendaItem').set({sourceSubject: null}).execute()
+  t.is((await members[0]!.client.post(`${item}/${form}`, {reason})).status, 403)
+  t.regex(await refusal(item, form, {confirmed: 'none'}), /สำรวจถนน/)
+  await sendNow(t, secretary, (await secretary.getJson(item)).json().menu.at(-1).href, {reason})
+  await vote(items[1])
+  t.deepEqual(await states(meeting), ['waiting', 'decided'])
+  t.deepEqual(await deps.db.selectFrom('resolutionTask').select('id').execute(), [])
+  await vote()
+})
+
+test('a withdrawn vote stays hidden from the member whom its item concerns', async (t) => {
+  const {deps, secretary, members, meeting, item, post} = await office(t, {
+    items: [matter({secrecy: 'secret', parties: 'ปิติ ยินดี'})],
+  })
+  for (const path of [meeting, item]) await post(`${path}/opening`)
+  await post(`${item}/resolution`, {way: 'assent', text: 'ให้สำรวจ'})
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const {memberId} = await deps.db.selectFrom('recusal').select('memberId').executeTakeFirstOrThrow()
+  await sendNow(t, secretary, `${item}/vote/withdrawal`, {reason})
+  const {client} = members.find((member) => member.id === memberId)!
+  for (const path of ['/trail', `/trail?subject=Resolution&id=${id}`])
+    t.notRegex((await client.get(path)).text, /ให้สำรวจ/)
+})

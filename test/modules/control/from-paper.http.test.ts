@@ -106,3 +106,38 @@ test('a signed report is amended by a second one; both stay, and the first day o
   t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
   t.deepEqual(found().unread, [])
 })
+
+test('an amendment is dropped and the signed report holds again, until the auditors review anew', async (t) => {
+  const {secretary, auditor, send, call, decide, deps} = await officeOf(t)
+  const {report, reviewed, merge, review} = await call()
+  const drop = async (who = secretary) => (await fill(who, `${report}/revision/removal`, {reason})).status
+  const stored = (table: 'controlReport' | 'controlReview') =>
+    deps.db.selectFrom(table).selectAll().executeTakeFirstOrThrow()
+  async function amend() {
+    await send(secretary, `${report}/revision`, {reason})
+    await merge({addressee: 'ผู้รับที่สอง', conclusion: 'ข้อความใหม่'})
+  }
+  await reviewed()
+  t.is(await drop(), 409)
+  await decide(await send(secretary, `${report}/proposal`), 'sign')
+  await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
+  const {version: _, ...signed} = await stored('controlReport')
+  const found = await watchWrites(deps)
+  await amend()
+  t.is(await drop(auditor), 403)
+  await send(secretary, (await sectionOf(secretary, report, 'merged')).ways.at(-1).href, {reason})
+  t.like(await stored('controlReport'), signed)
+  t.like(await stored('controlReview'), {state: 'signed'})
+  t.deepEqual(found().unread, [])
+  await amend()
+  const touchAgencies = (by: number) =>
+    deps.db
+      .updateTable('controlAssessment')
+      .set((eb) => ({version: eb('version', '+', by)}))
+      .execute()
+  await touchAgencies(1)
+  t.is(await drop(), 409)
+  await touchAgencies(-1)
+  await review()
+  t.is(await drop(), 409)
+})

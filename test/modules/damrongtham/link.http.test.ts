@@ -214,3 +214,33 @@ test('whoever only reads a letter cannot open the form for its answer', async (t
   const form = `${(await (await sorted()).sent()).address}/answer`
   t.deepEqual([(await contact.get(form)).status, (await governor.get(form)).status], [200, 403])
 })
+
+test('the mistyped day of a pen signature is corrected, and the letter keeps its number and its answer', async (t) => {
+  const {deps, head, contact, on, sorted} = await linkOffice(t)
+  const onScreen = await (await sorted()).sent()
+  const link = await (await sorted()).proposed()
+  on('2027-01-25')
+  const {id, version} = await link.paper()
+  const [chief] = await deps.db.selectFrom('roleGrant').selectAll().where('role', '=', 'head-of-office').execute()
+  const pen = {signer: chief!.accountId, signedOn: '21/1/2570', outcome: 'approve', version: String(version)}
+  await head.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
+  const slip = {signedOn: '18/1/2570', reason: 'พิมพ์ผิด'}
+  on('2027-02-05')
+  await link.act(contact, 'answer', {words: 'ซ่อมแล้ว'})
+  on('2027-02-08')
+  const before = await link.row()
+  t.is((await onScreen.send(head, 'signed-day', slip)).status, 409)
+  t.is((await link.send(contact, 'signed-day', slip)).status, 403)
+  for (const signedOn of ['1/1/2570', '6/2/2570', '9/2/2570'])
+    t.is((await link.send(head, 'signed-day', {...slip, signedOn})).status, 422, signedOn)
+  await deps.db.updateTable('roleGrant').set({fromDay: '2027-01-18'}).where('id', '=', chief!.id).execute()
+  t.regex((await link.send(head, 'signed-day', {...slip, signedOn: '17/1/2570'})).text, /ไม่มีอำนาจลงนาม/)
+  t.is((await head.get((await link.page(head)).otherWays.at(-1).href)).status, 200)
+  await link.act(head, 'signed-day', slip)
+  t.like(await link.row(), {state: 'answered', sentOn: '2027-01-18', letter: before.letter})
+  t.true((await link.row()).countsFrom! < before.countsFrom!)
+  t.like(await link.paper(), {state: 'approved', closedOn: '2027-01-18'})
+  t.regex((await head.getJson(`${link.address}/print`)).json().date, /^18 /)
+  const late = await deps.db.selectFrom('paperRecord').select('doneOn').where('subjectId', '=', id).execute()
+  t.true(late.some(({doneOn}) => doneOn === '2027-01-18'))
+})

@@ -73,3 +73,27 @@ test('only its assessor changes an external assessment, and the amendment is sen
   await sendLetter('มห 2', 303)
   t.regex((await chief.client.get(`${page}/letter?edition=1`)).text, /ข้อความแรก/)
 })
+
+test('an amendment is dropped while the assessment says what the governor noted', async (t) => {
+  const office = await auditOffice(t)
+  const {chief, auditor, deps} = office
+  const page = await send(t, auditor, '/audit/quality/assessments', {year: '2569'})
+  const drop = `${page}/revision/removal`
+  const stored = () => deps.db.selectFrom('qualityAssessment').selectAll().executeTakeFirstOrThrow()
+  await score(t, auditor, page, '4')
+  await conclude(t, chief, page, 'ข้อความแรก')
+  await resend(t, chief, drop, {}, 409)
+  await report(t, office, page)
+  const {version: _, ...noted} = await stored()
+  await resend(t, chief, `${page}/revision`)
+  await score(t, chief, page, '3')
+  await resend(t, chief, drop, {}, 409)
+  await score(t, chief, page, '4')
+  await resend(t, chief, `${page}/conclusion`)
+  await report(t, office, page, sendBack)
+  await resend(t, auditor, drop, {}, 403)
+  await resend(t, chief, (await read(chief, page)).menu.at(-1).href)
+  t.like(await stored(), noted)
+  t.notRegex((await chief.client.get(`${page}/print`)).text, /ฉบับแก้ไขของ/)
+  await resend(t, chief, drop, {}, 409)
+})

@@ -55,8 +55,7 @@ export const auditWaysBack: Record<string, WayBack> = {
     `${engagement}/objectives/:objective/conclusion`,
     `${engagement}/objectives/:objective/removal`,
   ],
-  // Ending it closes the account at once; that it was open until then is true, and stays.
-  engagement_peer: [`${engagement}/team/peers/:peer/end`],
+  engagement_peer: [`${engagement}/team/peers/:peer/mistake`],
   engagement_report: [
     `${engagement}/report/edit`,
     `${engagement}/report/revision`,

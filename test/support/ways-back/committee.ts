@@ -39,7 +39,7 @@ export const committeeWaysBack: Record<string, WayBack> = {
   oversight_project: ['/oversight/:id/edit', '/oversight/:id/removal'],
   oversight_visit: ['/oversight/:id/visits/:visit', '/oversight/:id/visits/:visit/removal'],
   recusal: [`${item}/recusals/:recusal/lifting`, `${item}/correction`],
-  resolution: [`${item}/vote`, `${item}/wording`],
+  resolution: [`${item}/vote`, `${item}/vote/withdrawal`, `${item}/wording`],
   resolution_letter: ['/resolutions/:id/letters/:letter', '/resolutions/:id/letters/:letter/removal'],
   resolution_task: ['/resolutions/tasks/:id/correction'],
   resolution_trigram: {derived: 'It is the search index of the resolutions.'},

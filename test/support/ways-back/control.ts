@@ -3,6 +3,7 @@ import type {WayBack} from './way-back.ts'
 export const controlWaysBack: Record<string, WayBack> = {
   control_report: [
     '/duties/control/reports/:id/revision',
+    '/duties/control/reports/:id/revision/removal',
     '/duties/control/reports/:id/call',
     '/duties/control/reports/:id/withdrawal',
     '/duties/control/reports/:id/merge',

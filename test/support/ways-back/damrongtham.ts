@@ -10,7 +10,13 @@ export const damrongthamWaysBack: Record<string, WayBack> = {
   dispatch: ['/dispatch/:subject/:id/mails/:mail/withdrawal'],
   // the HR group sends the docket to the centre, where the matter gets its number back
   handover: ['/integrity/dockets/:id/steps/new/:kind'],
-  link: [`${link}/correct`, `${link}/ended`, '/recorded-later/:id/correction', '/recorded-later/:id/withdrawal'],
+  link: [
+    `${link}/correct`,
+    `${link}/signed-day`,
+    `${link}/ended`,
+    '/recorded-later/:id/correction',
+    '/recorded-later/:id/withdrawal',
+  ],
   link_entry: [`${link}/entries/:entry/correction`, `${link}/entries/:entry/withdrawal`],
   matter: [`${matter}/correction`, `${matter}/mistake`, `${matter}/reopening`, `${matter}/parting`],
   matter_bar: [`${matter}/concern`],

@@ -3,6 +3,7 @@ import type {WayBack} from './way-back.ts'
 export const qualityWaysBack: Record<string, WayBack> = {
   quality_assessment: [
     '/audit/quality/assessments/:id/revision',
+    '/audit/quality/assessments/:id/revision/removal',
     '/audit/quality/assessments/:id/reopening',
     '/audit/quality/assessments/:id/removal',
     '/audit/quality/assessments/:id/sending',
@@ -20,9 +21,8 @@ export const qualityWaysBack: Record<string, WayBack> = {
     '/audit/quality/assessments/:id/notes/:note/edit',
     '/audit/quality/assessments/:id/notes/:note/removal',
   ],
-  assessor: ['/audit/quality/assessors/:id/edit'],
-  // Ending it closes the account at once; that it was open until then is true, and stays.
-  assessment_assessor: ['/audit/quality/assessments/:id/assessors/:part/end'],
+  assessor: ['/audit/quality/assessors/:id/edit', '/audit/quality/assessors/:id/removal'],
+  assessment_assessor: ['/audit/quality/assessments/:id/assessors/:part/withdrawal'],
   cycle_step: ['/audit/quality/assessments/:id/steps/:step', '/audit/quality/assessments/:id/steps/:step/removal'],
   standard_evidence: ['/audit/quality/evidence/:id/withdrawal'],
 }

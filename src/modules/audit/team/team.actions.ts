@@ -11,7 +11,7 @@ import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementMemberTable} from '../engagement/tables.ts'
 import {impairmentsOf} from './impairment.store.ts'
 import type {NewMember, NewPeer} from './team.fields.ts'
-import {members, membersOf, officialOfAccount, peers, peersOf, preparersOf} from './team.store.ts'
+import {hasSignedOff, members, membersOf, officialOfAccount, peers, peersOf, preparersOf} from './team.store.ts'
 import {isOn, isOnFrom, type memberRoles, overlaps} from './team.ts'
 
 type MemberRole = (typeof memberRoles)[number]
@@ -164,4 +164,14 @@ export async function endPeer(
   )
   const toDay = peer.fromDay > tx.today ? peer.fromDay : tx.today
   await peers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
+}
+
+/** Removes a peer who was named by mistake. @throws Refusal conflict: a review of his rests on it */
+export async function withdrawPeer(tx: Tx, id: string, peerId: string, reason: string, version: number): Promise<void> {
+  const {unitId} = await engagements.lockForUpdate(tx, id, 'lead', null)
+  const peer = await peers.locked(tx, peerId, version, {engagementId: id})
+  if (await hasSignedOff(tx.db, id, peer.accountId)) throw conflict('team.problem.peerSigned')
+  if (peer.reason === null && isOnFrom(peer, tx.today))
+    await endGrantsOverRecord(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
+  await peers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
 }

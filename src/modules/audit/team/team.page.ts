@@ -133,5 +133,6 @@ function peerRow(peer: SmallRecord, path: string | null, {today, t}: PageReader)
     toDay,
     state: {label: t(`team.peer.${at}`), tone: at === 'on' ? 'good' : at === 'toCome' ? 'info' : 'neutral'},
     end: path !== null && at !== 'over' ? `${path}/peers/${id}/end` : null,
+    mistake: path && `${path}/peers/${id}/mistake`,
   }
 }

@@ -2,6 +2,7 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
+import {slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
@@ -15,7 +16,7 @@ import {disclosureSheet} from './impairment.page.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
-import {assignMember, changeLead, endPeer, namePeer, removeMember} from './team.actions.ts'
+import {assignMember, changeLead, endPeer, namePeer, removeMember, withdrawPeer} from './team.actions.ts'
 import {disclosureFields, memberFields, peerFields} from './team.fields.ts'
 import {describeLeftOpen, teamPage} from './team.page.ts'
 import {membersOf, peersOf} from './team.store.ts'
@@ -127,18 +128,27 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => namePeer(tx, id, input),
     flash: 'team.said.peerNamed',
   })
+  async function loadPeer(ctx: Ctx) {
+    const engagement = await load(ctx)
+    const peer = (await peersOf(db, engagement.id)).find(({id}) => id === ctx.params.peer)
+    if (!peer) throw notFound()
+    return {...engagement, peer}
+  }
   form('peerEnd', {
     path: `${team}/peers/:peer/end`,
-    async load(ctx: Ctx) {
-      const engagement = await load(ctx)
-      const peer = (await peersOf(db, engagement.id)).find(({id}) => id === ctx.params.peer)
-      if (!peer) throw notFound()
-      return {...engagement, peer}
-    },
+    load: loadPeer,
     fields: {reason: field.textarea(2000)},
     version: ({peer}) => peer.version,
     run: (tx, {id, peer}, {reason}, {version}) => endPeer(tx, id, peer.id, {reason, version}),
     flash: 'team.said.peerEnded',
+  })
+  form('peerMistake', {
+    path: `${team}/peers/:peer/mistake`,
+    load: loadPeer,
+    fields: {reason: slipReason},
+    version: ({peer}) => peer.version,
+    lead: ({peer}) => ({name: peer.name}),
+    run: (tx, {id, peer}, {reason}, {version}) => withdrawPeer(tx, id, peer.id, reason, version),
   })
 }
 

@@ -67,3 +67,8 @@ export async function preparersOf(db: Reader, engagementId: string): Promise<Map
     .execute()
   return new Map(rows.map(({id, officialId}) => [id, officialId]))
 }
+
+export async function hasSignedOff(db: Reader, engagementId: string, accountId: string): Promise<boolean> {
+  const signed = db.selectFrom('signOff').select('id').where('engagementId', '=', engagementId)
+  return (await signed.where('accountId', '=', accountId).executeTakeFirst()) !== undefined
+}

@@ -51,6 +51,9 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     menu: [
       ...(prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []),
       ...(corrects ? [{label: t('correction.item.title'), href: `${path}/correction`, icon: 'pencil'}] : []),
+      ...(corrects && item.state === 'decided'
+        ? [{label: t('correction.voteWithdrawal.title'), href: `${path}/vote/withdrawal`, icon: 'history'}]
+        : []),
       ...(reopens
         ? [
             {

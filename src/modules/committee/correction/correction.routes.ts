@@ -11,7 +11,7 @@ import {readSitting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
 import {choiceRows, countWidgets} from '../resolution/resolution.fields.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
-import {ballotsOf} from '../resolution/resolution.store.ts'
+import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
@@ -26,6 +26,7 @@ import {
 import {recordPath, votePath, wasDealtWith} from './correction.ts'
 import {correctItem} from './item-correction.actions.ts'
 import {reopenItem, reopenMeeting, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
+import {requireWithdrawable, withdrawVote} from './vote-withdrawal.actions.ts'
 
 const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
 const hourOf = (instant: string | null) => instant && hours.format(new Date(instant))
@@ -111,6 +112,22 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     }),
     version: ({item}) => item.version,
     run: (tx, {row, item}, input, {version}) => correctItem(tx, row.id, item.id, {...input, version}),
+  })
+  itemForm('voteWithdrawal', {
+    path: `${itemRoute}/vote/withdrawal`,
+    load: (ctx) => decidedItem(ctx, deps),
+    async requireOpen(record, ctx) {
+      await requireUnconfirmed(ctx, deps, record.row.id)
+      await requireWithdrawable(deps.db, record)
+    },
+    fields: {reason: slipReason},
+    version: ({item}) => item.version,
+    follows: async (db, {resolution: {id}}, t) => [
+      {label: t('resolution.task.many'), value: (await tasksOf(db, id)).map(({what}) => what).join(', ') || null},
+      {label: t('correction.ballots'), value: String((await ballotsOf(db, id)).length)},
+    ],
+    run: (tx, {row, item}, {reason}, {version}) => withdrawVote(tx, row.id, item.id, reason, version),
+    redirect: (_, {row}) => roomPath(row.id),
   })
   // a vote is corrected in the way in which it was taken
   itemForm('vote', {

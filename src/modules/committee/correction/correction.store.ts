@@ -38,3 +38,9 @@ export const recallOf = (db: Reader, failedId: string) =>
     .where('recallOf', '=', failedId)
     .where('state', '<>', 'cancelled')
     .executeTakeFirst()
+
+export const hasConfirmedMinutes = async (db: Reader, itemId: string): Promise<boolean> =>
+  (await db.selectFrom('minutes').select('id').where('confirmedItemId', '=', itemId).execute()).length > 0
+
+export const isCitedInOrder = async (db: Reader, resolutionId: string): Promise<boolean> =>
+  (await db.selectFrom('personnelOrder').select('id').where('resolutionId', '=', resolutionId).execute()).length > 0

@@ -47,13 +47,19 @@ export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text
 }
 
 /** @throws Refusal conflict: a letter has told of it */
-export async function removeResolution(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
-  const {id, itemId} = resolution
+export async function removeWithTasks(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
+  const {id} = resolution
   if ((await lettersOf(tx.db, id)).length > 0) throw conflict('pastMeeting.problem.told')
   await withdrawMarks(tx, {subject: resolutionSubject, id}, reason)
   for (const file of await filesOfRecord(tx.db, resolutionSubject, id)) await removeFile(tx, file.id, reason)
   for (const task of await tasksOf(tx.db, id)) await tasks.remove(tx, task, 'task-removed', {reason})
   await resolutions.remove(tx, resolution, 'removed', {reason})
+}
+
+/** A copied resolution goes with its item. @throws Refusal conflict */
+export async function removeResolution(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
+  const {itemId} = resolution
+  await removeWithTasks(tx, resolution, reason)
   await dropNotes(tx.db, itemId)
   await items.remove(tx, await items.locked(tx, itemId, null), 'withdrawn', {reason})
 }

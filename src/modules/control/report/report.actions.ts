@@ -1,12 +1,12 @@
 import {assertUnchanged, type Deps, differs, insertOrRefuse, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
-import {propose} from '#services/approvals'
+import {propose, withdrawReturned} from '#services/approvals'
 import {paperEntriesOf} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {assessments, assessmentsOf, rowsOfReport} from '../assessment/assessment.store.ts'
-import {matters, reportSubject} from '../control.ts'
+import {eachComponent, matters, reportSubject} from '../control.ts'
 import type {AssessmentTable, ReportTable} from '../tables.ts'
 import {reports, reviewOf, reviews} from './report.store.ts'
 import {firstSentOn, isOpen, type Merged, mergedOf, type mergeFields, verdictOf} from './report.ts'
@@ -143,8 +143,46 @@ export async function amendReport(tx: Tx, id: string, reason: string, version: n
   const report = await reports.lockForUpdate(tx, id, 'edit', version)
   if (!(await isAmendable(tx.db, report))) throw conflict('control.problem.notAmendable')
   const merged = mergedOf(report)
-  const amends = {reason, signedOn: merged?.amends?.signedOn ?? report.signedOn, sentOn: firstSentOn(report)}
+  const {state, addressee, signedOn, signature, sentOn, letter} = report
+  // without the copy of an earlier amendment, or copies would nest
+  const signed = JSON.stringify({...merged, amends: merged?.amends && {...merged.amends, before: undefined}})
+  const before = {
+    report: {
+      ...eachComponent((name) => report[name]),
+      state,
+      addressee,
+      signedOn,
+      signature,
+      sentOn,
+      letter,
+      content: signed,
+    },
+    agencies: await agencyVersions(tx.db, id),
+    review: (await reviewOf(tx.db, id))?.version ?? 0,
+  }
+  const amends = {reason, signedOn: merged?.amends?.signedOn ?? signedOn, sentOn: firstSentOn(report), before}
   const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null}
   const content = JSON.stringify({...merged, amends})
   await reports.change(tx, report, {...unsigned, content, state: 'reviewed'}, 'revised', {reason})
+}
+
+const agencyVersions = async (db: Reader, reportId: string): Promise<string> =>
+  (await assessmentsOf(db, reportId))
+    .map(({id, version}) => `${id}:${version}`)
+    .sort()
+    .join()
+
+/** The signed report holds again. @throws Refusal conflict: an agency's part or the review is no longer what was signed */
+export async function dropAmendment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const report = await openReport(tx, id, version)
+  const before = mergedOf(report)?.amends?.before
+  const review = await reviewOf(tx.db, id)
+  if (!before || !review) throw conflict('control.problem.noAmendment')
+  const isVoid = review.state === 'void'
+  // voiding is the one change of a review that is not the auditors' own
+  if (review.version !== before.review + Number(isVoid) || before.agencies !== (await agencyVersions(tx.db, id)))
+    throw conflict('control.problem.amendedByOthers')
+  if (isVoid) await reviews.change(tx, review, {state: 'signed'}, 'restored', {reason})
+  await withdrawReturned(tx, reportSubject, id)
+  await reports.change(tx, report, before.report, 'revision-dropped', {reason})
 }

@@ -121,6 +121,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
           canEdit && open && isOver && link('reportFromPaper', 'from-paper'),
           canEdit && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},
           canEdit && (await isAmendable(deps.db, report)) && link('amend', 'revision'),
+          canEdit && open && amends?.before !== undefined && link('dropAmendment', 'revision/removal'),
         ],
       },
       {

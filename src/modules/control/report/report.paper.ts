@@ -1,7 +1,7 @@
 // The province's four forms, and the paper by which the governor signs ปค.1 with them.
 
 import {conflict} from '#lib'
-import {type ApprovalKind, type DocumentBlock, heading, lines, text} from '#services/approvals'
+import {type ApprovalKind, type DocumentBlock, decisionsOf, heading, lines, text} from '#services/approvals'
 import {archiveIssued, type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {paperEntriesOf} from '#services/from-paper'
 import {reportPath, reportSubject, routesTo} from '../control.ts'
@@ -172,7 +172,14 @@ export const certificateApproval: ApprovalKind = {
     const report = await reports.locked(tx, id, null)
     const isFromPaper = (await paperEntriesOf(tx.db, {subject: reportSubject, id})).length > 0
     const isBeingAmended = report.signedOn === null && mergedOf(report)?.amends
-    if (isFromPaper || isBeingAmended || (report.state !== 'reviewed' && report.state !== 'signed'))
+    const [latest] = await decisionsOf(tx.db, reportSubject, id)
+    const isOfDroppedAmendment = report.signedOn !== null && latest?.state !== 'approved'
+    if (
+      isFromPaper ||
+      isOfDroppedAmendment ||
+      isBeingAmended ||
+      (report.state !== 'reviewed' && report.state !== 'signed')
+    )
       throw conflict('decision.problem.tookEffect')
     await reports.change(tx, report, {state: 'proposed', signedOn: null, signature: null}, 'proposed')
   },

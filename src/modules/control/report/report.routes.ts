@@ -167,6 +167,13 @@ export const reportRoutes: DefinePages = (router, deps) => {
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => act.amendReport(tx, id, reason, version),
   })
+  form('dropAmendment', {
+    path: `${one}/revision/removal`,
+    load: editable,
+    fields: {reason: slipReason},
+    version: ({version}) => version,
+    run: (tx, {id}, {reason}, {version}) => act.dropAmendment(tx, id, reason, version),
+  })
   form('send', {
     path: `${one}/sending`,
     load: editable,

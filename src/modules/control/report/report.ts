@@ -24,8 +24,11 @@ export type Merged = {
   /** It was merged and reviewed outside the program, so only its scan says what was signed. */
   onPaper?: true
   /** It amends a signed report: why, and when the report was first signed and first sent. */
-  amends?: {reason: string; signedOn: Day; sentOn: Day | null}
+  amends?: {reason: string; signedOn: Day; sentOn: Day | null; before?: BeforeAmendment}
 }
+
+/** What dropping an amendment restores, and the versions that show whether others have worked on it. */
+type BeforeAmendment = {report: Partial<ReportTable>; agencies: string; review: number}
 
 const verdicts = ['adequate', 'inadequate'] as const
 export const verdictOf = (merged: Merged | null) => (merged?.inadequate ? 'inadequate' : 'adequate')

@@ -1,6 +1,6 @@
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
-import {decisionPath, decisionsOf, lastRemarks} from '#services/approvals'
+import {decisionPath, decisionsOf, lastRemarks, penApproval} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -86,6 +86,13 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const isTold = await tellsAgency(ctx, deps, link, origin)
   const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
   const links = actionsOf(link, origin, paper?.state === 'open' ? await pendingApproval(db, id) : undefined, reader)
+  if (can(caller.ability, 'edit', linkSubject, link) && (await penApproval(db, caller.ability, paper)))
+    links.push({
+      name: 'signed-day',
+      label: t('link.form.signedDay.title'),
+      href: `${linkPath(id)}/signed-day`,
+      next: false,
+    })
   const returned = paper && link.state === 'returned' ? await lastRemarks(db, paper.id) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const canReadApproval = paper && can(caller.ability, 'read', 'Decision', paper)

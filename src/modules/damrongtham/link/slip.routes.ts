@@ -13,8 +13,9 @@ import {linkConsequences} from './consequences.ts'
 import {acts, isAct, slipsOf} from './entry.ts'
 import {entryCorrectionFields} from './link.fields.ts'
 import {entriesOf, originOf} from './link.store.ts'
-import {entrySubject, linkEntryPath, linkSubject} from './link.ts'
+import {entrySubject, linkEntryPath, linkPath, linkSubject} from './link.ts'
 import {linkCrumbs, openLink} from './opened.ts'
+import {redateLetter} from './signed-day.actions.ts'
 import {correctEntry, withdrawEntry} from './slip.actions.ts'
 
 async function loadEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw') {
@@ -31,6 +32,17 @@ async function loadEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw') {
 type Loaded = Awaited<ReturnType<typeof loadEntry>>
 
 export function slipRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'link', load: (ctx) => openLink(ctx, deps, 'edit'), above: linkCrumbs})(
+    'signedDay',
+    {
+      path: `${linkPath(':id')}/signed-day`,
+      fields: {signedOn: field.date(), reason: slipReason},
+      values: ({sentOn}) => ({signedOn: sentOn}),
+      version: ({version}) => version,
+      follows: (db, {id}, t) => linkConsequences(db, id, true, t),
+      run: (tx, {id}, input, {version}) => redateLetter(tx, deps, id, {...input, version}),
+    },
+  )
   const form = formGroup<Loaded>(router, deps, {messages: 'link', keyOf: () => 'centreSlip', above: linkCrumbs})
   const shared = (action: 'correct' | 'withdraw') => ({
     load: (ctx: Ctx) => loadEntry(ctx, deps, action),

@@ -23,7 +23,7 @@ import {
 } from './assessment.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
-import {proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
+import {dropAmendment, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import {amendAssessment, concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
 import {lacksOf} from './practice-rows.page.ts'
@@ -132,6 +132,13 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     fields: {reason: slipReason},
     ...named,
     run: (tx, {id}, {reason}, {version}) => amendAssessment(tx, id, reason, version),
+  })
+  form('dropAmendment', {
+    path: `${one}/revision/removal`,
+    load: loadAssessment(deps, 'propose'),
+    fields: {reason: slipReason},
+    ...named,
+    run: (tx, {id}, {reason}, {version}) => dropAmendment(tx, id, reason, version),
   })
   givingUpRoutes(router, deps)
   router.get(`${one}/print`, (ctx) => showDocument(ctx, deps, 'print'))

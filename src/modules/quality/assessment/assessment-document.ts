@@ -28,12 +28,24 @@ export const assessmentTitle = (row: QualityAssessmentTable): string =>
 
 const day = (input: string | null): string => (input ? formatDay(input, 'th', 'short') : '-')
 
+const amendsLine = 'ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่'
+const planHeading = 'แผนปรับปรุง'
+
+/** What a report found, to compare two. Its plan moves on, and whoever types a score back counts among the unit's assessors. */
+export function findingsIn({blocks}: DocumentBody, row: QualityAssessmentTable): DocumentBlock[] {
+  const plan = blocks.findIndex((block) => block.kind === 'heading' && block.text === planHeading)
+  return blocks
+    .slice(0, plan < 0 ? undefined : plan)
+    .filter((block) => block.kind !== 'text' || !block.text.startsWith(amendsLine))
+    .map((block) => (block.kind === 'facts' && isSelf(row) ? {...block, rows: block.rows.slice(-1)} : block))
+}
+
 export function assessmentDocument(reported: Reported): DocumentBody {
   const {row, by, scores, actions} = reported
   return {
     opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorText(row)}) ดังนี้`,
     blocks: [
-      ...lines(isBeingAmended(row) ? `ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่ ${day(row.reportedOn)}` : null),
+      ...lines(isBeingAmended(row) ? `${amendsLine} ${day(row.reportedOn)}` : null),
       {kind: 'facts', rows: factsOf(reported)},
       ...lines(row.summary),
       ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),
@@ -109,7 +121,7 @@ const planOf = (actions: readonly ImprovementActionTable[]): DocumentBlock[] =>
   actions.length === 0
     ? []
     : [
-        heading('แผนปรับปรุง'),
+        heading(planHeading),
         {
           kind: 'table',
           head: [cell('รหัส'), cell('สิ่งที่จะทำ'), cell('ผู้รับผิดชอบ'), cell('กำหนดเสร็จ')],

@@ -1,12 +1,14 @@
+import {isDeepStrictEqual} from 'node:util'
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {decisionsOf, type Ended, propose} from '#services/approvals'
+import {contentOf, decisionsOf, type Ended, propose, withdrawReturned} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import type {Sending} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {assessmentMatter, assessmentSubject, isBeingAmended} from './assessment.ts'
-import {assessmentDocument} from './assessment-document.ts'
+import {assessmentMatter, assessmentSubject, isBeforeReport, isBeingAmended} from './assessment.ts'
+import {assessmentDocument, findingsIn} from './assessment-document.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
+import {concluded} from './practice-score.ts'
 import {reportedOf} from './read-report.ts'
 
 /** Sends the report to the governor as it stands. @throws Refusal conflict when the assessment is not concluded */
@@ -61,4 +63,18 @@ export async function sendAssessment(
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
   await assessments.change(tx, row, {sentOn, sentLetter}, 'sent')
   await archiveIssued(tx, deps, assessmentLetter, id, {on: sentOn})
+}
+
+/** The report that the governor noted holds again. @throws Refusal conflict: the assessment no longer says the same */
+export async function dropAmendment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const row = await assessments.lockForUpdate(tx, id, 'propose', version)
+  const noted = (await decisionsOf(tx.db, assessmentSubject, id)).find(({state}) => state === 'noted')
+  if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
+  const reported = await reportedOf(tx.db, row)
+  if (!isDeepStrictEqual(findingsIn(assessmentDocument(reported), row), findingsIn(contentOf(noted), row)))
+    throw conflict('assessment.problem.differsFromNoted')
+  await withdrawReturned(tx, assessmentSubject, id)
+  const conclusion = concluded(reported.scores, reported.by.scale)?.band.name ?? row.conclusion
+  const restored = {state: 'reported', document: noted.content, decisionId: noted.id, conclusion} as const
+  await assessments.change(tx, row, restored, 'revision-dropped', {reason})
 }

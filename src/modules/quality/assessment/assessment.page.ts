@@ -11,13 +11,10 @@ import type {CycleStepTable} from '../cycle/tables.ts'
 import {isPlanned, isStanding} from '../improvement/improvement.ts'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
-import {notesPath} from '../note/assessor-note.ts'
-import {samplePath} from '../sample/engagement-sample.ts'
 import {type Edition, standardsOn} from '../standard/standard.ts'
 import {
   assessmentPath,
   awaitsSteps,
-  isAssessorsTurn,
   isBeforeReport,
   isBeingAmended,
   isCompleted,
@@ -28,6 +25,7 @@ import {
   mayReopen,
 } from './assessment.ts'
 import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
+import {guideOf} from './assessor-guide.page.ts'
 import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
 import {concluded, lackForDraft} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -101,18 +99,6 @@ function leadOf(read: AssessmentRead, {ability, t}: PageReader) {
   return isHeard(row) ? 'toConclude' : 'toHear'
 }
 
-/** Where an external assessor begins. The unit's own people have the preparation steps instead. */
-function guideOf({row, steps}: AssessmentRead, {t}: PageReader) {
-  if (steps !== null || isSelf(row) || !isAssessorsTurn(row.state)) return []
-  const link = (key: string, href: string) => ({
-    label: t(`assessment.guide.${key}`),
-    note: t(`assessment.guide.${key}Note`),
-    href,
-    tone: 'info',
-  })
-  return [link('sample', samplePath(row.id)), link('notes', notesPath(row.id))]
-}
-
 /** What this reader may do next, the main thing first: an address or a button for each, null for what he may not do. */
 function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   const {row, scores} = read
@@ -152,6 +138,9 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
       ...(isSendable ? [item('assessment.report.letter', 'mail', 'letter')] : []),
       ...(isSendable && may('edit') ? [item('assessment.sendingForm.title', 'pencil', 'sending')] : []),
       ...(mayAmend(row) && may('propose') ? [item('assessment.amend.title', 'pencil', 'revision')] : []),
+      ...(isBeingAmended(row) && isBeforeReport(row) && may('propose')
+        ? [item('assessment.dropAmendment.title', 'history', 'revision/removal')]
+        : []),
       ...(isBeforeReport(row) && !isCompleted(row) && may('edit')
         ? [item('assessment.giveUp.title', 'trash', 'removal')]
         : []),

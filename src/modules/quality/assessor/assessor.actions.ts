@@ -1,11 +1,12 @@
 // The register of external assessors.
 
 import type {Tx} from '#core'
-import {invalidField} from '#lib'
+import {conflict, invalidField} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
 import type {AssessorInput} from './assessor.fields.ts'
 import {assessors} from './assessor.store.ts'
 import {assessorSubject, namesakesOf} from './assessor.ts'
+import {selectionsOfAssessor} from './selection.store.ts'
 
 /** What was typed, as it is stored. @throws Refusal invalid at each field with a day in the future */
 function written(tx: Tx, {version: _, qualifications, ...input}: AssessorInput) {
@@ -45,4 +46,11 @@ export async function settleNamesake(
           namesakes: JSON.stringify([...others, officialId]),
         }
   await assessors.change(tx, row, changes, 'namesake-settled', {after: {isHe}, reason})
+}
+
+/** For somebody who was registered by mistake. @throws Refusal conflict: he has a part in an assessment */
+export async function removeAssessor(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const row = await assessors.lockForUpdate(tx, id, 'edit', version)
+  if ((await selectionsOfAssessor(tx.db, id)).length > 0) throw conflict('assessor.problem.hasPart')
+  await assessors.remove(tx, row, 'removed', {reason})
 }

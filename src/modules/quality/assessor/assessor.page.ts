@@ -64,6 +64,7 @@ export function assessorPage({row, ties, parts, assessments, history}: AssessorP
     lead: [row.post, row.office].filter((part) => part !== null).join(' · '),
     badge: standingBadge(ties, t),
     edit: can(ability, 'edit', assessorSubject, row) ? `${assessorPath(row.id)}/edit` : null,
+    remove: can(ability, 'edit', assessorSubject, row) && parts.length === 0 ? `${assessorPath(row.id)}/removal` : null,
     ties:
       ties.length === 0
         ? null

@@ -2,11 +2,12 @@ import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, type Routes, readerOf, show} from '#web'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
-import {changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
+import {changeAssessor, registerAssessor, removeAssessor, settleNamesake} from './assessor.actions.ts'
 import {assessorFields} from './assessor.fields.ts'
 import {assessorPage, assessorsPage} from './assessor.page.ts'
 import {assessors, visibleAssessors} from './assessor.store.ts'
@@ -55,6 +56,13 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => changeAssessor(tx, id, {...input, version}),
     flash: 'assessor.said.changed',
+  })
+  form('remove', {
+    path: `${one}/removal`,
+    fields: {reason: slipReason},
+    version: (row) => row.version,
+    run: (tx, {id}, {reason}, {version}) => removeAssessor(tx, id, reason, version),
+    redirect: () => assessorsPath,
   })
   // Asks whether an official of the same name is the assessor himself.
   form('namesake', {

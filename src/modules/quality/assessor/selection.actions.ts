@@ -6,14 +6,14 @@ import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addMonths} from '#thai'
 import {assessments} from '../assessment/assessment.store.ts'
-import {isCompleted, isSelf} from '../assessment/assessment.ts'
+import {isBeforeReport, isCompleted, isSelf} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {deleteSample} from '../sample/engagement-sample.store.ts'
 import type {Selection} from './assessor.fields.ts'
 import {assessors, assessorsById} from './assessor.store.ts'
 import {mostMonths, stateOf} from './assessor.ts'
 import {accountOfAssessor, deleteSelections, selections, selectionsOf} from './selection.store.ts'
-import {obstaclesOf} from './selection.ts'
+import {obstaclesOf, staying} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import {tiesOn} from './tie.store.ts'
 
@@ -114,6 +114,18 @@ export async function endSelection(
   const [assessor] = await assessorsById(tx.db, [part.assessorId])
   const after = {assessor: assessor?.name, office: assessor?.office}
   await selections.change(tx, part, {endedOn: tx.today, endReason: reason}, 'assessor-ended', {after, reason})
+}
+
+/** Removes a choice that was entered by mistake. @throws Refusal conflict: a report that has gone up names him */
+export async function withdrawSelection(tx: Tx, id: string, partId: string, reason: string, version: number) {
+  const assessment = await assessmentToStaff(tx, id)
+  const part = await selections.locked(tx, partId, version, {assessmentId: id})
+  if (!isBeforeReport(assessment) && staying([part]).length > 0) throw conflict('assessor.problem.inReport')
+  // once this part is over, the account may be open for a later one
+  if (['on', 'to-come'].includes(stateOf(part, tx.today))) await closeAccount(tx, part, reason)
+  const [assessor] = await assessorsById(tx.db, [part.assessorId])
+  const before = {assessor: assessor?.name, office: assessor?.office}
+  await selections.remove(tx, part, 'assessor-withdrawn', {before, reason})
 }
 
 /** Removes the assessors and the sample of an assessment that is given up. */

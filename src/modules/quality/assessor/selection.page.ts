@@ -40,6 +40,7 @@ export function teamPage({assessment, chosen}: SelectionPageData, reader: PageRe
         account: part.accountId === null ? t('assessor.onPaper') : null,
         endReason: part.endReason,
         end: canEdit && state !== 'ended' ? `${path}/${part.id}/end` : null,
+        withdraw: canEdit ? `${path}/${part.id}/withdrawal` : null,
       }
     }),
     register: assessorsPath,

@@ -1,5 +1,6 @@
 import {type Action, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
+import {slipReason} from '#services/from-paper'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
@@ -8,7 +9,7 @@ import {visibleAssessors} from './assessor.store.ts'
 import {assessorSubject, assessorsPath, stateOf, teamPath} from './assessor.ts'
 import {externalAssessmentOf, requireUncompleted} from './external-assessment-of.ts'
 import {readTeam} from './read-team.ts'
-import {endSelection, selectAssessor} from './selection.actions.ts'
+import {endSelection, selectAssessor, withdrawSelection} from './selection.actions.ts'
 import {teamPage} from './selection.page.ts'
 import {obstaclesOf} from './selection.ts'
 import {tiesOn} from './tie.store.ts'
@@ -53,14 +54,15 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => selectAssessor(tx, id, input),
     flash: 'assessor.said.selected',
   })
+  async function loadPart(ctx: Ctx) {
+    const assessment = await teamOf(ctx, deps, 'edit')
+    const chosen = (await readTeam(db, assessment, clock.today())).find(({part}) => part.id === ctx.params.part)
+    if (!chosen) throw notFound()
+    return {...assessment, ...chosen}
+  }
   form('end', {
     path: `${team}/:part/end`,
-    async load(ctx: Ctx) {
-      const assessment = await teamOf(ctx, deps, 'edit')
-      const chosen = (await readTeam(db, assessment, clock.today())).find(({part}) => part.id === ctx.params.part)
-      if (!chosen) throw notFound()
-      return {...assessment, ...chosen}
-    },
+    load: loadPart,
     requireOpen({part}) {
       if (stateOf(part, clock.today()) === 'ended') throw conflict('refusal.changed')
     },
@@ -69,6 +71,14 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     lead: ({assessor}) => ({name: assessor.name}),
     run: (tx, {id, part}, {reason}, {version}) => endSelection(tx, id, part.id, {reason, version}),
     flash: 'assessor.said.ended',
+  })
+  form('withdraw', {
+    path: `${team}/:part/withdrawal`,
+    load: loadPart,
+    fields: {reason: slipReason},
+    version: ({part}) => part.version,
+    lead: ({assessor}) => ({name: assessor.name}),
+    run: (tx, {id, part}, {reason}, {version}) => withdrawSelection(tx, id, part.id, reason, version),
   })
 }
 

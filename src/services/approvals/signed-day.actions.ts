@@ -1,0 +1,38 @@
+// Corrects the day of a pen signature in place, for a paper that has gone out and cannot wait for its signature again.
+import type {Ability, Deps, Reader, Tx} from '#core'
+import {forbidden, invalidField} from '#lib'
+import {noteLateEntry} from '#services/from-paper'
+import type {Day} from '#thai'
+import {lockedDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
+import {penHolders} from './holders.ts'
+import {mistakable} from './mistake.actions.ts'
+import {eventOf} from './steps.ts'
+import type {DecisionTable} from './tables.ts'
+
+/** The signature that approved a request, if it is from paper and this reader's to record. */
+export const penApproval = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
+  decision?.state === 'approved' ? mistakable(ability, decision, await stepsOf(db, decision.id)).at(-1) : undefined
+
+/** For a route of one step. The caller brings its record into line. @throws Refusal forbidden; invalid at `signedOn` */
+export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn: Day, reason: string): Promise<void> {
+  const decision = await lockedDecision(tx.db, id)
+  const step = await penApproval(tx.db, tx.ability, decision)
+  if (!decision || !step?.signedOn) throw forbidden()
+  if (signedOn < decision.proposedOn)
+    throw invalidField('signedOn', 'decision.problem.beforeProposal', {day: decision.proposedOn})
+  if (signedOn > tx.today) throw invalidField('signedOn', 'decision.problem.notYet')
+  const wasEntitled = async (day: Day) =>
+    (await penHolders(deps, tx.db, step, day)).some(({name}) => name === step.signedByName)
+  // a signer whose name was typed is not known on any day
+  if ((await wasEntitled(step.signedOn)) && !(await wasEntitled(signedOn)))
+    throw invalidField('signedOn', 'decision.problem.notEntitledThen')
+  await updateStep(tx.db, step.id, {signedOn})
+  await updateDecision(tx.db, decision, {closedOn: signedOn})
+  tx.record({
+    ...eventOf('signed-day-corrected', decision),
+    before: {signedOn: step.signedOn},
+    after: {signedOn},
+    reason,
+  })
+  await noteLateEntry(tx, deps, 'request-signed', {subjectId: id, unitId: decision.unitId}, signedOn)
+}

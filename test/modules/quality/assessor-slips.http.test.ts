@@ -1,0 +1,20 @@
+import test from 'ava'
+import {invited} from '../../support/assessors.ts'
+import {read} from '../../support/audit-plans.ts'
+import {resend} from '../../support/audit-slips.ts'
+
+test('an assessor who was entered by mistake leaves the team, loses his access, and leaves the register', async (t) => {
+  const {deps, chief, auditor, outsider, assessment} = await invited(t)
+  const [{href, withdraw}] = (await read(chief, `${assessment}/assessors`)).members
+  await resend(t, chief, `${href}/removal`, {}, 409)
+  await resend(t, auditor, withdraw, {}, 403)
+  await deps.db.updateTable('qualityAssessment').set({state: 'proposed'}).execute()
+  await resend(t, chief, withdraw, {}, 409)
+  await deps.db.updateTable('qualityAssessment').set({state: 'scoring'}).execute()
+  t.is((await outsider.client.get(assessment)).status, 200)
+  await resend(t, chief, withdraw)
+  t.not((await outsider.client.get(assessment)).status, 200)
+  t.deepEqual((await read(chief, `${assessment}/assessors`)).members, [])
+  await resend(t, chief, (await read(chief, href)).remove)
+  t.is((await chief.client.get(href)).status, 404)
+})
