@@ -10,15 +10,16 @@ type Exchange = {request: IncomingMessage; response: ServerResponse}
 
 /** @returns a function to call with every statement that is run */
 export function recordFormWrites(folder: string): (sql: string) => void {
-  let latest: {request: IncomingMessage; tables: Set<string>} | undefined
+  let latest: {request: IncomingMessage; path: string; tables: Set<string>} | undefined
   subscribe('http.server.request.start', (message) => {
     const {request} = message as Exchange
-    if (request.method === 'POST') latest = {request, tables: new Set()}
+    // read now, because an answer in JSON sets the URL to that of the next page
+    if (request.method === 'POST') latest = {request, path: String(request.url?.split('?')[0]), tables: new Set()}
   })
   subscribe('http.server.response.finish', (message) => {
     const {request, response} = message as Exchange
     if (latest?.request !== request) return
-    const write = {path: request.url?.split('?')[0], tables: [...latest.tables]}
+    const write = {path: latest.path, tables: [...latest.tables]}
     latest = undefined
     if (response.statusCode < 400) appendFileSync(join(folder, `${process.pid}.forms`), `${JSON.stringify(write)}\n`)
   })

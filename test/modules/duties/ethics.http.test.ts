@@ -34,6 +34,15 @@ async function office(t: ExecutionContext) {
   return {...all, duty, at, official, report: async () => (await all.head.get(`${at}/report`)).text}
 }
 
+test('an activity that was entered by mistake leaves the report', async (t) => {
+  const {deps, hr, at, report} = await office(t)
+  await hr.postJson(`${at}/activity`, activity)
+  t.regex(await report(), /อบรมจริยธรรม/)
+  const {id} = await deps.db.selectFrom('ethicsActivity').select('id').executeTakeFirstOrThrow()
+  t.is((await hr.post(`${at}/activities/${id}`, {remove: 'yes', version: '1'})).status, 303)
+  t.notRegex(await report(), /อบรมจริยธรรม/)
+})
+
 test('the yearly report counts what was recorded, names nobody, and stays as it was sent', async (t) => {
   const {deps, hr, duty, at, official, report} = await office(t)
   const asker = await official()

@@ -324,6 +324,10 @@ test('what waits stands on the page of each, and every page is valid HTML', asyn
   t.regex((await head.client.get('/')).text, /ให้คะแนนการประเมิน/)
   t.regex((await head.client.get('/appraisals/to-assess')).text, /รอท่านให้คะแนน ภายใน 10 เม\.ย\. 2570/)
   const plan = {need: 'การวิเคราะห์ข้อมูล', way: 'อบรม', period: 'พ.ค. 2570'}
+  await send(t, official.client, `${path}/development`, {...plan, need: 'พิมพ์ผิด'})
+  const needs = deps.db.selectFrom('appraisalDevelopment').select('id')
+  await send(t, official.client, `${path}/development/${(await needs.executeTakeFirstOrThrow()).id}/removal`)
+  t.deepEqual(await needs.execute(), [])
   await send(t, official.client, `${path}/development`, plan)
   const pages: [typeof hr, string][] = [
     [hr, '/appraisal'],

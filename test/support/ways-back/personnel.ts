@@ -47,7 +47,7 @@ export const personnelWaysBack: Record<string, WayBack> = {
     '/personnel/orders/:id/correction/lines/:line/removal',
   ],
   import: ['/personnel/imports/:id/removal', '/personnel/imports/:id/reversal'],
-  import_row: ['/personnel/imports/:id/reversal'],
+  import_row: {derived: 'A job reads it from the file, and reverses it with its import.'},
   comparison: ['/personnel/liaison/comparisons/:id/removal', '/personnel/liaison/comparisons/:id/withdrawal'],
   difference: ['/personnel/liaison/keying/differences', '/personnel/liaison/comparisons/:id/withdrawal'],
   keyed_line: ['/personnel/liaison/keying/orders/:id'],

@@ -15,7 +15,7 @@ export const servicesWaysBack: Record<string, WayBack> = {
   deleted_record: {derived: 'It is what the disposal of a record leaves.'},
   file: {derived: 'It belongs to a record, whose forms remove or withdraw it.'},
   holiday_change: ['/settings/holidays/:day/removal', '/settings/holidays/:day/restoration'],
-  holiday_year: ['/settings/holidays', '/settings/holidays/:day/removal'],
+  holiday_year: {derived: 'It notes that a year has a table, whose days are put right in holiday_change.'},
   installation: {derived: 'The program writes it when it starts.'},
   mail_address: ['/account/mail', '/account/mail/removal'],
   mail_confirmation: ['/account/mail'],
