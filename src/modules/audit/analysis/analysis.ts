@@ -43,10 +43,14 @@ export type Terms = {
   bounds: number[]
 }
 
-export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>}
+/** `isEarlier`: the ledger is read as by the versions that knew neither lines of documents nor `consults`. */
+export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>; isEarlier?: boolean}
 
-/** One row, or rows that belong together, by their lines. `note` fills the message `analysis.kind.<kind>.note`. */
-export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>}
+/**
+ * One row, or rows that belong together, by their lines. `note` fills the message `analysis.kind.<kind>.note`. Hits of a
+ * lower `grade` stand first, whatever their amount.
+ */
+export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>; grade?: number}
 
 /** A line of a result's own table: a first digit, an age or a stratum. */
 export type Part = {count: number; amount: number; drawn?: number}
@@ -73,7 +77,7 @@ export type Coverage = {tested: number; untested: {reason: Reason; rows: number}
 export type Found = Summary & {hits: Iterable<Hit>}
 
 /** A hit as it is stored: `count` and `amount` are of all its rows, `lines` may be only the first. */
-export type StoredHit = Pick<Hit, 'note'> & {lines: number[]; count: number; amount: number}
+export type StoredHit = Pick<Hit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
 
 type OfLedger = {engagementId: string; id: string}
 export const testsPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/tests`

@@ -45,13 +45,14 @@ export async function readBook(
   ledger: LedgerTable,
   reads: readonly Column[],
   step: (share: number) => void = () => {},
+  knowsLines = true,
 ): Promise<Book> {
   const book = emptyBook(ledger.rowCount ?? 0, reads)
   if (reads.length === 0) return book
   const all = selections(shapeOf(ledger))
   const selected = [...new Set(reads.map((column) => all[column]))].sort().join(', ')
   const text = `select ${selected} from ledger_row where ledger_id = ? and line >= ? and line < ? order by line`
-  const addRows = keeper(book, reads)
+  const addRows = keeper(book, reads, knowsLines)
   for (let first = 1; first <= book.count; first += linesATime) {
     addRows(await rawQuery<Row>(db, text, [ledger.id, first, first + linesATime]), first)
     step(first / book.count)
@@ -63,8 +64,8 @@ export async function readBook(
 }
 
 /** Puts the rows from the line `first` on into the book. */
-function keeper(book: Book, reads: readonly Column[]) {
-  const readSeries = seriesReader()
+function keeper(book: Book, reads: readonly Column[], knowsLines: boolean) {
+  const readSeries = seriesReader(knowsLines)
   return (rows: readonly Row[], first: number): void => {
     const fill = (column: Column, read: (row: Row, index: number) => number) => {
       const numbers = book[column]

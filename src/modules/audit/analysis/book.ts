@@ -42,6 +42,8 @@ export type LedgerTest = {
   /** The kinds of ledger in which it makes sense. */
   kinds: readonly LedgerKind[]
   reads: readonly Column[]
+  /** Columns that sharpen it where the file has them. They are empty when an earlier version's hits are found again. */
+  consults?: readonly Column[]
   defaults?(usual: Usual): Partial<Terms>
   /** Its rows only show where something is wrong, so their sum would mean nothing. */
   unsummed?: true
@@ -101,6 +103,19 @@ export function differ(lines: Int32Array, key: Numbers): boolean {
   const first = key[lines.find((line) => !Number.isNaN(key[line])) ?? 0]!
   return lines.some((line) => Math.abs(key[line]! - first) > 0)
 }
+
+/** Whether all the rows have a value, and the same. */
+export const agree = (lines: Int32Array, key: Numbers): boolean =>
+  lines.every((line) => key[line]! - key[lines[0]!]! === 0)
+
+/** Whether two of the rows have the same value. NaN is no value. */
+export const repeats = (lines: Int32Array, of: (line: number) => number): boolean =>
+  lines.length === 2
+    ? of(lines[0]!) - of(lines[1]!) === 0
+    : new Float64Array(lines)
+        .map(of)
+        .sort()
+        .some((value, at, all) => value === all[at + 1])
 
 /** Each row for which `is` holds, as a hit of its own. */
 export function* rowsWhere(

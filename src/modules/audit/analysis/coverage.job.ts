@@ -14,7 +14,11 @@ export const countCoverage: JobRunner = async (deps, {caller, signal}) => {
     if (signal.aborted) return null
     const ledger = await ledgers.one(deps.db, caller.ability, ledgerId)
     if (!ledger) continue
-    const book = await bookFor(deps.db, ledger, own.map(analysisQueryOf))
+    const book = await bookFor(
+      deps.db,
+      ledger,
+      own.map((row) => ({...analysisQueryOf(row), isEarlier: true})),
+    )
     const counted = new Map(
       own.map((row) => [row.id, JSON.stringify(coverageIn(book, shapeOf(ledger), analysisQueryOf(row)))]),
     )

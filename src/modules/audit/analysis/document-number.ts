@@ -42,20 +42,62 @@ function runningPlace(numbers: readonly (readonly string[])[]): number {
   return scores.lastIndexOf(Math.max(...scores))
 }
 
+type Words = readonly string[]
+
+const most = <T>(all: readonly T[], is: (each: T) => boolean): boolean => all.filter(is).length * 2 > all.length
+
+/** Lines are counted from 0, 1 or 10, which tells them from years. */
+const highestFirstLine = 10
+const usualLines = 10
+/** A number of so many digits comes from an accounting system, not from a book that begins again at 1. */
+const systemDigits = 6
+const yearOrDay = /^(25\d\d|2[05]\d\d(0[1-9]|1[0-2])([0-3]\d)?)$/
+
+/**
+ * The place of the running number if the last word only counts the lines of a document, as in `60084053 - 1`; else
+ * null. `bare`: the numbers that have the same pattern without that word.
+ */
+function placeBeforeLine(numbers: readonly Words[], bare: readonly Words[]): number | null {
+  const heads = numbers.map((words) => words.slice(0, -1))
+  if (!heads[0]?.some(isDigits)) return null
+  const names = heads.map(String)
+  const lines = numbers.map((words) => Number(words.at(-1)))
+  const documents = [...Map.groupBy(lines, (_, index) => names[index]).values()]
+  if (!most(documents, (own) => Math.min(...own) <= highestFirstLine)) return null
+  const place = runningPlace([...heads, ...bare])
+  const bareNames = new Set(bare.map(String))
+  const followsBare = (head: Words) => bareNames.has(String(head.with(place, String(Number(head[place]) - 1))))
+  if (bare.length > numbers.length && most(heads, followsBare)) return place
+  const runsBefore = runningPlace(numbers) === place
+  if (!runsBefore && heads.every((head) => yearOrDay.test(head[place]!))) return null
+  if (most(heads, (head) => head[place]!.length >= systemDigits)) {
+    const areShort = lines.includes(0) || most(documents, ({length}) => length <= usualLines)
+    return runsBefore || (documents.length > 1 && areShort) ? place : null
+  }
+  // The lines of a document stand together, whereas number 7 of book 2 stands far from number 7 of book 1.
+  const together = names.filter((name, index) => name === names[index - 1]).length
+  return runsBefore && together * 2 >= numbers.length - documents.length ? place : null
+}
+
 /** Parts numbers into series and running number, some thousand at a time. A pattern is judged where it first occurs. */
-export function seriesReader() {
-  const places = new Map<string, number>()
+export function seriesReader(knowsLines = true) {
+  const readings = new Map<string, {place: number; hasLine: boolean}>()
   const known = new Map<string, number>()
   return (numbers: readonly string[][], found: (index: number, series: number, serial: number) => void): void => {
     const patterns = numbers.map(patternOf)
-    const fresh = numbers.filter((words, index) => words.length > 0 && !places.has(patterns[index] ?? ''))
-    for (const [pattern, its] of Map.groupBy(fresh, patternOf))
-      if (places.size < mostSeries) places.set(pattern, runningPlace(its))
+    const alike = Map.groupBy(numbers, (_, index) => patterns[index] ?? '')
+    for (const [pattern, its] of alike) {
+      if (pattern === '' || readings.has(pattern) || readings.size >= mostSeries) continue
+      const place = knowsLines ? placeBeforeLine(its, alike.get(pattern.slice(0, -1)) ?? []) : null
+      readings.set(pattern, {place: place ?? runningPlace(its), hasLine: place !== null})
+    }
     for (const [index, words] of numbers.entries()) {
-      const place = places.get(patterns[index] ?? '')
-      if (place === undefined) continue
-      const digits = words[place] ?? ''
-      const name = words.with(place, `${digits.slice(0, -mostDigits)}#`).join(' ')
+      const reading = readings.get(patterns[index] ?? '')
+      if (!reading) continue
+      const digits = words[reading.place] ?? ''
+      const parts = words.with(reading.place, `${digits.slice(0, -mostDigits)}#`)
+      if (reading.hasLine) parts.pop()
+      const name = parts.join(' ')
       if (!known.has(name) && known.size < mostSeries) known.set(name, known.size)
       const series = known.get(name)
       if (series !== undefined) found(index, series, Number(digits.slice(-mostDigits)))

@@ -1,5 +1,17 @@
 // Tests for what may have been paid twice. Reversals and empty rows are no payments, so only amounts above zero count.
-import {type Book, differ, groups, type LedgerTest, purchases, runs, type Skip, transactions} from './book.ts'
+import type {Hit} from './analysis.ts'
+import {
+  agree,
+  type Book,
+  differ,
+  groups,
+  type LedgerTest,
+  purchases,
+  repeats,
+  runs,
+  type Skip,
+  transactions,
+} from './book.ts'
 
 export const isPaid =
   ({amount}: Book) =>
@@ -15,11 +27,36 @@ async function samePayments(book: Book, days: number) {
   return runs(lines, (a, b) => party[a] === party[b] && amount[a] === amount[b] && day[b]! - day[a]! <= days)
 }
 
+const numbering = ['number', 'series', 'serial'] as const
+
+/** Such as `60084053 - 1` and `60084053 - 2`. */
+const areLines = ({number, series, serial}: Book, lines: Int32Array): boolean =>
+  agree(lines, serial) && agree(lines, series) && !repeats(lines, (line) => number[line]!)
+
+/** The likeliest to have been paid twice come first. */
+const likenesses = ['copy', 'sameInvoice', 'unknown', 'otherInvoices', 'lines'] as const
+
+/** A group is as alike as its two most alike rows. */
+function likenessOf(book: Book, lines: Int32Array): (typeof likenesses)[number] {
+  const {number, reference, count} = book
+  const both = (line: number) => (number[line] || 0) * (count + 1) + (reference[line] || 0) || Number.NaN
+  if (repeats(lines, both)) return 'copy'
+  if (repeats(lines, (line) => reference[line]!)) return 'sameInvoice'
+  if (areLines(book, lines)) return 'lines'
+  return lines.every((line) => reference[line]! > 0) ? 'otherInvoices' : 'unknown'
+}
+
+function graded(book: Book, lines: Int32Array): Hit {
+  const likeness = likenessOf(book, lines)
+  return {lines, grade: likenesses.indexOf(likeness), ...(likeness !== 'unknown' && {note: {likeness}})}
+}
+
 export const doubles: LedgerTest = {
   kinds: transactions,
   reads: ['party', 'amount', 'day'],
   skips: unpaid,
-  find: async (book) => groups(await samePayments(book, 0)),
+  consults: [...numbering, 'reference'],
+  find: async (book) => ({hits: (await samePayments(book, 0)).map((lines) => graded(book, lines))}),
 }
 
 export const nearDoubles: LedgerTest = {
@@ -27,7 +64,12 @@ export const nearDoubles: LedgerTest = {
   reads: ['party', 'amount', 'day'],
   skips: unpaid,
   defaults: () => ({days: 7}),
-  find: async (book, {days}) => groups((await samePayments(book, days)).filter((lines) => differ(lines, book.day))),
+  consults: [...numbering, 'reference'],
+  find: async (book, {days}) => ({
+    hits: (await samePayments(book, days))
+      .filter((lines) => differ(lines, book.day))
+      .map((lines) => graded(book, lines)),
+  }),
 }
 
 export const nearAmounts: LedgerTest = {
@@ -35,12 +77,13 @@ export const nearAmounts: LedgerTest = {
   reads: ['party', 'amount', 'day'],
   skips: unpaid,
   defaults: () => ({percent: 1}),
+  consults: numbering,
   async find(book, {percent}) {
     const {party, amount, day} = book
     const isNear = (a: number, b: number) => (amount[b]! - amount[a]!) * 100 <= amount[b]! * percent
     const lines = await book.sorted([party, day, amount], isPaid(book))
     const near = runs(lines, (a, b) => party[a] === party[b] && day[a] === day[b] && isNear(a, b))
-    return groups(near.filter((found) => differ(found, amount)))
+    return groups(near.filter((found) => differ(found, amount) && !areLines(book, found)))
   },
 }
 
@@ -48,10 +91,12 @@ export const sameReference: LedgerTest = {
   kinds: purchases,
   reads: ['party', 'reference', 'amount'],
   skips: unpaid,
+  consults: numbering,
   async find(book) {
     const {party, reference} = book
     const lines = await book.sorted([party, reference], isPaid(book))
-    return groups(runs(lines, (a, b) => party[a] === party[b] && reference[a] === reference[b]))
+    const same = runs(lines, (a, b) => party[a] === party[b] && reference[a] === reference[b])
+    return groups(same.filter((found) => !areLines(book, found)))
   },
 }
 

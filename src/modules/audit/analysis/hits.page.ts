@@ -64,7 +64,7 @@ export async function hitTable(
   hits: readonly NumberedHit[],
   {lang, t}: Locale,
 ) {
-  const shown = fieldsShown(ledger, result.kind)
+  const shown = [...fieldsShown(ledger, result.kind), ...(hits.some(({note}) => note?.likeness) ? ['reference'] : [])]
   const columns = rowColumns(ledger, lang, t).filter(({field}) => field === 'place' || shown.includes(field))
   const lines = hits.flatMap(({lines}) => lines)
   const rows = await rowsByLine(db, ledger.id, lines)

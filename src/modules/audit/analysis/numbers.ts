@@ -1,6 +1,17 @@
 // Tests of the numbers of documents.
 import type {Hit} from './analysis.ts'
-import {type Book, differ, groups, isRare, type LedgerTest, remarkOn, runs, transactions} from './book.ts'
+import {
+  agree,
+  type Book,
+  differ,
+  groups,
+  isRare,
+  type LedgerTest,
+  remarkOn,
+  repeats,
+  runs,
+  transactions,
+} from './book.ts'
 
 /** The rows of each number that has at least `fewest`. */
 export async function byNumber(book: Book, fewest: number) {
@@ -49,7 +60,17 @@ export const gaps: LedgerTest = {
 export const repeatedNumbers: LedgerTest = {
   kinds: transactions.filter((kind) => kind !== 'vouchers'),
   reads: ['number'],
-  find: async (book) => groups(await byNumber(book, 2)),
+  consults: ['party', 'day', 'amount'],
+  async find(book) {
+    const {party, day, amount} = book
+    const areItems = (lines: Int32Array) =>
+      agree(lines, party) && agree(lines, day) && !repeats(lines, (line) => amount[line]!)
+    const documents = (await byNumber(book, 2)).reduce((count, lines) => count + Number(areItems(lines)), 0)
+    return {
+      ...groups((await byNumber(book, 2)).filter((lines) => !areItems(lines))),
+      said: remarkOn('itemised', documents),
+    }
+  },
 }
 
 /** A voucher has a row for each account, so its number is repeated only if it stands on another day too. */

@@ -39,8 +39,10 @@ export function bookFor(
 ) {
   const shape = shapeOf(ledger)
   const amount: Column[] = shape.fields.includes(amountField(shape)) ? ['amount'] : []
-  const reads = queries.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind].reads))
-  return readBook(db, ledger, [...new Set([...amount, ...reads])], step)
+  const isEarlier = queries.some((query) => query.isEarlier)
+  const tests = queries.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind]))
+  const reads = tests.flatMap(({reads, consults = []}) => (isEarlier ? reads : [...reads, ...consults]))
+  return readBook(db, ledger, [...new Set([...amount, ...reads])], step, !isEarlier)
 }
 
 export const findIn = async (book: Book, {kind, parameters}: AnalysisQuery): Promise<Found> =>
@@ -72,9 +74,9 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
   const seen = new Uint8Array(book.count + 1)
   const all = {hitCount: 0, rowCount: 0, amount: 0}
   let topHits: StoredHit[] = []
-  /** A smaller hit has no chance to be kept. */
-  let least = 0
-  for (const {lines, note} of hits) {
+  /** A hit that stands after this one has no chance to be kept. */
+  let least: StoredHit | undefined
+  for (const {lines, note, grade = 0} of hits) {
     let amount = 0
     for (const line of lines) {
       const size = isSummed ? sizeOf(book, line) : 0
@@ -84,13 +86,13 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
       all.rowCount += 1
       all.amount += size
     }
-    if (amount >= least) {
+    if (!least || byWeight({grade, amount}, least) <= 0) {
       const first = Iterator.from(lines).take(maxStoredPerHit).toArray()
-      topHits.push({lines: first, count: lines.length, amount, ...(note && {note})})
+      topHits.push({lines: first, count: lines.length, amount, ...(note && {note}), ...(grade > 0 && {grade})})
     }
     if (++all.hitCount % hitsATime > 0) continue
     const fewer = largest(topHits)
-    if (fewer.length < topHits.length) least = topHits[fewer.length]?.amount ?? 0
+    if (fewer.length < topHits.length) least = topHits[fewer.length]
     topHits = topHits.slice(0, fewer.length + 1)
     await yieldToEventLoop()
   }
@@ -98,9 +100,12 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
   return {...all, amount, summary, hits: isSample(kind) ? topHits : largest(topHits)}
 }
 
-/** Puts the largest hits first, and returns as many as may be kept. */
+type Weight = Pick<StoredHit, 'grade' | 'amount'>
+const byWeight = (a: Weight, b: Weight): number => (a.grade ?? 0) - (b.grade ?? 0) || b.amount - a.amount
+
+/** Puts the weightiest hits first, and returns as many as may be kept. */
 function largest(hits: StoredHit[]): StoredHit[] {
-  hits.sort((a, b) => b.amount - a.amount || (a.lines[0] ?? 0) - (b.lines[0] ?? 0))
+  hits.sort((a, b) => byWeight(a, b) || (a.lines[0] ?? 0) - (b.lines[0] ?? 0))
   let rows = 0
   return hits.filter(({lines}) => {
     rows += lines.length

@@ -80,7 +80,11 @@ function plainly(rows: Row[]): Partial<Record<TestKind, Row[][]>> {
     sameReference: by(paid, 'party', 'reference').filter(({length}) => length > 1),
     otherParty: by(paid, 'reference', 'amount').filter((set) => several(set, 'party')),
     gaps: pairs(rows).filter(([a, b]) => [2, 3, 4].includes(serial(b) - serial(a))),
-    repeatedNumbers: by(rows, 'number').filter(({length}) => length > 1),
+    repeatedNumbers: by(rows, 'number').filter(
+      (set) =>
+        set.length > 1 &&
+        (by(set, 'party', 'day')[0]?.length !== set.length || by(set, 'amount').some(({length}) => length > 1)),
+    ),
     reusedNumbers: by(rows, 'number').filter((set) => several(set, 'day')),
     outOfOrder: pairs(byDay(rows)).filter(([a, b]) => time(a.day) - time(b.day) > terms.days),
     outsidePeriod: each(({day}) => day !== null && (day < terms.from || day > terms.to)),
