@@ -90,7 +90,11 @@ async function throughPages(bytes: Buffer) {
       await finished(`${ledger}/tests`)
       await ask(`${ledger}/samples`, {kind: 'monetary', size: '200'})
     })
-    return {reading, testing, mbReading, mb, slowest: Math.max(...waits)}
+    const ranking = [
+      await timed(() => ask(`${ledger}/ranking`)),
+      await timed(() => finished(`${ledger}/ranking?after=50`)),
+    ]
+    return {reading, testing, ranking, mbReading, mb, slowest: Math.max(...waits)}
   } finally {
     server.kill()
     await once(server, 'exit')
@@ -120,7 +124,7 @@ async function plainly(bytes: Buffer) {
 
 try {
   const bytes = await paymentsWorkbook(count)
-  const {reading, testing, mbReading, mb, slowest} = await throughPages(bytes)
+  const {reading, testing, ranking, mbReading, mb, slowest} = await throughPages(bytes)
   const plain = await plainly(bytes)
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
   const detail = `${count} payments in ${Math.round(bytes.length / 2 ** 20)} MB`
@@ -130,6 +134,13 @@ try {
     limit: 3,
     atLeast: false,
     detail: `${seconds(reading)} + ${seconds(testing)} / ${seconds(plain.reading)} + ${seconds(plain.pass)}`,
+  })
+  report({
+    name: 'the ranking when it is first opened, ms',
+    ratio: ranking[0]!,
+    limit: 2000,
+    atLeast: false,
+    detail: `its next page ${Math.round(ranking[1]!)} ms`,
   })
   report({name: 'the slowest page meanwhile, ms', ratio: slowest, limit: 500, atLeast: false, detail})
   report({name: 'memory of the server while it reads, MB', ratio: mbReading, limit: 300, atLeast: false, detail})

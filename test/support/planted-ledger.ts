@@ -48,7 +48,7 @@ export function plantedLedger(count = 20_000) {
   }
   for (let at = 5; at < count; at += 40) {
     const amount = String(row(at).amount)
-    row(at).amount = Number(`7${amount.slice(1)}`)
+    row(at).amount = Number(`77${amount.slice(2)}`)
   }
   const firstOn = (day: string) => rows.findIndex((each) => each.day >= day)
   const skipped = new Map<number, number>()
@@ -96,7 +96,15 @@ export function plantedLedger(count = 20_000) {
   for (const day of holidays.slice(0, 2)) plant('holidays', [firstOn(day), {day}])
   plant('outsidePeriod', [0, {day: '2025-09-30'}])
   plant('outsidePeriod', [count - 1, {day: '2026-10-01'}])
-  planted.firstDigits = [rows.flatMap(({amount}, at) => (String(amount).startsWith('7') ? at + 1 : []))]
+  const sevens = [...rows.keys()].filter((at) => String(row(at).amount).startsWith('77'))
+  const orders = [...Map.groupBy(sevens, (at) => String(row(at).amount).length).values()]
+  const [crowd = []] = orders.sort((a, b) => b.length - a.length)
+  planted.firstDigits = [
+    crowd
+      .sort((a, b) => row(b).amount! - row(a).amount!)
+      .slice(0, 20)
+      .map((at) => at + 1),
+  ]
   let number = 0
   for (const [at, each] of rows.entries()) {
     number += 1 + (skipped.get(at) ?? 0)

@@ -5,6 +5,8 @@ import {newId} from '#lib'
 import {mediaTypes, writeWorkbook} from '#lib/sheets'
 import {saveResult} from '#modules/audit/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analysis/analysis.ts'
+import {explainHits} from '#modules/audit/analysis/explanation.actions.ts'
+import {hitId} from '#modules/audit/analysis/explanation.page.ts'
 import {putInPaper} from '#modules/audit/analysis/in-paper.actions.ts'
 import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
 import {confirmLedger} from '#modules/audit/ledger/ledger.actions.ts'
@@ -114,6 +116,8 @@ export function testedOrders(scenario: Telling): void {
     const ids: string[] = []
     for (const [at, outcome] of (await outcomesOf(tx.db, ledger, queries)).entries())
       ids.push(await saveResult(tx, ledger, queries[at] as AnalysisQuery, outcome))
+    const sunday = hitId({id: ids[queries.findIndex(({kind}) => kind === 'weekends')] ?? ''}, {lines: [96]})
+    await explainHits(tx, ledger, [sunday], 'สั่งซื้อเร่งด่วนในวันหยุด มีบันทึกอนุมัติของหัวหน้าหน่วยงานแนบใบสั่งซื้อ')
     await putInPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
   })
 }

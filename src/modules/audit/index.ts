@@ -5,7 +5,7 @@ import {lazy} from '#lib'
 import {exportJob} from '#services/exports'
 import {counting} from '#services/live-pages'
 import {abilities} from './abilities.ts'
-import {exportHitsJob, testLedgerJob} from './analysis/analysis.ts'
+import {exportHitsJob, exportRankingJob, testLedgerJob} from './analysis/analysis.ts'
 import {annualReportMatter} from './annual-report/annual-report.ts'
 import {auditPath} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
@@ -140,6 +140,7 @@ export const audit: Module = {
     [readLedgerJob]: lazy(async () => (await import('./ledger/ledger.job.ts')).readLedger),
     [testLedgerJob]: lazy(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
     'audit.count-coverage': lazy(async () => (await import('./analysis/coverage.job.ts')).countCoverage),
+    [exportRankingJob]: exportJob(lazy(async () => (await import('./analysis/ranking.sheet.ts')).rankingSheetOf)),
     [exportHitsJob]: exportJob(lazy(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
     [exportFindingsJob]: exportJob(lazy(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
   },

@@ -37,7 +37,7 @@ const untold: Reasons = {
   'is told in words, together with others':
     'workingPaper.sample workingPaper.ledgerResults ledgerResult.* officialEntry.details ' +
     'appraisalRound.probationResultsWeight appraisalRound.probationBehaviourWeight ' +
-    'committeeMember.office',
+    'committeeMember.office hitExplanation.*',
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',
   'is for the person and his assessor; the result is told': 'appraisalItem.selfScore appraisalShare.selfComment',
   'would tell who came to the Damrongtham centre': 'petitioner.*',

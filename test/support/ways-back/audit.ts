@@ -94,6 +94,7 @@ export const auditWaysBack: Record<string, WayBack> = {
     '/audits/findings/:id/progress',
     '/recorded-later/:id/withdrawal',
   ],
+  hit_explanation: [`${engagement}/ledgers/:ledgerId/explanations/:explanationId/revocation`],
   impairment: [`${engagement}/team/impairments/:impairment/mistake`],
   // It is signed on screen: the next one replaces it, and both stay.
   independence_confirmation: ['/audit/units/:id/confirmation'],

@@ -24,6 +24,7 @@ export const termFields = {
   percent: whole(1, 50),
   times: whole(2, 1000),
   longest: whole(1, 1_000_000),
+  perPair: field.integer(1, 500, {optional: true}),
 }
 
 export const checkTerms = ({from, to, least, limit}: Partial<Input<typeof termFields>>): Problem[] => [

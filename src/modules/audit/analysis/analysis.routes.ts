@@ -7,7 +7,10 @@ import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
 import {checkSample, checkTerms, sampleFields, sampleQuery, termFields} from './analysis.fields.ts'
 import {isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
+import {explanationRoutes} from './explanation.routes.ts'
+import {allReviewed} from './explanation.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
+import {rankingRoutes} from './ranking.routes.ts'
 import {
   crumbsToLedger,
   type LedgerRead,
@@ -19,7 +22,7 @@ import {
 } from './read-ledger.ts'
 import {resultRoutes} from './result.routes.ts'
 import {progressOf, resultsOf} from './result.store.ts'
-import {analysisQueryOf, nameOf, sentenceOf} from './result.ts'
+import {analysisQueryOf, latestTests, nameOf, sentenceOf} from './result.ts'
 import {samplesPage} from './samples.page.ts'
 import {testsPage} from './tests.page.ts'
 import {usualFor} from './usual.store.ts'
@@ -98,6 +101,8 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     flash: 'paper.said.sampled',
     created: true,
   })
+  rankingRoutes(router, deps)
+  explanationRoutes(router, deps)
   resultRoutes(router, deps)
 }
 
@@ -122,7 +127,8 @@ async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
   const latest = results.find(({kind}) => !isSample(kind))
   const usual = await usualFor(deps.db, data.ledger, deps.clock.today())
   const progress = await progressOf(deps.db, latest)
-  show(ctx, deps, 'audit/analysis/tests', testsPage(data, {results, usual, progress}, translatorFor(ctx)))
+  const ended = await allReviewed(deps.db, data.ledger, latestTests(results))
+  show(ctx, deps, 'audit/analysis/tests', testsPage(data, {ended, usual, progress}, translatorFor(ctx)))
 }
 
 /** The earlier result whose parameters a form begins with. */

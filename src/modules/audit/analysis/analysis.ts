@@ -29,6 +29,7 @@ export type Terms = {
   percent: number
   times: number
   longest: number
+  perPair: number
   limit: number
   least: number
   unit: number
@@ -55,7 +56,8 @@ export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullab
 /** A line of a result's own table: a first digit, an age or a stratum. */
 export type Part = {count: number; amount: number; drawn?: number}
 
-export type Summary = {said?: Message[]; parts?: Part[]}
+/** `pairs`: how many amounts begin with 10, 11 and so on. */
+export type Summary = {said?: Message[]; parts?: Part[]; pairs?: number[]}
 
 /** Why a row was passed over: the field that it lacks, or words under `analysis.coverage.reason`. */
 export type Reason =
@@ -81,10 +83,13 @@ export type StoredHit = Pick<Hit, 'note' | 'grade'> & {lines: number[]; count: n
 
 type OfLedger = {engagementId: string; id: string}
 export const testsPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/tests`
+export const rankingPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/ranking`
+export const explanationPath = (ledger: OfLedger, id: string): string => `${ledgerPath(ledger)}/explanations/${id}`
 export const samplesPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/samples`
 export const resultPath = (ledger: OfLedger, id: string): string => `${ledgerPath(ledger)}/results/${id}`
 
 export const toPaperPath = (ledger: OfLedger): string => resultPath(ledger, 'paper')
 
 export const testLedgerJob = 'audit.test-ledger'
+export const exportRankingJob = 'audit.export-ranking'
 export const exportHitsJob = 'audit.export-hits'

@@ -1,11 +1,16 @@
 // Compares the first digits of amounts with Benford's law.
+import type {Message} from '#lib'
 import type {Hit, Part} from './analysis.ts'
 import {type Book, countWhere, type LedgerTest, partsOf, transactions} from './book.ts'
 
 /** With fewer amounts, chance alone makes a book look wrong. */
 const fewestForDigits = 1000
+/** With fewer, chance alone takes the ninety pairs past the first bound of their deviation. */
+const fewestForPairVerdict = 5000
+const mostPairs = 5
+export const firstPair = 10
 
-/** The share of amounts that begin with a digit, by the law. */
+/** The share of amounts that begin with these digits, by the law. */
 export const expectedShare = (digit: number): number => Math.log10(1 + 1 / digit)
 
 /** The share of each digit from 1 to 9. */
@@ -14,14 +19,19 @@ export function sharesOf(parts: readonly Part[]): number[] {
   return parts.map(({count}) => count / (all || 1))
 }
 
-/** The customary bounds of the mean absolute deviation. */
-const verdictOf = (deviation: number) =>
-  deviation <= 0.006 ? 'close' : deviation <= 0.012 ? 'acceptable' : deviation <= 0.015 ? 'marginal' : 'none'
+const verdicts = ['close', 'acceptable', 'marginal']
 
-function firstDigit(amount: number): number {
-  let digit = amount
-  while (digit >= 10) digit = Math.floor(digit / 10)
-  return digit
+/** The mean absolute deviation of shares that begin with that of `first`, judged by its customary bounds. */
+function conformity(shares: readonly number[], first: number, bounds: readonly number[]) {
+  const deviation =
+    shares.reduce((sum, share, at) => sum + Math.abs(share - expectedShare(first + at)), 0) / shares.length
+  return {deviation: deviation.toFixed(4), verdict: verdicts[bounds.findIndex((most) => deviation <= most)] ?? 'none'}
+}
+
+function pairOf(amount: number): number {
+  let pair = amount < 10 ? amount * 10 : amount
+  while (pair >= 100) pair = Math.floor(pair / 10)
+  return pair
 }
 
 /** More than chance explains (three standard errors) and than matters in a large book (one point in a hundred). */
@@ -30,10 +40,57 @@ function isTooOften(share: number, digit: number, rows: number): boolean {
   return share - expected > Math.max(0.01, 3 * Math.sqrt((expected * (1 - expected)) / rows))
 }
 
+/** By chance, one of the ninety pairs passes so many standard errors in about one book of a hundred. */
+const pairErrors = 3.6
+const pairExcess = 1.25
+
+/** The most striking first. Square roots keep the standard error true for the small counts of rare pairs. */
+const oftenPairs = (pairs: readonly number[], rows: number) =>
+  pairs
+    .map((found, at) => {
+      const expected = rows * expectedShare(firstPair + at)
+      return {pair: firstPair + at, found, expected, errors: 2 * (Math.sqrt(found) - Math.sqrt(expected))}
+    })
+    .filter(({found, expected, errors}) => errors > pairErrors && found > expected * pairExcess)
+    .sort((a, b) => b.errors - a.errors)
+
+function commonest(values: Float64Array) {
+  let best = {value: 0, count: 0}
+  let count = 0
+  values.toSorted().forEach((value, at, all) => {
+    count = value === all[at - 1] ? count + 1 : 1
+    if (count >= best.count) best = {value, count}
+  })
+  return best
+}
+
+/** Where the rows of a pair crowd: at one amount that a quarter of them have, else in one order of magnitude. */
+function crowded({amount}: Book, lines: Int32Array): Int32Array {
+  const amounts = new Float64Array(lines).map((line) => amount[line]!)
+  const same = commonest(amounts)
+  if (same.count * 4 >= lines.length) return lines.filter((line) => amount[line] === same.value)
+  const orders = amounts.map((each) => Math.floor(Math.log10(each)))
+  const {value} = commonest(orders)
+  return lines.filter((_, at) => orders[at] === value).sort((a, b) => amount[b]! - amount[a]! || a - b)
+}
+
+const remark = (name: string, values: NonNullable<Message['values']>): Message => ({key: `hit.digits.${name}`, values})
+
+function pairRemarks(pairs: readonly number[], rows: number, often: readonly number[]): Message[] {
+  const shares = pairs.map((count) => count / rows)
+  return [
+    rows < fewestForPairVerdict
+      ? remark('noVerdict', {rows, fewest: fewestForPairVerdict})
+      : remark('deviation', conformity(shares, firstPair, [0.0012, 0.0018, 0.0022])),
+    remark(often.length > 0 ? 'oftenPairs' : 'noPairs', {digits: often.join(', ')}),
+    ...(often.length > mostPairs ? [remark('mostPairs', {most: mostPairs})] : []),
+  ]
+}
+
 export const firstDigits: LedgerTest = {
   kinds: transactions,
   reads: ['amount'],
-  defaults: () => ({least: 10_00}),
+  defaults: () => ({least: 10_00, perPair: 20}),
   skips(book, {least}) {
     const isTooFew = countWhere(book, (line) => book.amount[line]! >= least) < fewestForDigits
     return [
@@ -41,21 +98,46 @@ export const firstDigits: LedgerTest = {
       {reason: 'tooFew', applies: () => isTooFew},
     ]
   },
-  find(book, {least}) {
-    const digitOf = (line: number) => (book.amount[line]! >= least ? firstDigit(book.amount[line]!) : 0)
+  find(book, {least, perPair}) {
+    const pairAt = new Uint8Array(book.count + 1).map((_, line) =>
+      book.amount[line]! >= least ? pairOf(book.amount[line]!) : 0,
+    )
+    const digitOf = (line: number) => Math.floor(pairAt[line]! / 10)
     const parts = partsOf(book, 9, (line) => digitOf(line) - 1)
     const rows = parts.reduce((sum, {count}) => sum + count, 0)
     if (rows < fewestForDigits)
       return {hits: [], parts, said: [{key: 'analysis.remark.tooFew', values: {rows, fewest: fewestForDigits}}]}
     const shares = sharesOf(parts)
-    const deviation = shares.reduce((sum, share, place) => sum + Math.abs(share - expectedShare(place + 1)), 0) / 9
-    const often = shares.flatMap((share, place) => (isTooOften(share, place + 1, rows) ? place + 1 : []))
-    const hitOf = (digit: number): Hit => ({
+    const digits = shares.flatMap((share, place) => (isTooOften(share, place + 1, rows) ? place + 1 : []))
+    const wholeDigit = (digit: number): Hit => ({
       lines: linesWhere(book, parts[digit - 1]?.count ?? 0, (line) => digitOf(line) === digit),
       note: {digit, expected: Math.round(rows * expectedShare(digit))},
     })
-    const values = {rows, deviation: deviation.toFixed(4), verdict: verdictOf(deviation)}
-    return {hits: often.values().map(hitOf), parts, said: [{key: 'analysis.remark.deviation', values}]}
+    // Earlier versions had no such term and hit all rows of a digit, which their workbooks must find again.
+    if (!perPair) return {hits: digits.values().map(wholeDigit), parts}
+    const pairs = partsOf(book, 90, (line) => pairAt[line]! - firstPair).map(({count}) => count)
+    const often = oftenPairs(pairs, rows)
+    return {
+      hits: often.slice(0, mostPairs).map(({pair, found, expected}, grade) => ({
+        lines: crowded(
+          book,
+          linesWhere(book, found, (line) => pairAt[line] === pair),
+        ).slice(0, perPair),
+        note: {pair, found, expected: Math.round(expected)},
+        grade,
+      })),
+      parts,
+      pairs,
+      said: [
+        {key: 'analysis.remark.deviation', values: {rows, ...conformity(shares, 1, [0.006, 0.012, 0.015])}},
+        ...(digits.length > 0 ? [remark('often', {digits: digits.join(', ')})] : []),
+        ...pairRemarks(
+          pairs,
+          rows,
+          often.map(({pair}) => pair),
+        ),
+      ],
+    }
   },
 }
 

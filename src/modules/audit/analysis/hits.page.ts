@@ -4,7 +4,7 @@ import {cell, figure} from '#services/approvals'
 import {formatBaht, formatInstant, grouped, type Lang} from '#thai'
 import {rowsAt} from '../ledger/ledger.store.ts'
 import {isTied, type LedgerField, ledgerPath} from '../ledger/ledger.ts'
-import {rowColumns} from '../ledger/rows.page.ts'
+import {type RowColumn, rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSample, type Part, type ResultKind, type StoredHit} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
@@ -12,15 +12,21 @@ import {amountField} from './book.ts'
 import {ages} from './days.ts'
 import {expectedShare, sharesOf} from './first-digits.ts'
 import {fieldsOfTest} from './ledger-tests.ts'
-import {analysisQueryOf, hitsOf, noteOf, summaryOf} from './result.ts'
-import type {LedgerResultTable} from './tables.ts'
+import {analysisQueryOf, hitKey, hitsOf, noteOf, type Reviewed, summaryOf} from './result.ts'
+import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
-export type ResultRead = {ledger: LedgerTable; result: LedgerResultTable}
+export type ResultRead = {ledger: LedgerTable; result: Reviewed}
 export type Locale = {lang: Lang; t: Translate}
-export type NumberedHit = StoredHit & {number: number}
+export type NumberedHit = StoredHit & {number: number; explanation?: HitExplanationTable | undefined}
 
-export const numberedHits = (result: LedgerResultTable): NumberedHit[] =>
-  hitsOf(result).map((hit, at) => ({...hit, number: at + 1}))
+/** Explained hits keep their numbers, but stand last. */
+export const numberedHits = (result: Reviewed): NumberedHit[] =>
+  hitsOf(result)
+    .map((hit, at) => ({...hit, number: at + 1, explanation: result.review?.explained.get(hitKey(hit))}))
+    .sort((a, b) => Number(!b.explanation) - Number(!a.explanation))
+
+export const explanationText = (state: 'explained' | 'grown', explanation: HitExplanationTable, t: Translate): string =>
+  t(`hit.${state}`, {reason: explanation.reason, by: explanation.recordedByName, at: explanation.recordedAt})
 
 /** The first hits, until they have `most` rows, each with at most `mostEach` of its own. */
 export function firstHits(hits: readonly NumberedHit[], most: number, mostEach: number): NumberedHit[] {
@@ -43,11 +49,11 @@ export async function rowsByLine(db: Reader, ledgerId: string, lines: readonly n
 }
 
 /** What tells a row from others, and what the test looked at. */
-function fieldsShown(ledger: LedgerTable, kind: ResultKind): readonly LedgerField[] {
+function fieldsShown(ledger: LedgerTable, kinds: readonly ResultKind[]): readonly LedgerField[] {
   const shape = shapeOf(ledger)
-  if (kind === 'unreadCells' || shape.kind === 'trialBalance') return shape.fields
+  if (kinds.includes('unreadCells') || shape.kind === 'trialBalance') return shape.fields
   const named = shape.fields.includes('party') && shape.kind !== 'vouchers'
-  const tested = isSample(kind) ? [] : fieldsOfTest(kind, shape)
+  const tested = kinds.flatMap((kind) => (isSample(kind) ? [] : fieldsOfTest(kind, shape)))
   return [
     'number',
     'day',
@@ -57,6 +63,23 @@ function fieldsShown(ledger: LedgerTable, kind: ResultKind): readonly LedgerFiel
   ]
 }
 
+/** The place of a row in the file comes first. */
+export function shownColumns(ledger: LedgerTable, kinds: readonly ResultKind[], {lang, t}: Locale): RowColumn[] {
+  const shown = fieldsShown(ledger, kinds)
+  return rowColumns(ledger, lang, t).filter(({field}) => field === 'place' || shown.includes(field))
+}
+
+export const headOf = (columns: readonly RowColumn[]) =>
+  columns.map(({field, label, isNumber}) => ({text: label, number: isNumber && field !== 'place'}))
+
+export const cellsOf = (columns: readonly RowColumn[], row: LedgerRowTable) =>
+  columns.map(({field, label, isNumber, of}) => ({
+    text: of(row),
+    number: isNumber && field !== 'place',
+    isDay: field === 'day' || field === 'dueOn',
+    column: label,
+  }))
+
 /** These hits with their rows. `more`: how many of a hit's rows are not among them. */
 export async function hitTable(
   db: Reader,
@@ -64,19 +87,13 @@ export async function hitTable(
   hits: readonly NumberedHit[],
   {lang, t}: Locale,
 ) {
-  const shown = [...fieldsShown(ledger, result.kind), ...(hits.some(({note}) => note?.likeness) ? ['reference'] : [])]
-  const columns = rowColumns(ledger, lang, t).filter(({field}) => field === 'place' || shown.includes(field))
+  // doubles that were graded by their invoices show them
+  const isGraded = hits.some(({note}) => note?.likeness)
+  const columns = shownColumns(ledger, isGraded ? [result.kind, 'sameReference'] : [result.kind], {lang, t})
   const lines = hits.flatMap(({lines}) => lines)
   const rows = await rowsByLine(db, ledger.id, lines)
-  const cellsOf = (row: LedgerRowTable) =>
-    columns.map(({field, label, isNumber, of}) => ({
-      text: of(row),
-      number: isNumber && field !== 'place',
-      isDay: field === 'day' || field === 'dueOn',
-      column: label,
-    }))
   return {
-    head: columns.map(({field, label, isNumber}) => ({text: label, number: isNumber && field !== 'place'})),
+    head: headOf(columns),
     hits: hits.map((hit) => ({
       place: hit.number,
       said: [
@@ -84,9 +101,14 @@ export async function hitTable(
           ? [t('analysis.hit.sum', {rows: hit.count, amount: hit.amount})]
           : []),
         ...[noteOf(result.kind, hit, t) ?? []].flat(),
+        ...(['explained', 'grown'] as const).flatMap((state) => {
+          const explanation = result.review?.[state].get(hitKey(hit))
+          return explanation ? explanationText(state, explanation, t) : []
+        }),
       ],
+      explanationId: hit.explanation?.id ?? null,
       more: hit.count - hit.lines.length,
-      rows: hit.lines.flatMap((line) => rows.get(line) ?? []).map(cellsOf),
+      rows: hit.lines.flatMap((line) => rows.get(line) ?? []).map((row) => cellsOf(columns, row)),
     })),
   }
 }
@@ -96,6 +118,9 @@ export type HitTable = Awaited<ReturnType<typeof hitTable>>
 /** A hit as `_hits.hbs` shows it: its number and its note stand beside its first row, and span the later ones. */
 export const hitOfPage = ({rows, ...hit}: HitTable['hits'][number]) => ({
   ...hit,
+  explain: null,
+  revoke: null,
+  related: [],
   span: rows.length,
   first: rows[0] ?? [],
   later: rows.slice(1),

@@ -3,21 +3,23 @@ import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet, SheetOf} from '#services/lists'
+import {formatInstant} from '#thai'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {type RowColumn, rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable} from '../ledger/tables.ts'
 import {type Hit, isSample} from './analysis.ts'
+import {reviewed} from './explanation.ts'
 import {type Locale, numberedHits, type ResultRead, rowsByLine, sourceFacts} from './hits.page.ts'
-import {bookFor, findIn} from './outcome.ts'
+import {bookFor, counted, findIn, isWhole} from './outcome.ts'
 import {resultsById} from './result.store.ts'
-import {analysisQueryOf, coverageOf, isWhole, nameOf, noteOf, sentenceOf} from './result.ts'
+import {analysisQueryOf, countsOf, coverageOf, hitKey, nameOf, noteOf, sentenceOf} from './result.ts'
 
 /** For the job that writes it. */
 export const hitsSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
   const [result] = await resultsById(db, [query.resultId ?? ''])
   const ledger = result && (await ledgers.one(db, ability, result.ledgerId))
   if (!result || !ledger) throw notFound()
-  return hitsSheet(db, {ledger, result}, {lang, t: translator(lang)})
+  return hitsSheet(db, {ledger, result: await reviewed(db, ledger, result)}, {lang, t: translator(lang)})
 }
 
 export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
@@ -27,17 +29,28 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
   const source = [
     sentenceOf(ledger, analysisQueryOf(result), t),
     coverageOf(ledger, result, t).text,
+    ...(result.review ? [countsOf(result, t)] : []),
     ...sourceFacts(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
   ]
   const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
+  const explained = result.review?.explained
+  const reviewHeadings = explained?.size ? ['state', 'reason', 'by', 'at'].map((name) => t(`hit.sheet.${name}`)) : []
+  const reviewCells = (hit: Hit) => {
+    if (!explained?.size) return []
+    const it = explained.get(hitKey(hit))
+    return it
+      ? [t('hit.state.explained'), it.reason, it.recordedByName, formatInstant(it.recordedAt, lang)]
+      : [t('analysis.state.found'), null, null, null]
+  }
   async function* rows() {
-    let text: string | null = source.join(' · ')
-    for await (const some of hitLines(db, read)) {
+    const hits = await allHits(db, read)
+    let text: string | null = [...(hits ? [] : [t('hit.sheet.storedOnly')]), ...source].join(' · ')
+    for (const some of hitLines(hits ?? numberedHits(result))) {
       const lines = some.map(({line}) => line)
       const found = await rowsByLine(db, ledger.id, lines)
       for (const {number, line, hit} of some) {
         const cells = columns.map((column) => cellOf(column, found.get(line) as LedgerRowTable))
-        yield [number, ...cells, noteOf(result.kind, hit, t), ...blank.map(() => null), text]
+        yield [number, ...cells, noteOf(result.kind, hit, t), ...reviewCells(hit), ...blank.map(() => null), text]
         text = null
       }
       await yieldToEventLoop()
@@ -52,10 +65,16 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
       t('analysis.hit.number'),
       ...columns.map(({label}) => label),
       t('analysis.hit.note'),
+      ...reviewHeadings,
       ...blank,
       t('analysis.source.title'),
     ],
-    widths: [8, ...columns.map(({field}) => (field === 'party' || field === 'description' ? 36 : 16)), 36],
+    widths: [
+      8,
+      ...columns.map(({field}) => (field === 'party' || field === 'description' ? 36 : 16)),
+      36,
+      ...reviewHeadings.map(() => 28),
+    ],
     rows: rows(),
     count: result.rowCount,
     eventOf: (count) => ({
@@ -68,7 +87,7 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
   }
 }
 
-function cellOf({field, of}: RowColumn, row: LedgerRowTable): WrittenCell {
+export function cellOf({field, of}: RowColumn, row: LedgerRowTable): WrittenCell {
   const value = field === 'place' ? null : row[field]
   if (typeof value === 'number') return value / 100
   return value !== null && (field === 'day' || field === 'dueOn') ? {date: value} : of(row)
@@ -76,9 +95,11 @@ function cellOf({field, of}: RowColumn, row: LedgerRowTable): WrittenCell {
 
 const linesATime = 500
 
-async function* hitLines(db: Reader, read: ResultRead) {
+type SheetHits = Iterable<Hit & {number: number}>
+
+function* hitLines(hits: SheetHits) {
   let some: {number: number; line: number; hit: Hit}[] = []
-  for (const hit of await allHits(db, read))
+  for (const hit of hits)
     for (const line of hit.lines) {
       if (some.push({number: hit.number, line, hit}) < linesATime) continue
       yield some
@@ -87,12 +108,18 @@ async function* hitLines(db: Reader, read: ResultRead) {
   yield some
 }
 
-/** What was too much to keep is found again, as neither rows nor parameters change. Kept hits keep their numbers. */
-async function allHits(db: Reader, {ledger, result}: ResultRead): Promise<Iterable<Hit & {number: number}>> {
+/**
+ * What was too much to store is found again, and stored hits keep their numbers. Null if the test has changed so that
+ * it finds something else: a signed paper may rest on the result as it was.
+ */
+async function allHits(db: Reader, {ledger, result}: ResultRead): Promise<SheetHits | null> {
   const stored = numberedHits(result)
   if (isWhole(result, stored)) return stored
-  const params = analysisQueryOf(result)
-  const {hits} = await findIn(await bookFor(db, ledger, [params]), params)
+  const params = {...analysisQueryOf(result), isEarlier: result.packedHits === null}
+  const book = await bookFor(db, ledger, [params])
+  const again = await counted(book, result.kind, await findIn(book, params))
+  if ((['hitCount', 'rowCount', 'amount'] as const).some((name) => again[name] !== result[name])) return null
+  const {hits} = await findIn(book, params)
   const numbers = new Map(stored.map(({lines, number}) => [lines[0], number]))
   let last = stored.length
   return Iterator.from(hits).map((hit) => ({...hit, number: numbers.get(hit.lines[0]) ?? ++last}))

@@ -3,6 +3,7 @@
 import {type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {parseFields} from '#web'
+import type {EngagementTable} from '../engagement/tables.ts'
 import {addFinding} from '../finding/draft/draft.actions.ts'
 import {findingFields} from '../finding/finding.fields.ts'
 import {severitiesOn} from '../finding/severity.ts'
@@ -13,6 +14,8 @@ import {lastReference, papers} from '../paper/working-paper.store.ts'
 import {type AttachedResult, nextReference, resultsIn} from '../paper/working-paper.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
+import {lastRevision} from './explanation.store.ts'
+import {allReviewed, reviewed} from './explanation.ts'
 import {firstHits, hitTable, numberedHits, type ResultRead, tieText} from './hits.page.ts'
 import {findingsFrom, insertLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
 import {
@@ -22,41 +25,67 @@ import {
   hashOfResult,
   nameOf,
   outcomeText,
+  type Reviewed,
   remarksOf,
   sentenceOf,
 } from './result.ts'
-import type {LedgerResultTable} from './tables.ts'
+import type {LedgerFindingTable, LedgerResultTable} from './tables.ts'
 
 const t = translator('th')
 
 /**
- * Puts results into a paper, which is a draft again then, or into a new one (`paperId` null).
+ * Puts results into a paper, which is a draft again then, or into a new one (`paperId` null). One that it holds
+ * is replaced if its explanations have changed.
  * @returns the paper's id @throws Refusal as `testedEngagement`; invalid at `results` or `paperId`
  */
 export async function putInPaper(tx: Tx, ledger: LedgerTable, ids: readonly string[], paperId: string | null) {
   const engagement = await testedEngagement(tx, ledger)
-  const found = await resultsById(tx.db, ids)
-  const chosen = ids.flatMap((id) =>
-    found.filter((it) => it.id === id && it.ledgerId === ledger.id && it.hitCount !== null),
-  )
+  const own = (await resultsById(tx.db, ids)).filter(({ledgerId}) => ledgerId === ledger.id)
+  const found = await allReviewed(tx.db, ledger, own)
+  const chosen = ids.flatMap((id) => found.filter((it) => it.id === id && it.hitCount !== null))
   if (chosen.length < ids.length) throw invalidField('results', 'form.choiceUnknown')
   if (paperId !== null && !(await paperChoices(tx.db, engagement.id)).some(({id}) => id === paperId))
     throw invalidField('paperId', 'form.choiceUnknown')
   const {paper} = await lockPaperForWriting(tx, engagement.id, paperId ?? (await newPaper(tx, ledger, chosen)), null)
   const attached = resultsIn(paper)
+  const revision = await lastRevision(tx.db, ledger.id)
   const added = chosen
-    .filter(({id}) => !attached.some((each) => each.id === id))
     .map(
       (result): AttachedResult => ({
         id: result.id,
         title: `${nameOf(result.kind, t)} · ${ledger.title}`,
         sha256: hashOfResult(ledger, result),
+        ...(result.review && {revision}),
       }),
     )
+    .filter(({id, sha256}) => !attached.some((each) => each.id === id && each.sha256 === sha256))
   if (added.length === 0) throw invalidField('paperId', 'analysis.problem.inPaperAlready')
-  await writeInPaper(tx, paper, {ledgerResults: JSON.stringify([...attached, ...added])})
-  papers.tell(tx, paper, 'result-added', {after: {analysis: added.map(({title}) => title)}})
+  const all = new Map([...attached, ...added].map((each) => [each.id, each]))
+  const result = await recounted(tx, ledger, paper.result, attached, chosen)
+  const changes = await writeInPaper(tx, paper, {ledgerResults: JSON.stringify([...all.values()]), result})
+  papers.tell(tx, paper, 'result-added', {
+    after: {...(result !== paper.result && changes.after), analysis: added.map(({title}) => title)},
+  })
   return paper.id
+}
+
+/** A paper's text with the present counts, where it still has the earlier ones as they were drafted. */
+async function recounted(
+  tx: Tx,
+  ledger: LedgerTable,
+  text: string | null,
+  attached: readonly AttachedResult[],
+  chosen: readonly Reviewed[],
+) {
+  const lineOf = (result: Reviewed) => `${nameOf(result.kind, t)}: ${outcomeText(ledger, result, t)}`
+  let present = text
+  for (const result of chosen) {
+    const {review: _, ...stored} = result
+    const earlier = attached.find(({id}) => id === result.id)
+    if (earlier && present)
+      present = present.replace(lineOf(await reviewed(tx.db, ledger, stored, earlier.revision ?? 0)), lineOf(result))
+  }
+  return present
 }
 
 /** Has all parts written but the conclusion, which is the auditor's. */
@@ -99,7 +128,7 @@ export async function takeFromPaper(tx: Tx, engagementId: string, paperId: strin
 }
 
 /**
- * Drafts a finding from one hit, or from all (`hit` null). It cites the papers that hold the result; if none does, a
+ * Drafts a finding from one hit, or from all open ones (`hit` null). It cites the papers that hold the result; if none does, a
  * new one is begun. @returns its id @throws Refusal as `testedEngagement` and `addFinding`; conflict: there is one
  */
 export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | null): Promise<string> {
@@ -109,18 +138,41 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
   if (hits.length === 0 || (hit === null && isSample(result.kind))) throw notFound()
   const there = (await findingsFrom(tx.db, result.id)).find((finding) => finding.hit === hit)
   if (there) throw conflict('analysis.problem.findingAlready')
-  const holding = (await papersWith(tx.db, engagement.id, result.id)).map(({id}) => id)
-  const cited = holding.length > 0 ? holding : [await putInPaper(tx, ledger, [result.id], null)]
+  const open = hits.filter(({explanation}) => !explanation)
+  if (open.length === 0) throw conflict('hit.problem.explained')
+  return draftFinding(
+    tx,
+    engagement,
+    ledger,
+    [result.id],
+    {hit, line: null},
+    await findingTexts(tx, read, open, hit === null),
+  )
+}
+
+/** After `testedEngagement`. The results that no paper holds yet go into a new one. @returns the finding's id */
+export async function draftFinding(
+  tx: Tx,
+  engagement: EngagementTable,
+  ledger: LedgerTable,
+  resultIds: readonly string[],
+  origin: Pick<LedgerFindingTable, 'hit' | 'line'>,
+  texts: {title: string; conditionFound: string},
+): Promise<string> {
+  const holding = await Array.fromAsync(resultIds, (id) => papersWith(tx.db, engagement.id, id))
+  const cited = [...new Set(holding.flat().map(({id}) => id))]
+  const loose = resultIds.filter((_, at) => holding[at]?.length === 0)
+  if (loose.length > 0) cited.push(await putInPaper(tx, ledger, loose, null))
   const severities = await severitiesOn(tx.db, tx.today)
   const draft = {
-    ...(await findingTexts(tx, read, hits, hit === null)),
+    ...texts,
     // not the gravest, with which the time to inform the governor would begin
     severity: severities[severities.length >> 1] ?? '',
     agencyId: engagement.agencyId,
     papers: cited,
   }
   const findingId = await addFinding(tx, engagement.id, {...parseFields(findingFields, draft), version: 0})
-  await insertLedgerFinding(tx.db, {findingId, resultId: result.id, hit})
+  await insertLedgerFinding(tx.db, {findingId, resultId: resultIds[0]!, ...origin})
   return findingId
 }
 
@@ -133,7 +185,9 @@ async function findingTexts(tx: Tx, read: ResultRead, hits: ReturnType<typeof nu
     [...(isAll ? [t('analysis.finding.hit', {number: place})] : []), ...said].join(' '),
     ...rows.map((cells) => `- ${cells.flatMap(({column, text}) => (text ? `${column} ${text}` : [])).join(' ')}`),
   ])
-  const isCut = table.hits.some(({more}) => more > 0) || (isAll && table.hits.length < (result.hitCount ?? 0))
+  const isCut =
+    table.hits.some(({more}) => more > 0) ||
+    (isAll && table.hits.length < ((result.review?.open ?? result).hitCount ?? 0))
   const how = {
     title: ledger.title,
     coverage: coverageOf(ledger, result, t).text,

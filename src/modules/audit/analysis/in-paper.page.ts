@@ -1,11 +1,13 @@
 // Results in a working paper: on its page and on paper.
 import {type Ability, type Reader, translator} from '#core'
+import {newId} from '#lib'
 import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
 import {confirmButton} from '#web'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {WorkingPaperTable} from '../paper/tables.ts'
 import {paperPath, resultsIn} from '../paper/working-paper.ts'
-import {isSample, resultPath} from './analysis.ts'
+import {isSample, resultPath, toPaperPath} from './analysis.ts'
+import {reviewed} from './explanation.ts'
 import {
   firstHits,
   hitOfPage,
@@ -17,7 +19,16 @@ import {
   sourceFacts,
 } from './hits.page.ts'
 import {resultsById} from './result.store.ts'
-import {analysisQueryOf, coverageOf, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
+import {
+  analysisQueryOf,
+  countsOf,
+  coverageOf,
+  hashOfResult,
+  nameOf,
+  outcomeText,
+  remarksOf,
+  sentenceOf,
+} from './result.ts'
 
 /** The results that a paper holds, in its order, each with its first rows. */
 async function attachedResults(
@@ -32,9 +43,13 @@ async function attachedResults(
   const results = await resultsById(db, ids)
   const sources = await ledgers.all(db, ability).where('engagementId', '=', paper.engagementId).execute()
   const attached = []
-  for (const result of ids.flatMap((id) => results.filter((each) => each.id === id))) {
-    const ledger = sources.find(({id}) => id === result.ledgerId)
+  for (const stored of ids.flatMap((id) => results.filter((each) => each.id === id))) {
+    const ledger = sources.find(({id}) => id === stored.ledgerId)
     if (!ledger) continue
+    const {revision = 0} = resultsIn(paper).find(({id}) => id === stored.id) ?? {}
+    const result = await reviewed(db, ledger, stored, revision)
+    const present = await reviewed(db, ledger, stored)
+    const isStale = hashOfResult(ledger, present) !== hashOfResult(ledger, result)
     const read = {ledger, result}
     const table = await hitTable(db, read, firstHits(numberedHits(result), rowsOf(read), 10), locale)
     const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
@@ -46,6 +61,9 @@ async function attachedResults(
       does: sentenceOf(ledger, analysisQueryOf(result), locale.t),
       counts: [outcomeText(ledger, result, locale.t), ...remarksOf(result, locale.t)].join(' '),
       coverage: coverageOf(ledger, result, locale.t),
+      stale: isStale
+        ? {text: locale.t('hit.stale', {counts: countsOf(present, locale.t)}), action: toPaperPath(ledger)}
+        : null,
       facts: sourceFacts(read, locale),
       parts: partsTable(result, locale.t),
       cut: isCut ? locale.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
@@ -62,6 +80,7 @@ export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: 
   return (await attachedResults(db, reader.ability, paper, () => 10, reader)).map((result) => ({
     ...result,
     hits: result.hits.map((hit) => ({...hitOfPage(hit), all: null, finding: null})),
+    refresh: writes && result.stale ? {paperId: paper.id, submission: newId()} : null,
     removal: writes
       ? confirmButton(
           {

@@ -15,6 +15,7 @@ import {readBook, shapeOf} from './book.store.ts'
 import {amountField, type Book, type Column, sizeOf} from './book.ts'
 import {coverageIn} from './coverage.ts'
 import {ledgerTests} from './ledger-tests.ts'
+import {hitPacker} from './packed-hits.ts'
 import {drawFrom} from './samples.ts'
 
 export const maxStoredRows = 5000
@@ -27,6 +28,7 @@ export type Outcome = {
   amount: number | null
   summary: Summary
   hits: StoredHit[]
+  packedHits: string | null
   coverage: Coverage
 }
 
@@ -69,14 +71,24 @@ export async function outcomesOf(
   return outcomes
 }
 
-async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found): Promise<Omit<Outcome, 'coverage'>> {
+/** Whether every hit is stored with all its rows. */
+export const isWhole = ({hitCount}: {hitCount: number | null}, hits: readonly StoredHit[]): boolean =>
+  hits.length === hitCount && hits.every(({lines, count}) => lines.length === count)
+
+export async function counted(
+  book: Book,
+  kind: ResultKind,
+  {hits, ...summary}: Found,
+): Promise<Omit<Outcome, 'coverage'>> {
   const isSummed = book.amount.length > 0 && (isSample(kind) || !ledgerTests[kind].unsummed)
   const seen = new Uint8Array(book.count + 1)
   const all = {hitCount: 0, rowCount: 0, amount: 0}
+  const packer = hitPacker()
   let topHits: StoredHit[] = []
   /** A hit that stands after this one has no chance to be kept. */
   let least: StoredHit | undefined
   for (const {lines, note, grade = 0} of hits) {
+    packer.add(lines)
     let amount = 0
     for (const line of lines) {
       const size = isSummed ? sizeOf(book, line) : 0
@@ -97,7 +109,8 @@ async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found):
     await yieldToEventLoop()
   }
   const amount = isSummed && Number.isSafeInteger(all.amount) ? all.amount : null
-  return {...all, amount, summary, hits: isSample(kind) ? topHits : largest(topHits)}
+  const stored = isSample(kind) ? topHits : largest(topHits)
+  return {...all, amount, summary, hits: stored, packedHits: isWhole(all, stored) ? null : await packer.packed()}
 }
 
 type Weight = Pick<StoredHit, 'grade' | 'amount'>

@@ -8,6 +8,7 @@ import {ledgerPath, ledgersPath} from '../ledger/ledger.ts'
 import {paperFileOf} from '../paper/read-paper.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
 import {isBarred} from '../team/unimpaired.ts'
+import {reviewed} from './explanation.ts'
 import {resultsById} from './result.store.ts'
 
 export const ledgerRoute = `${engagementsPath}/:id/ledgers/:ledgerId`
@@ -54,7 +55,7 @@ export async function resultOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   const id = String(ctx.params.resultId)
   const [result] = await resultsById(deps.db, idPattern.test(id) ? [id] : [])
   if (result?.ledgerId !== ledger.id) throw notFound()
-  return result
+  return reviewed(deps.db, ledger, result)
 }
 
 export const crumbsToLedger = ({engagement, ledger}: LedgerRead, t: Translate) => [

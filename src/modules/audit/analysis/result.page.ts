@@ -7,38 +7,38 @@ import {pagerOf, withQuery} from '#web'
 import {isConsulting} from '../engagement/engagement.ts'
 import {findingPath, takesDrafts} from '../finding/finding.ts'
 import {paperPath} from '../paper/working-paper.ts'
-import {isSample, resultPath, samplesPath, testsPath, toPaperPath} from './analysis.ts'
-import {expectedShare, sharesOf} from './first-digits.ts'
+import {explanationPath, isSample, resultPath, samplesPath, testsPath, toPaperPath} from './analysis.ts'
+import {chartOf, pairChartOf} from './first-digits.page.ts'
 import {
   firstHits,
   type HitTable,
   hitOfPage,
   type Locale,
   type NumberedHit,
+  numberedHits,
   partsTable,
   sourceFacts,
 } from './hits.page.ts'
+import {isWhole} from './outcome.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
-import type {findingsFrom, ListedResult, papersWith} from './result.store.ts'
+import type {findingsOfLedger, ListedResult, papersWith} from './result.store.ts'
 import {
   analysisQueryOf,
   countsOf,
   coverageOf,
-  hitsOf,
-  isWhole,
+  linesOfHits,
   nameOf,
   outcomeText,
+  type Reviewed,
   remarksOf,
   sentenceOf,
-  summaryOf,
 } from './result.ts'
-import type {LedgerResultTable} from './tables.ts'
 import {jobOfPage, stateOf} from './tests.page.ts'
 
 const hitsOnPage = 50
 const rowsOfHit = 10
 
-/** The hits after the one numbered `after`, or the one numbered `hit` with all its rows. */
+/** The hits after the first `after`, or the one numbered `hit` with all its rows. */
 export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
   const one = hits.filter(({number}) => String(number) === query.hit)
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
@@ -46,12 +46,13 @@ export function requestedHits(hits: readonly NumberedHit[], query: Record<string
 }
 
 export type ResultPageRead = LedgerRead & {
-  result: LedgerResultTable
+  result: Reviewed
   table: HitTable
+  beyond: {id: string; text: string}[]
   progress: JobProgress | null
   others: readonly ListedResult[]
   papers: Awaited<ReturnType<typeof papersWith>>
-  findings: Awaited<ReturnType<typeof findingsFrom>>
+  findings: Awaited<ReturnType<typeof findingsOfLedger>>
 }
 
 export function resultPage(read: ResultPageRead, locale: Locale) {
@@ -61,11 +62,19 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
   const path = resultPath(ledger, result.id)
   const list = isSample(kind) ? 'samples' : 'tests'
   const above = isSample(kind) ? samplesPath(ledger) : testsPath(ledger)
-  const hits = hitsOf(result)
+  const hits = numberedHits(result)
   const isEnded = result.hitCount !== null
   const isStored = isWhole(result, hits)
-  const first = read.table.hits[0]?.place ?? 1
-  const last = read.table.hits.at(-1)?.place ?? hits.length
+  const first = hits.findIndex(({number}) => number === read.table.hits[0]?.place) + 1
+  const last = Math.max(first - 1, 0) + read.table.hits.length
+  const open = hits.filter(({explanation}) => !explanation).length
+  const isEarlier = isEnded && !linesOfHits(result)
+  const explain = writes && !isSample(kind) && !isEarlier ? explanationPath(ledger, 'new') : null
+  const coverage = coverageOf(ledger, result, t)
+  const counts = coverage.tested === 0 && !result.hitCount ? stateOf(ledger, result, t).label : countsOf(result, t)
+  const origin = {result: result.id}
+  const revocationOf = (id: string | null) =>
+    writes && id ? withQuery(`${explanationPath(ledger, id)}/revocation`, origin) : null
   const findingOf = findingButtons(read, t)
   return {
     title: nameOf(kind, t),
@@ -79,23 +88,35 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
     means: t(`analysis.kind.${kind}.means`),
     ...jobOfPage(read.progress, path, t),
     parameters: analysisQueryOf(result).parameters,
-    counts: isEnded ? countsOf(result, t) : null,
-    coverage: isEnded ? coverageOf(ledger, result, t) : null,
+    counts: isEnded ? counts : null,
+    coverage: isEnded ? coverage : null,
     remarks: [
       ...remarksOf(result, t),
       ...(isEnded && hits.length < (result.hitCount ?? 0) ? [t('analysis.remark.largest', {kept: hits.length})] : []),
+      ...(isEarlier && writes ? [t('hit.earlier')] : []),
     ],
+    explained: result.review?.explained.size ?? 0,
+    toExplained: open < hits.length && open >= last ? `${withQuery(path, {after: open})}#hits` : null,
+    ticks: explain && open > 1 ? {action: explain, ...origin, all: withQuery(explain, {...origin, all: 'yes'})} : null,
+    pairChart: pairChartOf(result, t),
     chart: chartOf(result),
     parts: partsTable(result, t),
     head: read.table.head,
-    hits: read.table.hits.map((hit) => ({
+    hits: read.table.hits.map((hit, at) => ({
       ...hitOfPage(hit),
       all: hit.more > 0 && hit.rows.length <= rowsOfHit ? `${path}?hit=${hit.place}` : null,
-      finding: findingOf(hit.place),
+      finding: findingOf(hit.place, !hit.explanationId),
+      explain:
+        explain && !hit.explanationId ? {href: withQuery(explain, {...origin, tick: hit.place}), tick: open > 1} : null,
+      related: read.findings
+        .filter(({line}) => line !== null && hits[first - 1 + at]?.lines.includes(line))
+        .map(({id, number}) => ({href: findingPath(id), label: t('hit.rowInFinding', {number})})),
+      revoke: revocationOf(hit.explanationId),
     })),
+    beyond: read.beyond.map(({id, text}) => ({text, revoke: revocationOf(id)})),
     pager: pagerOf(first > 1 ? path : null, last < hits.length ? withQuery(path, {after: last}) : null),
     workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isStored, submission: newId()} : null,
-    findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null) : null,
+    findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null, open > 0) : null,
     toPaper: writes && isEnded ? `${toPaperPath(ledger)}?result=${result.id}` : null,
     again: writes
       ? {href: `${above}/${isSample(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
@@ -114,38 +135,13 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
 function findingButtons({engagement, ledger, result, writes, findings}: ResultPageRead, t: Translate) {
   const drafts = writes && takesDrafts(engagement) && !isConsulting(engagement)
   const action = `${resultPath(ledger, result.id)}/findings`
-  return (hit: number | null) => {
-    const made = findings.find((finding) => finding.hit === hit)
+  return (hit: number | null, isOpen: boolean) => {
+    const made = findings.find(
+      (finding) => finding.resultId === result.id && finding.line === null && finding.hit === hit,
+    )
     if (made) return {href: findingPath(made.id), label: t('analysis.finding.made', {number: made.number}), form: null}
-    const label = t(hit === null ? 'analysis.finding.ofAll' : 'analysis.finding.ofHit')
-    return drafts ? {href: null, label, form: {action, hit: hit ?? 'all', submission: newId()}} : null
+    const ofAll = result.review?.explained.size ? 'hit.findingOfOpen' : 'analysis.finding.ofAll'
+    const label = t(hit === null ? ofAll : 'analysis.finding.ofHit')
+    return drafts && isOpen ? {href: null, label, form: {action, hit: hit ?? 'all', submission: newId()}} : null
   }
-}
-
-const plot = {left: 10, step: 46, bar: 30, top: 22, floor: 182}
-
-/** A bar for the share of each first digit, and a line through the shares that the law expects. */
-function chartOf(result: LedgerResultTable) {
-  const {parts} = summaryOf(result)
-  if (result.kind !== 'firstDigits' || !parts) return null
-  const shares = sharesOf(parts)
-  const yOf = (share: number) =>
-    Math.round(plot.floor - (share / Math.max(expectedShare(1), ...shares)) * (plot.floor - plot.top))
-  const bars = shares.map((share, at) => {
-    const x = plot.left + at * plot.step
-    const y = yOf(share)
-    const expectedY = yOf(expectedShare(at + 1))
-    const labelY = Math.min(y, expectedY) - 8
-    return {
-      digit: at + 1,
-      x,
-      middle: x + plot.bar / 2,
-      y,
-      height: plot.floor - y,
-      expectedY,
-      labelY,
-      share: (share * 100).toFixed(1),
-    }
-  })
-  return {bars, width: plot.bar, line: bars.map(({middle, expectedY}) => `${middle},${expectedY}`).join(' ')}
 }

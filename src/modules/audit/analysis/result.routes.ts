@@ -8,11 +8,13 @@ import {findingPath} from '../finding/finding.ts'
 import {paperRoute} from '../paper/paper-route.ts'
 import {paperFileOf, paperOf} from '../paper/read-paper.ts'
 import {paperPath} from '../paper/working-paper.ts'
-import {exportHitsJob, isSample, resultPath, testKinds, testsPath} from './analysis.ts'
+import {exportHitsJob, isSample, resultPath, testsPath} from './analysis.ts'
+import {explainedBeyond} from './explanation.page.ts'
+import {allReviewed} from './explanation.ts'
 import {hitTable, numberedHits} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
 import {findingFromHit, putInPaper, takeFromPaper} from './in-paper.actions.ts'
-import {maxStoredRows} from './outcome.ts'
+import {isWhole, maxStoredRows} from './outcome.ts'
 import {
   crumbsToLedger,
   ledgerForms,
@@ -23,8 +25,8 @@ import {
   resultOf,
 } from './read-ledger.ts'
 import {requestedHits, resultPage} from './result.page.ts'
-import {findingsFrom, paperChoices, papersWith, progressOf, resultsOf} from './result.store.ts'
-import {hitsOf, isWhole, nameOf, outcomeText} from './result.ts'
+import {findingsOfLedger, paperChoices, papersWith, progressOf, resultsOf} from './result.store.ts'
+import {hitsOf, latestTests, nameOf, outcomeText} from './result.ts'
 
 const resultRoute = `${ledgerRoute}/results/:resultId`
 
@@ -106,8 +108,7 @@ async function loadOffered(ctx: Ctx, deps: Deps) {
   const ended = (await resultsOf(deps.db, data.ledger.id)).filter(({hitCount}) => hitCount !== null)
   const {result} = ctx.method === 'POST' ? ctx.state.body : queryOf(ctx)
   const named = ended.find(({id}) => id === result)
-  const latest = testKinds.flatMap((kind) => ended.find((each) => each.kind === kind) ?? [])
-  return {...data, named, offered: named ? [named] : latest}
+  return {...data, named, offered: await allReviewed(deps.db, data.ledger, named ? [named] : latestTests(ended))}
 }
 
 async function loadResult(ctx: Ctx, deps: Deps) {
@@ -120,10 +121,15 @@ async function loadResult(ctx: Ctx, deps: Deps) {
   const more = {
     result,
     table: await hitTable(db, {ledger, result}, requestedHits(numberedHits(result), queryOf(ctx)), reader),
+    beyond: await explainedBeyond(db, {ledger, result}, reader),
     progress: await progressOf(db, result),
-    others: all.filter(({id, kind, hitCount}) => kind === result.kind && id !== result.id && hitCount !== null),
+    others: await allReviewed(
+      db,
+      ledger,
+      all.filter(({id, kind, hitCount}) => kind === result.kind && id !== result.id && hitCount !== null),
+    ),
     papers: await papersWith(db, ledger.engagementId, result.id),
-    findings: await findingsFrom(db, result.id),
+    findings: await findingsOfLedger(db, ledger.id),
   }
   return resultPage({...data, ...more}, reader)
 }

@@ -13,7 +13,7 @@ export const results = withEvents('ledgerResult', {
   unlogged: 'all',
 })
 
-export type ListedResult = Omit<LedgerResultTable, 'hits'>
+export type ListedResult = Omit<LedgerResultTable, 'hits' | 'packedHits'>
 
 /** The newest first, without their hits. */
 export const resultsOf = (db: Reader, ledgerId: string): Promise<ListedResult[]> =>
@@ -61,15 +61,24 @@ export const paperChoices = (db: Reader, engagementId: string) =>
     .orderBy('referenceKey')
     .execute()
 
-/** The findings that were drafted from a result and not withdrawn. */
-export const findingsFrom = (db: Reader, resultId: string) =>
+const standingFindings = (db: Reader) =>
   db
     .selectFrom('ledgerFinding')
     .innerJoin('finding', 'finding.id', 'ledgerFinding.findingId')
-    .select(['finding.id', 'finding.number', 'ledgerFinding.hit'])
-    .where('resultId', '=', resultId)
+    .select(['finding.id', 'finding.number', 'ledgerFinding.hit', 'ledgerFinding.line'])
     .where('finding.state', '<>', 'withdrawn')
     .orderBy('finding.number')
+
+/** The findings that were drafted from a result and not withdrawn. */
+export const findingsFrom = (db: Reader, resultId: string) =>
+  standingFindings(db).where('resultId', '=', resultId).where('ledgerFinding.line', 'is', null).execute()
+
+/** The same from all results of a ledger, and from its ranking. */
+export const findingsOfLedger = (db: Reader, ledgerId: string) =>
+  standingFindings(db)
+    .innerJoin('ledgerResult', 'ledgerResult.id', 'ledgerFinding.resultId')
+    .where('ledgerResult.ledgerId', '=', ledgerId)
+    .select('resultId')
     .execute()
 
 export const insertLedgerFinding = (db: Writer, row: LedgerFindingTable) =>

@@ -8,18 +8,21 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type AnalysisQuery,
   type Coverage,
+  type Hit,
   isSample,
   type Reason,
   type ResultKind,
   type StoredHit,
   type Summary,
+  testKinds,
 } from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {sinceField} from './book.ts'
 import {filledFields} from './cells.ts'
 import {ledgerTests} from './ledger-tests.ts'
-import type {Outcome} from './outcome.ts'
-import type {LedgerResultTable} from './tables.ts'
+import {isWhole, type Outcome} from './outcome.ts'
+import {unpackedHits} from './packed-hits.ts'
+import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
 export const analysisQueryOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
   kind,
@@ -36,12 +39,30 @@ export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => 
   coverage: JSON.stringify(coverage),
 })
 
-/** Whether every hit is stored with all its rows. */
-export const isWhole = ({hitCount}: Pick<LedgerResultTable, 'hitCount'>, hits: readonly StoredHit[]): boolean =>
-  hits.length === hitCount && hits.every(({lines, count}) => lines.length === count)
+/** What explanations make of a result: hits by `hitKey`, of which `grown` have further rows, and the counts of all that are open. */
+type Review = {
+  explained: ReadonlyMap<string, HitExplanationTable>
+  grown: ReadonlyMap<string, HitExplanationTable>
+  open: Pick<LedgerResultTable, 'hitCount' | 'rowCount' | 'amount'>
+}
+export type Reviewed<Result = LedgerResultTable> = Result & {review?: Review}
 
-/** Stands for a result, with the rows in which it was found, in what a signature covers. */
-export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: LedgerResultTable): string {
+/** Tells a hit from the others of its result, whether or not it has all its lines. */
+export const hitKey = ({lines, count}: Hit & {count?: number}): string => `${lines[0]}-${count ?? lines.length}`
+
+/** The lines of all hits; null for a long result of an earlier version. */
+export function linesOfHits(result: LedgerResultTable): IteratorObject<number[]> | null {
+  if (result.packedHits) return unpackedHits(result.packedHits)
+  const hits = hitsOf(result)
+  return isWhole(result, hits) ? hits.values().map(({lines}) => lines) : null
+}
+
+/** The last ended run of each test, among results of which the newest stands first. */
+export const latestTests = <Result extends Counted>(results: readonly Result[]): Result[] =>
+  testKinds.flatMap((kind) => results.find((each) => each.kind === kind && each.hitCount !== null) ?? [])
+
+/** Stands for a result, with its explanations and the rows in which it was found, in what a signature covers. */
+export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: Reviewed): string {
   const {kind, parameters, hitCount, rowCount, amount, summary, hits, recordedAt, recordedByName} = result
   const all = [
     fileHash,
@@ -55,6 +76,7 @@ export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: LedgerRe
     hits,
     recordedAt,
     recordedByName,
+    ...Array.from(result.review?.explained ?? [], ([key, it]) => [key, it.reason, it.recordedByName, it.recordedAt]),
   ]
   return createHash('sha256').update(JSON.stringify(all)).digest('hex')
 }
@@ -65,7 +87,7 @@ export const nameOf = (kind: ResultKind, t: Translate): string => t(`analysis.ki
 export function sentenceOf(ledger: LedgerTable, {kind, parameters}: AnalysisQuery, t: Translate): string {
   const {holidays: _, years: __, bounds = [], ...plain} = parameters
   const shape = shapeOf(ledger)
-  return t(`analysis.kind.${kind}.does`, {
+  return t(plain.perPair ? 'hit.digits.does' : `analysis.kind.${kind}.does`, {
     ...plain,
     bounds: bounds.map(formatBaht).join(' / '),
     rows: ledger.rowCount ?? 0,
@@ -77,10 +99,14 @@ export function sentenceOf(ledger: LedgerTable, {kind, parameters}: AnalysisQuer
   })
 }
 
-type Counted = Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>
+type Counted = Reviewed<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
 
 /** How much was found: hits, rows where these are more, and their sum. */
-export function countsOf({kind, hitCount, rowCount, amount}: Counted, t: Translate): string {
+export function countsOf({kind, hitCount, rowCount, amount, review}: Counted, t: Translate): string {
+  if (review?.explained.size) {
+    const values = {open: countsOf({kind, ...review.open}, t), explained: review.explained.size}
+    return t(review.open.hitCount ? 'hit.someExplained' : 'hit.allExplained', values)
+  }
   if (!hitCount) return t('analysis.found.none')
   const values = {hits: hitCount, rows: rowCount ?? 0}
   const variant = isSample(kind)
@@ -122,7 +148,7 @@ export function outcomeText(ledger: LedgerTable, result: Counted & Covered, t: T
 }
 
 export const noteOf = (kind: ResultKind, {note}: Pick<StoredHit, 'note'>, t: Translate): string | null =>
-  note ? t(`analysis.kind.${kind}.note`, note) : null
+  note ? t(note.pair ? 'hit.digits.note' : `analysis.kind.${kind}.note`, note) : null
 
 const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/
 

@@ -5,6 +5,7 @@ import type {ResultKind} from './analysis.ts'
 declare module '#core' {
   interface Database {
     ledgerResult: LedgerResultTable
+    hitExplanation: HitExplanationTable
     ledgerFinding: LedgerFindingTable
   }
 }
@@ -26,8 +27,25 @@ export type LedgerResultTable = Recorded & {
   amount: number | null
   summary: string | null
   hits: string | null
+  /** The lines of all hits, where `hits` lacks some. Earlier versions did not store them. */
+  packedHits: string | null
   coverage: string | null
 }
 
-/** A finding that was drafted from a hit, counted from 1, or from all hits of a result (`hit` null). */
-export type LedgerFindingTable = {findingId: string; resultId: string; hit: number | null}
+/** A finding that was drafted from a hit, counted from 1, from a `line` of the ranking, or from all hits of a result. */
+export type LedgerFindingTable = {findingId: string; resultId: string; hit: number | null; line: number | null}
+
+/**
+ * Why the rows `hitLines` (JSON) are in order although a test hits them. Each act of explaining or revoking is the next
+ * `revision` of its ledger, so that a working paper can show the explanations as they stood.
+ */
+export type HitExplanationTable = Recorded & {
+  id: string
+  ledgerId: string
+  unitId: string
+  kind: ResultKind
+  revision: number
+  revokedIn: number | null
+  reason: string
+  hitLines: string
+}

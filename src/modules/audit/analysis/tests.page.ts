@@ -5,16 +5,18 @@ import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {isSample, resultPath, samplesPath, type TestKind, testGroups, testsPath, toPaperPath} from './analysis.ts'
+import {rankingPath, resultPath, samplesPath, type TestKind, testGroups, testsPath, toPaperPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import type {Usual} from './book.ts'
 import {ledgerTests, testsFor} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
-import {analysisQueryOf, countsOf, coverageOf, nameOf, sentenceOf, summaryOf} from './result.ts'
+import {analysisQueryOf, countsOf, coverageOf, nameOf, type Reviewed, sentenceOf, summaryOf} from './result.ts'
 
-/** What the lists of tests and of samples share. */
-export function listHead(read: LedgerRead, which: 'tests' | 'samples', t: Translate) {
+const listPaths = {tests: testsPath, samples: samplesPath, ranking: rankingPath}
+
+/** What the lists of a ledger's tests, ranked rows and samples share. */
+export function listHead(read: LedgerRead, which: keyof typeof listPaths, t: Translate) {
   const {ledger, why} = read
   const title = t(`analysis.${which}.title`)
   return {
@@ -22,9 +24,9 @@ export function listHead(read: LedgerRead, which: 'tests' | 'samples', t: Transl
     crumbs: [...crumbsToLedger(read, t), {label: title, href: null}],
     lead: t(`analysis.${which}.lead`, {title: ledger.title, rows: ledger.rowCount ?? 0}),
     why: why && t(why.key),
-    tabs: (['tests', 'samples'] as const).map((each) => ({
+    tabs: (['tests', 'ranking', 'samples'] as const).map((each) => ({
       label: t(`analysis.${each}.title`),
-      href: (each === 'tests' ? testsPath : samplesPath)(ledger),
+      href: listPaths[each](ledger),
       current: each === which,
     })),
   }
@@ -43,24 +45,25 @@ export function jobOfPage(progress: JobProgress | null, href: string, t: Transla
   }
 }
 
-type TestsRead = {results: readonly ListedResult[]; usual: Usual; progress: JobProgress | null}
+type TestsRead = {ended: readonly Reviewed<ListedResult>[]; usual: Usual; progress: JobProgress | null}
 
-export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRead, t: Translate) {
+export function testsPage(read: LedgerRead, {ended, usual, progress}: TestsRead, t: Translate) {
   const {ledger, writes} = read
   const path = testsPath(ledger)
   const tests = ledger.state === 'confirmed' ? testsFor(shapeOf(ledger)) : []
-  const ended = results.filter(({kind, hitCount}) => hitCount !== null && !isSample(kind))
   const rowOf = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)
+    const open = last?.review?.open ?? last
     const params = last ? analysisQueryOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
     return {
       kind,
       name: nameOf(kind, t),
       does: sentenceOf(ledger, params, t),
       href: last ? resultPath(ledger, last.id) : writes ? `${path}/${kind}` : null,
-      hits: last?.hitCount ?? null,
-      rows: last?.rowCount ?? null,
-      amount: last?.amount ?? null,
+      explained: last?.review?.explained.size ?? 0,
+      hits: open?.hitCount ?? null,
+      rows: open?.rowCount ?? null,
+      amount: open?.amount ?? null,
       state: stateOf(ledger, last, t),
       coverage: last ? coverageOf(ledger, last, t) : null,
       counts: last?.hitCount ? countsOf(last, t) : null,
@@ -89,11 +92,15 @@ export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRea
 }
 
 /** Green only where every row was tested. */
-export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t: Translate) {
+export function stateOf(ledger: LedgerTable, result: Reviewed<ListedResult> | undefined, t: Translate) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
+  if (result.review?.open.hitCount === 0) return {tone: 'info', label: t('hit.state.allExplained')}
   if (result.hitCount > 0) return {tone: 'attention', label: t('analysis.state.found')}
-  const isEvaluated = !summaryOf(result).said?.some(({key}) => key === 'analysis.remark.tooFew')
-  if (!isEvaluated) return {tone: 'neutral', label: t('analysis.state.tooFew')}
+  const remarks = summaryOf(result).said ?? []
+  if (remarks.some(({key, values}) => key === 'hit.digits.often' || values?.verdict === 'none'))
+    return {tone: 'attention', label: t('hit.state.deviates')}
+  if (remarks.some(({key}) => key === 'analysis.remark.tooFew'))
+    return {tone: 'neutral', label: t('analysis.state.tooFew')}
   const {tested, rows} = coverageOf(ledger, result, t)
   if (tested === rows) return {tone: 'good', label: t('analysis.found.none')}
   return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}

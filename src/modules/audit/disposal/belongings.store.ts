@@ -45,6 +45,7 @@ export const belongings: readonly Belonging[] = [
   own('crossReference', {words: []}),
   own('ledger', {subjects: ['Ledger']}),
   ofLedger('ledgerRow', {words: ['party', 'description', 'office', 'unread']}),
+  ofLedger('hitExplanation'),
   ofLedger('ledgerResult'),
   own('finding', {subjects: ['Finding', agencyFinding]}),
   ofFinding('findingEdition', {subjects: [editionSubject]}),

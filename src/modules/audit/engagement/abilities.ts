@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {exportHitsJob} from '../analysis/analysis.ts'
+import {exportHitsJob, exportRankingJob} from '../analysis/analysis.ts'
 import {exportFindingsJob} from '../finding/board/board.ts'
 
 /** The roles of an audited agency: its head confirms what its contact prepares. */
@@ -23,7 +23,8 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
   if (has(...readers))
     for (const subject of ['Finding', 'AnnualAuditReport'] as const) allow(['read', 'inspect'], subject, reached)
   if (has(...readers)) allow('read', 'Export', {accountId: actor.accountId, kind: exportFindingsJob})
-  if (has(...readers, 'peer-reviewer')) allow('read', 'Export', {accountId: actor.accountId, kind: exportHitsJob})
+  if (has(...readers, 'peer-reviewer'))
+    allow('read', 'Export', {accountId: actor.accountId, kind: {$in: [exportHitsJob, exportRankingJob]}})
   const unit = {unitId: {$in: units('chief-auditor', 'auditor')}}
   if (has('chief-auditor', 'auditor')) {
     allow(['work', 'review', 'correct'], 'Engagement', unit)

@@ -57,7 +57,13 @@ export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[n
   longTexts.filter((part) => paper[part] === null)
 
 /** A result of a test or sample of a ledger. Its hash covers the ledger's rows, the parameters and what was found. */
-export type AttachedResult = {id: string; title: string; sha256: string}
+export type AttachedResult = {
+  id: string
+  title: string
+  sha256: string
+  /** Of the ledger's explanations when it was put in; absent if none of its hits had one. */
+  revision?: number
+}
 
 export const resultsIn = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedResult[] =>
   JSON.parse(ledgerResults ?? '[]')

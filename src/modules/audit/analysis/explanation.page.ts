@@ -1,0 +1,52 @@
+// Names hits in a line each, for the forms that explain them and for the history.
+import type {Reader} from '#core'
+import type {LedgerTable} from '../ledger/tables.ts'
+import type {Hit, ResultKind} from './analysis.ts'
+import {explanationText, type Locale, numberedHits, type ResultRead, rowsByLine, shownColumns} from './hits.page.ts'
+import {hitKey, nameOf} from './result.ts'
+import type {HitExplanationTable} from './tables.ts'
+
+export type Explained = Pick<HitExplanationTable, 'kind' | 'hitLines'>
+type FoundHit = {kind: ResultKind; lines: number[]; count?: number}
+
+export const hitId = ({id}: {id: string}, hit: Hit): string => `${id}-${hitKey(hit)}`
+
+const rowsNamed = 5
+
+/** `label` has the test and where the rows stand in the file, `help` the cells of the first. */
+export async function describedHits(db: Reader, ledger: LedgerTable, hits: readonly FoundHit[], locale: Locale) {
+  const {t} = locale
+  const [place, ...columns] = shownColumns(ledger, [], locale)
+  const rows = await rowsByLine(
+    db,
+    ledger.id,
+    hits.flatMap(({lines}) => lines.slice(0, rowsNamed)),
+  )
+  return hits.map(({kind, lines, count = lines.length}) => {
+    const own = lines.slice(0, rowsNamed).map((line) => rows.get(line)!)
+    const values = {name: nameOf(kind, t), places: own.map(place!.of).join(', '), more: count - own.length}
+    return {
+      label: t(values.more > 0 ? 'hit.namedInPart' : 'hit.named', values),
+      help: columns.flatMap(({of}) => of(own[0]!) || []).join(' · '),
+    }
+  })
+}
+
+/** Hits that were explained from the ranking and are not among the stored ones, so that they can be revoked too. */
+export async function explainedBeyond(db: Reader, {ledger, result}: ResultRead, locale: Locale) {
+  const beyond = new Set(result.review?.explained.values())
+  for (const {explanation} of numberedHits(result)) if (explanation) beyond.delete(explanation)
+  const described = await describedExplanations(db, ledger, [...beyond], locale)
+  return [...beyond].map((each, at) => ({
+    id: each.id,
+    text: `${described[at]?.label} · ${explanationText('explained', each, locale.t)}`,
+  }))
+}
+
+export const describedExplanations = (db: Reader, ledger: LedgerTable, all: readonly Explained[], locale: Locale) =>
+  describedHits(
+    db,
+    ledger,
+    all.map((each) => ({kind: each.kind, lines: JSON.parse(each.hitLines)})),
+    locale,
+  )

@@ -1,0 +1,40 @@
+// The explanations of hits. Whoever may read the ledger may read them.
+import {type Reader, withEvents} from '#core'
+import type {ResultKind} from './analysis.ts'
+
+export const explanations = withEvents('hitExplanation', {
+  subject: 'Ledger',
+  of: 'ledgerId',
+  event: 'audit.analysis',
+  own: ['recordedAt', 'recordedByName'],
+  // one event has the words for all hits that were explained together
+  unlogged: 'all',
+})
+
+const ofLedger = (db: Reader, ledgerId: string) => db.selectFrom('hitExplanation').where('ledgerId', '=', ledgerId)
+
+/** Those of a test that stood at a revision, or stand now; the newest first. */
+export async function explanationsOf(db: Reader, ledgerId: string, kind: ResultKind, at = Number.POSITIVE_INFINITY) {
+  const all = await ofLedger(db, ledgerId)
+    .selectAll()
+    .where('kind', '=', kind)
+    .orderBy('revision', 'desc')
+    .orderBy('id')
+    .execute()
+  return all.filter(({revision, revokedIn}) => revision <= at && (revokedIn === null || revokedIn > at))
+}
+
+/** An explanation and those that were recorded with it. */
+export const recordedWith = (db: Reader, ledgerId: string, id: string) =>
+  ofLedger(db, ledgerId)
+    .selectAll()
+    .where('revision', '=', ofLedger(db, ledgerId).select('revision').where('id', '=', id))
+    .orderBy('id')
+    .execute()
+
+export async function lastRevision(db: Reader, ledgerId: string): Promise<number> {
+  const {added, revoked} = await ofLedger(db, ledgerId)
+    .select(({fn}) => [fn.max('revision').as('added'), fn.max('revokedIn').as('revoked')])
+    .executeTakeFirstOrThrow()
+  return Math.max(Number(added), Number(revoked))
+}

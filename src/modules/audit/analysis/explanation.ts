@@ -1,0 +1,73 @@
+// Which hits of a result are explained. An explanation belongs to a test and to rows, not to a run.
+import type {Reader} from '#core'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {explanationsOf} from './explanation.store.ts'
+import {type ListedResult, resultsById} from './result.store.ts'
+import {hitKey, linesOfHits, type Reviewed} from './result.ts'
+import {rowSizes} from './row-sizes.ts'
+import type {HitExplanationTable} from './tables.ts'
+
+/** For each line the index of its explanation, or -1. Explanations that share a line lie in different layers. */
+function layersOf(all: readonly HitExplanationTable[], rows: number): Int32Array[] {
+  const layers: Int32Array[] = []
+  for (const [index, explanation] of all.entries()) {
+    const lines: number[] = JSON.parse(explanation.hitLines)
+    const free = layers.find((layer) => lines.every((line) => layer[line] === -1))
+    const layer = free ?? new Int32Array(rows + 1).fill(-1)
+    if (!free) layers.push(layer)
+    for (const line of lines) layer[line] = index
+  }
+  return layers
+}
+
+/**
+ * A result with the explanations that stand now, or stood at a revision. A hit is explained if one of them has all its
+ * rows: a group that other parameters have enlarged has rows that nobody has looked at.
+ */
+export async function reviewed<Result extends ListedResult>(
+  db: Reader,
+  ledger: LedgerTable,
+  result: Result,
+  revision?: number,
+): Promise<Reviewed<Result>> {
+  const all = result.hitCount ? await explanationsOf(db, ledger.id, result.kind, revision) : []
+  const [stored] = await resultsById(db, all.length > 0 ? [result.id] : [])
+  const hits = stored && linesOfHits(stored)
+  if (!hits) return result
+  const {sizes} = await rowSizes(db, ledger)
+  const layers = layersOf(all, ledger.rowCount ?? 0)
+  const explained = new Map<string, HitExplanationTable>()
+  const grown = new Map<string, HitExplanationTable>()
+  const seen = new Uint8Array(sizes.length)
+  const open = {hitCount: 0, rowCount: 0, amount: 0}
+  for (const lines of hits) {
+    const first = lines[0]!
+    const whole = layers.find((layer) => layer[first] !== -1 && lines.every((line) => layer[line] === layer[first]))
+    if (whole) {
+      explained.set(hitKey({lines}), all[whole[first]!]!)
+      continue
+    }
+    open.hitCount += 1
+    for (const line of lines) {
+      // two pairs of neighbours share a row without being one group
+      const part = lines.length > 2 && layers.find((layer) => layer[line] !== -1)
+      if (part) grown.set(hitKey({lines}), all[part[line]!]!)
+      if (seen[line]) continue
+      seen[line] = 1
+      open.rowCount += 1
+      open.amount += sizes[line]!
+    }
+  }
+  return {...result, review: {explained, grown, open: {...open, amount: result.amount === null ? null : open.amount}}}
+}
+
+/** One after the other, so that the lines of only one are in memory. */
+export const allReviewed = <Result extends ListedResult>(db: Reader, ledger: LedgerTable, results: readonly Result[]) =>
+  Array.fromAsync(results, (result) => reviewed(db, ledger, result))
+
+/** The lines of the hits that are not explained. */
+export function openHits(result: Reviewed): IteratorObject<number[]> {
+  const hits: IteratorObject<number[]> = linesOfHits(result) ?? [].values()
+  const {review} = result
+  return review ? hits.filter((lines) => !review.explained.has(hitKey({lines}))) : hits
+}

@@ -1,0 +1,56 @@
+import {type Tx, translator} from '#core'
+import {conflict} from '#lib'
+import {rowsAt} from '../ledger/ledger.store.ts'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {testedEngagement} from './analysis.actions.ts'
+import {describedHits} from './explanation.page.ts'
+import {cellsOf, shownColumns} from './hits.page.ts'
+import {draftFinding} from './in-paper.actions.ts'
+import {rankingOf} from './ranking.ts'
+import {findingsOfLedger} from './result.store.ts'
+import {analysisQueryOf, coverageOf, nameOf, noteOf, sentenceOf} from './result.ts'
+
+const t = translator('th')
+const locale = {lang: 'th', t} as const
+
+/**
+ * Drafts a finding from a row and all tests that it fails.
+ * @returns its id @throws Refusal as `testedEngagement` and `addFinding`; conflict: it fails none, or has a finding
+ */
+export async function findingFromRow(tx: Tx, ledger: LedgerTable, line: number): Promise<string> {
+  const engagement = await testedEngagement(tx, ledger)
+  const failures = (await rankingOf(tx.db, ledger)).failuresOf(line)
+  const [row] = await rowsAt(tx.db, ledger.id, [line])
+  if (!row || failures.length === 0) throw conflict('hit.problem.notOpen')
+  if ((await findingsOfLedger(tx.db, ledger.id)).some((finding) => finding.line === line))
+    throw conflict('hit.problem.findingAlready')
+  const kinds = failures.map(({result}) => result.kind)
+  const cells = cellsOf(shownColumns(ledger, kinds, locale), row).filter(({text}) => text)
+  const described = await describedHits(
+    tx.db,
+    ledger,
+    failures.map(({result, hit}) => ({kind: result.kind, lines: [line], ...hit})),
+    locale,
+  )
+  const items = failures.map(({result, hit}, at) => {
+    const how = `(${sentenceOf(ledger, analysisQueryOf(result), t)} ${coverageOf(ledger, result, t).text})`
+    return ['-', described[at]?.label, hit && noteOf(result.kind, hit, t), how].filter(Boolean).join(' ')
+  })
+  const values = {
+    title: ledger.title,
+    row: cells.map(({column, text}) => `${column} ${text}`).join(' '),
+    tests: kinds.length,
+  }
+  const texts = {
+    title: `${kinds.map((kind) => nameOf(kind, t)).join(', ')} (${cells[1]?.text ?? ledger.title})`.slice(0, 240),
+    conditionFound: [t('hit.ranking.opening', values), ...items].join('\n').slice(0, 7800),
+  }
+  return draftFinding(
+    tx,
+    engagement,
+    ledger,
+    failures.map(({result}) => result.id),
+    {hit: null, line},
+    texts,
+  )
+}

@@ -1,0 +1,73 @@
+// The whole ranking as a workbook, with a column for each test to filter by.
+import {type Reader, translator, yieldToEventLoop} from '#core'
+import {notFound} from '#lib'
+import type {Sheet, SheetOf} from '#services/lists'
+import {ledgers} from '../ledger/ledger.store.ts'
+import {rowColumns} from '../ledger/rows.page.ts'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {type Locale, rowsByLine} from './hits.page.ts'
+import {cellOf} from './hits.sheet.ts'
+import {basisOf} from './ranking.page.ts'
+import {rankingOf} from './ranking.ts'
+import {analysisQueryOf, nameOf, sentenceOf} from './result.ts'
+
+const linesATime = 500
+
+/** For the job that writes it. */
+export const rankingSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
+  const ledger = await ledgers.one(db, ability, query.ledgerId ?? '')
+  if (!ledger) throw notFound()
+  return rankingSheet(db, ledger, {lang, t: translator(lang)})
+}
+
+export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: Locale): Promise<Sheet> {
+  const ranking = await rankingOf(db, ledger)
+  const tests = ranking.results.filter(({hitCount}) => hitCount)
+  const columns = rowColumns(ledger, lang, t)
+  const source = [
+    ledger.fileName,
+    ...basisOf(ledger, ranking, t),
+    ...tests.map((result) => sentenceOf(ledger, analysisQueryOf(result), t)),
+  ].join(' · ')
+  async function* rows() {
+    for (let from = 0; from < ranking.lines.length; from += linesATime) {
+      const lines = [...ranking.lines.subarray(from, from + linesATime)]
+      const found = await rowsByLine(db, ledger.id, lines)
+      for (const [at, line] of lines.entries()) {
+        const failed = ranking.failuresOf(line).map(({result}) => result)
+        const cells = columns.map((column) => cellOf(column, found.get(line)!))
+        const marks = tests.map((result) => (failed.includes(result) ? 1 : null))
+        yield [from + at + 1, failed.length, ...cells, ...marks, from + at === 0 ? source : null]
+      }
+      await yieldToEventLoop()
+    }
+    // an empty sheet would read as if every row had been found clean
+    if (ranking.lines.length === 0) yield [null, null, ...[...columns, ...tests].map(() => null), source]
+  }
+  return {
+    name: `${t('analysis.ranking.title')} ${ledger.title}`.replaceAll('/', '-'),
+    sheet: t('analysis.ranking.title'),
+    headings: [
+      t('analysis.hit.number'),
+      t('hit.ranking.score'),
+      ...columns.map(({label}) => label),
+      ...tests.map(({kind}) => nameOf(kind, t)),
+      t('analysis.source.title'),
+    ],
+    widths: [
+      8,
+      16,
+      ...columns.map(({field}) => (field === 'party' || field === 'description' ? 36 : 16)),
+      ...tests.map(() => 24),
+    ],
+    rows: rows(),
+    count: ranking.lines.length,
+    eventOf: (count) => ({
+      type: 'audit.analysis.exported',
+      subject: 'Ledger',
+      subjectId: ledger.id,
+      unitId: ledger.unitId,
+      after: {analysis: translator('th')('analysis.ranking.title'), analysisRows: count},
+    }),
+  }
+}

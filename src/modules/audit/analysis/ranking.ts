@@ -1,0 +1,59 @@
+// Ranks the rows of a ledger by how many tests they fail in the latest run of each. Explained hits do not count.
+import {type Reader, yieldToEventLoop} from '#core'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {allReviewed, openHits} from './explanation.ts'
+import {type NumberedHit, numberedHits} from './hits.page.ts'
+import {resultsById, resultsOf} from './result.store.ts'
+import {latestTests, type Reviewed} from './result.ts'
+import {rowSizes} from './row-sizes.ts'
+
+/** The rows of a gap are only its neighbours, and fail nothing. */
+export const isRanked = ({kind}: {kind: string}): boolean => kind !== 'gaps'
+
+export async function rankedResults(db: Reader, ledger: LedgerTable): Promise<Reviewed[]> {
+  const ids = latestTests(await resultsOf(db, ledger.id))
+    .filter(isRanked)
+    .map(({id}) => id)
+  return allReviewed(db, ledger, latestTests(await resultsById(db, ids)))
+}
+
+export type Ranking = Awaited<ReturnType<typeof rankingOf>>
+
+/** `lines`: the most tests first, then the largest amount. `counts`: how many rows fail 0, 1, 2 ... tests. */
+export async function rankingOf(db: Reader, ledger: LedgerTable) {
+  const results = await rankedResults(db, ledger)
+  const scores = new Uint8Array((ledger.rowCount ?? 0) + 1)
+  const tests: ReturnType<typeof scored>[] = []
+  for (const result of results.filter(({hitCount}) => hitCount)) {
+    tests.push(scored(result, scores))
+    await yieldToEventLoop()
+  }
+  const order = tests.length > 0 ? (await rowSizes(db, ledger)).largestFirst : []
+  const counts = new Array<number>(tests.length + 1).fill(0)
+  for (const line of order) counts[scores[line]!]! += 1
+  const starts = counts.map((_, score) => counts.slice(score + 1).reduce((sum, count) => sum + count, 0))
+  const lines = new Int32Array(starts[0]!)
+  for (const line of order) if (scores[line]) lines[starts[scores[line]!]!++] = line
+  const failuresOf = (line: number) =>
+    tests.filter(({fails}) => fails(line)).map(({result, hitOf}) => ({result, hit: hitOf(line)}))
+  return {results, lines, counts, failuresOf}
+}
+
+/** Adds one to the score of each row of an open hit, and remembers it in a bit. `hitOf` knows only stored hits. */
+function scored(result: Reviewed, scores: Uint8Array) {
+  const bits = new Uint8Array((scores.length >> 3) + 1)
+  const fails = (line: number) => (bits[line >> 3]! & (1 << (line & 7))) !== 0
+  for (const lines of openHits(result))
+    for (const line of lines) {
+      if (!fails(line)) scores[line]! += 1
+      bits[line >> 3]! |= 1 << (line & 7)
+    }
+  let stored: Map<number, NumberedHit> | undefined
+  const hitOf = (line: number) => {
+    stored ??= new Map(
+      numberedHits(result).flatMap((hit) => (hit.explanation ? [] : hit.lines.map((each) => [each, hit] as const))),
+    )
+    return stored.get(line)
+  }
+  return {result, fails, hitOf}
+}

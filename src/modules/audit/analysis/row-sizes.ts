@@ -1,0 +1,20 @@
+// The amounts of all rows, for the pages that rank rows or count hits anew.
+import type {Reader} from '#core'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {sizeOf} from './book.ts'
+import {bookFor} from './outcome.ts'
+
+type Sizes = {sizes: Float64Array; largestFirst: Int32Array}
+
+/** A confirmed ledger never changes, and the last two take at most 12 MB. */
+let cached: (Sizes & {id: string})[] = []
+
+export async function rowSizes(db: Reader, ledger: LedgerTable): Promise<Sizes> {
+  const known = cached.find(({id}) => id === ledger.id)
+  if (known) return known
+  const book = await bookFor(db, ledger, [])
+  const sizes = new Float64Array(book.count + 1).map((_, line) => sizeOf(book, line))
+  const read = {id: ledger.id, sizes, largestFirst: await book.sorted([sizes.map((size) => -size)])}
+  cached = [read, ...cached.slice(0, 1)]
+  return read
+}

@@ -1,0 +1,55 @@
+import test from 'ava'
+import type {Terms} from '#modules/audit/analysis/analysis.ts'
+import {emptyBook} from '#modules/audit/analysis/book.ts'
+import {firstDigits} from '#modules/audit/analysis/first-digits.ts'
+
+/** Random amounts that follow the law. */
+function lawful(count: number, seed = 1): number[] {
+  let state = seed
+  return Array.from({length: count}, () => {
+    state = (state * 48_271) % 2_147_483_647
+    return Math.floor(10 ** (4 + (4 * state) / 2_147_483_647))
+  })
+}
+
+async function foundIn(amounts: number[]) {
+  const book = emptyBook(amounts.length, ['amount'])
+  book.amount.set(amounts, 1)
+  const found = await firstDigits.find(book, {least: 10_00, perPair: 20} as Terms)
+  return {hits: [...found.hits], remarks: found.said?.map(({key}) => key.split('.').at(-1))}
+}
+
+test('chance alone seldom names a pair', async (t) => {
+  let alarms = 0
+  for (let seed = 1; seed <= 100; seed++) alarms += (await foundIn(lawful(1000, seed))).hits.length
+  t.true(alarms <= 3, String(alarms))
+})
+
+test('the rows of a named pair come from where it crowds, not from its largest amounts', async (t) => {
+  const amounts = [
+    ...lawful(3000),
+    ...Array.from({length: 60}, (_, at) => 4_930_00 + at * 100),
+    ...Array(200).fill(240_00),
+  ]
+  const {hits} = await foundIn(amounts)
+  t.deepEqual(
+    hits.map(({note, lines}) => [note?.pair, lines.length]),
+    [
+      [24, 20],
+      [49, 20],
+    ],
+  )
+  t.true([...hits[0]!.lines].every((line) => amounts[line - 1] === 240_00))
+  t.true([...hits[1]!.lines].every((line) => Math.floor(amounts[line - 1] / 100_00) === 49))
+})
+
+test('a ledger that begins at 500 baht has its digits named, and a hundred rows hit', async (t) => {
+  const {hits, remarks} = await foundIn(Array.from({length: 6000}, (_, at) => 500_00 + at * 8))
+  t.is(hits.flatMap(({lines}) => [...lines]).length, 100)
+  t.deepEqual(remarks, ['deviation', 'often', 'deviation', 'oftenPairs', 'mostPairs'])
+})
+
+test('a small ledger gets no verdict that chance could give', async (t) => {
+  t.deepEqual(await foundIn(Array(999).fill(240_00)), {hits: [], remarks: ['tooFew']})
+  t.deepEqual((await foundIn(lawful(4999))).remarks, ['deviation', 'noVerdict', 'noPairs'])
+})
