@@ -104,7 +104,7 @@ const queries: AnalysisQuery[] = [
   {kind: 'doubles', parameters: {}},
   {kind: 'gaps', parameters: {longest: 100}},
   {kind: 'weekends', parameters: {}},
-  {kind: 'strata', parameters: {size: 20, seed: '2468013579', bounds: [10_000_00, 100_000_00]}},
+  {kind: 'strata', parameters: {size: 20, seed: '2468013579', bounds: [10_000_00, 100_000_00], side: 'positive'}},
 ]
 
 /** The split purchase goes into the first paper, before that is signed. */

@@ -7,6 +7,8 @@ import {addNote, answerNote, clearNote} from '#modules/audit/paper/review-note.a
 import {samplePaper} from '#modules/audit/paper/sample.actions.ts'
 import {openPaper} from '#modules/audit/paper/working-paper.actions.ts'
 import {notesOf, papers} from '#modules/audit/paper/working-paper.store.ts'
+import {lockSheet, saveTicks, setUpSheet} from '#modules/audit/sampling/tick-sheet.actions.ts'
+import {ownSample} from '#modules/audit/sampling/tick-sheet.ts'
 import type {Telling} from './engagement-deeds.ts'
 import {restOnDelivery} from './engagement-heard.ts'
 import type {DemoProcedure} from './engagement-kit.ts'
@@ -24,6 +26,7 @@ export function addWorkingPaper(scenario: Telling, {at, procedure, until}: DemoP
   const [preparer, reviewer] = at < 2 ? ['auditor', 'chief-auditor'] : [last, 'auditor']
   const day = until === 'reviewed' ? 2 + at * 4 : 2 + at * 2
   put(day, preparer, (tx) => written(tx, scenario, at, procedure))
+  if (until === 'draft' && procedure.drawn) put(day, preparer, (tx) => beginTicking(tx, scenario, at))
   if (until === 'draft' || until === undefined) return
   const here = async (tx: Tx) => (await papers.locked(tx, ids.papers[at] ?? '', null)).version
   const id = () => ids.papers[at] ?? ''
@@ -67,6 +70,21 @@ async function written(tx: Tx, scenario: Telling, at: number, procedure: DemoPro
   }
   await addEvidence(tx, ids.engagement, id, textFile(`สรุปผล ${subject}.txt`, `${subject}\n${what}\n${result}`))
   if (at === 0) await restOnDelivery(tx, scenario, id)
+}
+
+/** All items but the last three are examined, and one lacks its evidence. */
+async function beginTicking(tx: Tx, {ids}: Telling, at: number): Promise<void> {
+  const ref = {engagementId: ids.engagement, paperId: ids.papers[at] ?? '', key: ownSample}
+  const checks = ['อนุมัติโดยผู้มีอำนาจ', 'มีหลักฐานประกอบครบถ้วน']
+  const criteria = {measure: 'attribute', confidence: 90, tolerable: 15, bookValue: null, changedChecks: null} as const
+  await setUpSheet(tx, ref, {checks, ...criteria}, (await papers.locked(tx, ref.paperId, null)).version)
+  const locked = await lockSheet(tx, ref, null)
+  const rows = locked.sample.items.slice(0, -3).map(({number, place}) => ({
+    key: String(number),
+    rest: true,
+    ...(place === 4 && {check2: 'fail', note: 'ไม่พบหลักฐานในแฟ้ม'}),
+  }))
+  await saveTicks(tx, locked, rows)
 }
 
 type Noted = {day: number; preparer: string; reviewer: string; clears: boolean}

@@ -114,6 +114,7 @@ export const audit: Module = {
     universe: lazy(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
     ledger: lazy(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
     population: lazy(async () => (await import('./paper/sample.actions.ts')).populationIntake),
+    ticks: lazy(async () => (await import('./sampling/tick-workbook.ts')).ticksIntake),
   },
   calendar: {deadline: auditDeadline, entries: lazy(async () => (await import('./calendar.ts')).auditEntries)},
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
@@ -164,7 +165,14 @@ export const audit: Module = {
       href: engagementsPath,
       group: 'audit',
       order: 3,
-      under: ['/audit/papers', '/audit/ledgers', '/audit/procedures', '/audit/matrix-library', '/audit/annual-reports'],
+      under: [
+        '/audit/papers',
+        '/audit/ledgers',
+        '/audit/procedures',
+        '/audit/matrix-library',
+        '/audit/sampling',
+        '/audit/annual-reports',
+      ],
       shows: (ability) => canSome(ability, 'read', 'Engagement'),
     },
     {

@@ -36,6 +36,7 @@ import {requestRoutes} from './request/document-request.routes.ts'
 import {riskRoutes} from './risk/risk-assessment.routes.ts'
 import {riskCarryRoutes} from './risk/risk-carry.routes.ts'
 import {riskGridRoutes} from './risk/risk-grid.routes.ts'
+import {calculatorRoutes} from './sampling/calculator.routes.ts'
 import {scheduleRoutes} from './schedule/schedule.routes.ts'
 import {hoursRoutes} from './schedule/work-hours.routes.ts'
 import {auditorKinRoutes} from './team/auditor-kin.routes.ts'
@@ -75,6 +76,7 @@ export const routes: DefinePages = (router, deps) => {
   meetingRoutes(router, deps)
   hoursRoutes(router, deps)
   workingPaperRoutes(router, deps)
+  calculatorRoutes(router, deps)
   ledgerRoutes(router, deps)
   scheduleRoutes(router, deps)
   requestRoutes(router, deps)

@@ -108,9 +108,13 @@ export function readInput<T extends object>(fields: Present, {body, uploads = []
 }
 
 /** Reads values by declared fields outside a form, as for a row of a workbook. @throws Refusal invalid */
-export function parseFields<F extends Fields>(fields: F, body: Sent['body']): Input<F> {
+export function parseFields<F extends Fields>(
+  fields: F,
+  body: Sent['body'],
+  check?: (input: Partial<Input<F>>) => readonly Problem[],
+): Input<F> {
   const {partial, problemsWith} = readInput<Input<F>>(fields, {body})
-  const problems = problemsWith([])
+  const problems = problemsWith(check?.(partial) ?? [])
   if (problems.length > 0) throw invalid(problems)
   return partial as Input<F>
 }

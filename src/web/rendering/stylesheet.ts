@@ -38,6 +38,7 @@ export const own = [
   'import',
   'ledger',
   'analysis',
+  'sampling',
   'rooms',
   'audit',
   'scoring',

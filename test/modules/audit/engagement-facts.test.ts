@@ -52,6 +52,7 @@ async function paperIn(deps: Deps, {unitId}: Place, engagementId: string, own: P
       source: null,
       sample: null,
       ledgerResults: null,
+      tickSheets: null,
       addenda: null,
       workDone: null,
       result: null,

@@ -35,7 +35,7 @@ const untold: Reasons = {
   'is told as the last day, which is the day before': 'committeeMember.endedOn',
   'is told by the event of the signature': 'decisionStep.signature decisionStep.mandateId decisionStep.onPaper',
   'is told in words, together with others':
-    'workingPaper.sample workingPaper.ledgerResults ledgerResult.* officialEntry.details ' +
+    'workingPaper.sample workingPaper.ledgerResults workingPaper.tickSheets ledgerResult.* officialEntry.details ' +
     'appraisalRound.probationResultsWeight appraisalRound.probationBehaviourWeight ' +
     'committeeMember.office',
   'is saved while somebody types; the event of the minutes tells it': 'agendaItem.discussion',

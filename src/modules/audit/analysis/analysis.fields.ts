@@ -4,8 +4,8 @@ import type {Problem} from '#lib'
 import {readBaht} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {madeSeed, mostInSample} from '../paper/sample.ts'
-import {type AnalysisQuery, type SampleKind, sampleKinds} from './analysis.ts'
+import {checkPlan, planFields} from '../sampling/plan.fields.ts'
+import {sampleKinds} from './analysis.ts'
 import {nameOf} from './result.ts'
 
 const day = field.omissible(field.date())
@@ -36,7 +36,13 @@ const kindOptions = (t: Translate) =>
 
 export const sampleFields = {
   kind: field.radios(sampleKinds, 'analysis.kind', {label: 'paper.sample.methodLabel', options: kindOptions}),
-  size: field.integer(1, mostInSample, {label: 'paper.sample.size', help: 'paper.sample.sizeHelp'}),
+  ...planFields,
+  side: field.select(['positive', 'negative', 'all'], 'sampling.side', {
+    label: 'sampling.field.side',
+    help: 'sampling.help.side',
+    blank: 'sampling.side.usual',
+    optional: true,
+  }),
   bounds: field.textarea(400, {
     label: 'analysis.samples.bounds',
     help: 'analysis.samples.boundsHelp',
@@ -45,27 +51,22 @@ export const sampleFields = {
   }),
   seed: field.text(60, {label: 'paper.sample.seed', help: 'paper.sample.seedHelp', optional: true, width: 'medium'}),
 }
-type SampleInput = Input<typeof sampleFields>
+export type SampleInput = Input<typeof sampleFields>
 
 const mostBounds = 9
 
 /** Amounts, one on each line, in ascending order; null if they cannot be amounts. */
-function boundsIn(text: string | null): number[] | null {
+export function boundsIn(text: string | null): number[] | null {
   const amounts = (text ?? '').split('\n').map((line) => readBaht(line))
   const bounds = [...new Set(amounts.flatMap((each) => (each.ok ? (each.satang ?? []) : [])))].sort((a, b) => a - b)
   return amounts.every(({ok}) => ok) && bounds.length > 0 && bounds.length <= mostBounds ? bounds : null
 }
 
 /** `count`: the rows of the ledger. */
-export const checkSample = ({kind, size = 0, bounds = null}: Partial<SampleInput>, count: number): Problem[] => [
-  ...(size > count ? [problemAt('size', 'paper.problem.sampleTooLarge', {count})] : []),
+export const checkSample = ({kind, bounds = null, ...plan}: Partial<SampleInput>, count: number): Problem[] => [
+  ...checkPlan(plan),
+  ...((plan.size ?? 0) > count ? [problemAt('size', 'paper.problem.sampleTooLarge', {count})] : []),
   ...(kind === 'strata' && !boundsIn(bounds)
     ? [problemAt('bounds', 'analysis.problem.bounds', {most: mostBounds})]
     : []),
 ]
-
-/** Makes a seed if none was given. */
-export const sampleQuery = ({kind, size, bounds, seed}: SampleInput): AnalysisQuery<SampleKind> => ({
-  kind,
-  parameters: {size, seed: seed ?? madeSeed(), ...(kind === 'strata' && {bounds: boundsIn(bounds) ?? []})},
-})

@@ -3,8 +3,9 @@ import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {formatBaht} from '#thai'
 import {type Ctx, callerOf, queryOf, type Routes, show, translatorFor} from '#web'
+import {usualPlan} from '../sampling/plan.fields.ts'
 import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
-import {checkSample, checkTerms, sampleFields, sampleQuery, termFields} from './analysis.fields.ts'
+import {checkSample, checkTerms, sampleFields, termFields} from './analysis.fields.ts'
 import {isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
@@ -21,6 +22,7 @@ import {resultRoutes} from './result.routes.ts'
 import {progressOf, resultsOf} from './result.store.ts'
 import {analysisQueryOf, nameOf, sentenceOf} from './result.ts'
 import {samplesPage} from './samples.page.ts'
+import {sampleQuery} from './samples.store.ts'
 import {testsPage} from './tests.page.ts'
 import {usualFor} from './usual.store.ts'
 
@@ -79,8 +81,8 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     async values(data, ctx) {
       const like = await likeOf(ctx, deps, data)
       const sample = like && isSample(like.kind) ? like : null
-      const {size, seed, bounds = usualBounds} = sample?.parameters ?? {}
-      return {kind: sample?.kind ?? 'random', size, seed, bounds: bounds.map(formatBaht).join('\n')}
+      const {bounds = usualBounds, side = sample && 'all', ...terms} = sample?.parameters ?? {}
+      return {kind: sample?.kind ?? 'random', ...usualPlan, ...terms, side, bounds: bounds.map(formatBaht).join('\n')}
     },
     page: (data, t) => ({
       title: t('paper.sample.draw'),
@@ -90,9 +92,9 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
       back: samplesPath(data.ledger),
     }),
     check: (input, {ledger}) => checkSample(input, ledger.rowCount ?? 0),
-    handle(data, input, {ctx}) {
+    async handle(data, input, {ctx}) {
       requireTestable(data)
-      return sampleLedger(deps, callerOf(ctx), data.ledger, sampleQuery(input))
+      return sampleLedger(deps, callerOf(ctx), data.ledger, await sampleQuery(deps.db, data.ledger, input))
     },
     redirect: (location) => location,
     flash: 'paper.said.sampled',

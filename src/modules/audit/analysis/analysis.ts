@@ -41,6 +41,11 @@ export type Terms = {
   size: number
   seed: string
   bounds: number[]
+  /** The rows from which a sample is drawn; all of them if it has none. */
+  side?: 'positive' | 'negative'
+  confidence: number
+  tolerable: number
+  expected: number
 }
 
 export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>}
@@ -51,7 +56,8 @@ export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullab
 /** A line of a result's own table: a first digit, an age or a stratum. */
 export type Part = {count: number; amount: number; drawn?: number}
 
-export type Summary = {said?: Message[]; parts?: Part[]}
+/** A sample has its `population`, and may have taken every row from the amount `fullFrom` on. */
+export type Summary = {said?: Message[]; parts?: Part[]; population?: Part; fullFrom?: number}
 
 /** Why a row was passed over: the field that it lacks, or words under `analysis.coverage.reason`. */
 export type Reason =
@@ -61,6 +67,8 @@ export type Reason =
   | 'noHolidays'
   | 'notPositive'
   | 'zero'
+  | 'negative'
+  | 'notNegative'
   | 'belowLeast'
   | 'tooFew'
   | 'fewOfParty'

@@ -2,6 +2,7 @@
 import {type AnalysisQuery, type Coverage, isSample, type Reason, type Terms} from './analysis.ts'
 import {type Book, type Column, fieldsFor, type Shape, type Skip} from './book.ts'
 import {ledgerTests} from './ledger-tests.ts'
+import {isApart} from './samples.ts'
 
 /** A row counts under the first reason that applies to it. */
 export function coverageIn(book: Book, shape: Shape, params: AnalysisQuery): Coverage {
@@ -21,8 +22,14 @@ function skipsOf(book: Book, shape: Shape, {kind, parameters}: AnalysisQuery): S
     reason: reasonFor(column, shape),
     applies: (line) => Number.isNaN(book[column][line]),
   })
-  if (kind === 'monetary') return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}]
-  if (isSample(kind)) return []
+  const {side} = parameters
+  const apart: Skip = {
+    reason: side === 'negative' ? 'notNegative' : 'negative',
+    applies: (line) => isApart(book, side, line),
+  }
+  if (kind === 'monetary')
+    return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}, apart]
+  if (isSample(kind)) return [apart]
   const {reads, skips} = ledgerTests[kind]
   // these two only mark rows, so a row without a mark was tested as well
   const needed = reads.filter((column) => column !== 'empty' && column !== 'unread')

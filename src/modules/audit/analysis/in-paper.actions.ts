@@ -3,6 +3,7 @@
 import {type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {parseFields} from '#web'
+import type {EngagementTable} from '../engagement/tables.ts'
 import {addFinding} from '../finding/draft/draft.actions.ts'
 import {findingFields} from '../finding/finding.fields.ts'
 import {severitiesOn} from '../finding/severity.ts'
@@ -11,6 +12,7 @@ import {lockPaperForWriting, openPaper, writeInPaper} from '../paper/working-pap
 import {paperFields} from '../paper/working-paper.fields.ts'
 import {lastReference, papers} from '../paper/working-paper.store.ts'
 import {type AttachedResult, nextReference, resultsIn} from '../paper/working-paper.ts'
+import {sheetOf} from '../sampling/tick-sheet.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {firstHits, hitTable, numberedHits, type ResultRead, tieText} from './hits.page.ts'
@@ -93,6 +95,7 @@ export async function takeFromPaper(tx: Tx, engagementId: string, paperId: strin
   const attached = resultsIn(paper)
   const taken = attached.find(({id}) => id === resultId)
   if (!taken) throw conflict('analysis.problem.notInPaper')
+  if (sheetOf(paper, resultId)) throw conflict('sampling.problem.hasSheet')
   const left = attached.filter((each) => each !== taken)
   await writeInPaper(tx, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
   papers.tell(tx, paper, 'result-removed', {before: {analysis: taken.title}})
@@ -111,17 +114,17 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
   if (there) throw conflict('analysis.problem.findingAlready')
   const holding = (await papersWith(tx.db, engagement.id, result.id)).map(({id}) => id)
   const cited = holding.length > 0 ? holding : [await putInPaper(tx, ledger, [result.id], null)]
-  const severities = await severitiesOn(tx.db, tx.today)
-  const draft = {
-    ...(await findingTexts(tx, read, hits, hit === null)),
-    // not the gravest, with which the time to inform the governor would begin
-    severity: severities[severities.length >> 1] ?? '',
-    agencyId: engagement.agencyId,
-    papers: cited,
-  }
-  const findingId = await addFinding(tx, engagement.id, {...parseFields(findingFields, draft), version: 0})
+  const findingId = await draftFindingFrom(tx, engagement, await findingTexts(tx, read, hits, hit === null), cited)
   await insertLedgerFinding(tx.db, {findingId, resultId: result.id, hit})
   return findingId
+}
+
+/** A draft with these texts, which cites these papers. @returns its id @throws Refusal as `addFinding` */
+export async function draftFindingFrom(tx: Tx, {id, agencyId}: EngagementTable, texts: object, cited: string[]) {
+  const severities = await severitiesOn(tx.db, tx.today)
+  // not the gravest, with which the time to inform the governor would begin
+  const severity = severities[severities.length >> 1] ?? ''
+  return addFinding(tx, id, {...parseFields(findingFields, {...texts, severity, agencyId, papers: cited}), version: 0})
 }
 
 const rowsInFinding = 15

@@ -5,6 +5,7 @@ import {confirmButton} from '#web'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {WorkingPaperTable} from '../paper/tables.ts'
 import {paperPath, resultsIn} from '../paper/working-paper.ts'
+import {sheetOf} from '../sampling/tick-sheet.ts'
 import {isSample, resultPath} from './analysis.ts'
 import {
   firstHits,
@@ -62,16 +63,17 @@ export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: 
   return (await attachedResults(db, reader.ability, paper, () => 10, reader)).map((result) => ({
     ...result,
     hits: result.hits.map((hit) => ({...hitOfPage(hit), all: null, finding: null})),
-    removal: writes
-      ? confirmButton(
-          {
-            action: `${paperPath(paper)}/results/${result.id}/removal`,
-            label: t('analysis.paper.remove'),
-            what: t('analysis.paper.removeWhat', {name: result.name}),
-          },
-          t,
-        )
-      : null,
+    removal:
+      writes && !sheetOf(paper, result.id)
+        ? confirmButton(
+            {
+              action: `${paperPath(paper)}/results/${result.id}/removal`,
+              label: t('analysis.paper.remove'),
+              what: t('analysis.paper.removeWhat', {name: result.name}),
+            },
+            t,
+          )
+        : null,
   }))
 }
 
@@ -86,7 +88,8 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
     const blank = result.isSample ? [cell('')] : []
     const hasNotes = result.hits.some(({said}) => said.length > 0)
     const noted = (text: string) => (hasNotes ? [cell(text)] : [])
-    const rows = result.hits.flatMap(({place, said, rows}) =>
+    // a tick sheet lists the items itself
+    const rows = (sheetOf(paper, result.id) ? [] : result.hits).flatMap(({place, said, rows}) =>
       rows.map((cells, row) => [
         figure(row === 0 ? String(place) : ''),
         ...cells,

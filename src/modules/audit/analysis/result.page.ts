@@ -83,6 +83,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
     coverage: isEnded ? coverageOf(ledger, result, t) : null,
     remarks: [
       ...remarksOf(result, t),
+      ...(isSample(kind) && writes ? [t('sampling.nextStep')] : []),
       ...(isEnded && hits.length < (result.hitCount ?? 0) ? [t('analysis.remark.largest', {kept: hits.length})] : []),
     ],
     chart: chartOf(result),

@@ -2,6 +2,7 @@ import type {Tx} from '#core'
 import {conflict, forbidden, invalidField, Refusal} from '#lib'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {reviewMethodOf} from '../programme/review-method.ts'
+import {isOutdated, sheetsIn} from '../sampling/tick-sheet.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {requestedPaperReview} from './paper-review.ts'
 import {insertSignOff} from './sign-off.store.ts'
@@ -42,6 +43,7 @@ export async function signPaper(
   if (!handsOf(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
   if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
   if (missingParts(paper).length > 0) throw conflict('paper.problem.incomplete')
+  if (sheetsIn(paper).some(isOutdated)) throw conflict('sampling.problem.outdated')
   await saveSignature(tx, paper, {role: 'preparer', way: 'own'})
   const prepared = {state: 'prepared', preparerId: tx.actor.accountId, preparedOn: tx.today} as const
   const after = {reference: paper.reference, signedVersion: paper.version}

@@ -38,11 +38,15 @@ const checklistOf = ({checklist}: SignOffTable, t: Translate): string[] =>
 
 function contentView(content: SignedContent, t: Translate) {
   const sample = content.sample as Sample | null
+  const sheets = (content.tickSheets ?? []).map((sheet) => ({
+    ...sheet,
+    title: `${t('sampling.sheet')}: ${sheet.title}`,
+  }))
   return {
     title: `${content.reference} ${content.title}`,
     texts: longTexts.map((part) => ({label: t(`paper.${part}`), text: content[part] ?? ''})),
     sample: sample && sampleText(sample, t),
-    results: (content.results ?? []).map(({title, sha256}) => ({title, hash: shortHash(sha256)})),
+    results: [...(content.results ?? []), ...sheets].map(({title, sha256}) => ({title, hash: shortHash(sha256)})),
     evidence: content.evidence.map(({name, edition, sha256}) => ({name, edition, hash: shortHash(sha256), sha256})),
   }
 }

@@ -8,6 +8,7 @@ import {
   visibleEngagement,
   visibleEngagementHead,
 } from '../engagement/engagement.store.ts'
+import {isOutdated, sheetsIn} from '../sampling/tick-sheet.ts'
 import {isMember} from '../team/team.store.ts'
 import {isBarred} from '../team/unimpaired.ts'
 import {referenceEnds, referencesAt} from './cross-reference.store.ts'
@@ -102,6 +103,7 @@ async function whyNotSigned(
   {engagement, paper}: {engagement: EngagementRow; paper: WorkingPaperRow},
 ): Promise<Message | null> {
   if (paper.state !== 'draft' || missingParts(paper).length > 0) return null
+  if (sheetsIn(paper).some(isOutdated)) return {key: 'sampling.problem.concludeFirst'}
   if (!handsOf(paper).includes(accountId ?? '')) return {key: 'paper.problem.notPreparer'}
   const barred = await isBarred(db, engagement, officialId, clock.today())
   return barred ? {key: 'team.problem.impaired'} : null

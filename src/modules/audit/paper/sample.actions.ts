@@ -1,13 +1,18 @@
-import {type Caller, can, type Deps, type Tx} from '#core'
-import {forbidden, invalidField, notFound} from '#lib'
+import {type Caller, can, type Deps, type Tx, translator} from '#core'
+import {conflict, forbidden, invalidField, notFound} from '#lib'
 import type {About, Intake} from '#services/imports'
-import {drawSample, hashOfLines, type Sample} from './sample.ts'
+import {plannedSize} from '../sampling/plan.fields.ts'
+import {ownSample, sheetOf, withSheet} from '../sampling/tick-sheet.ts'
+import {sampleText} from './paper-signature.page.ts'
+import {drawSample, hashOfLines, type Sample, sampleOf} from './sample.ts'
 import {type Population, populationForm, populationIn} from './sample-params.ts'
+import type {WorkingPaperTable} from './tables.ts'
 import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
 import {papers, visiblePaper} from './working-paper.store.ts'
 import {paperPath} from './working-paper.ts'
 
-type Drawing = Pick<Sample, 'size' | 'method' | 'seed'> & {version: number}
+/** Without a size, the plan gives it. */
+type Drawing = Pick<Sample, 'method' | 'seed' | 'plan'> & {size: number | null; version: number}
 type SampleParams = Population & Drawing
 
 /** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
@@ -36,20 +41,34 @@ export async function samplePaper(
   {version, ...params}: SampleParams,
 ): Promise<void> {
   const {lines, count} = params
-  if (params.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
+  const size = params.size ?? plannedSize('attribute', params.plan, count)
+  if (size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   const sample: Sample = {
     ...params,
+    size,
     populationHash: lines && hashOfLines(lines),
-    drawn: drawSample(params).map((number) => ({number, text: lines?.[number - 1] ?? null})),
+    drawn: drawSample({...params, size}).map((number) => ({number, text: lines?.[number - 1] ?? null})),
     drawnOn: tx.today,
     drawnByName: tx.actor.name,
   }
-  await writeInPaper(tx, paper, {sample: JSON.stringify(sample)})
+  await writeInPaper(tx, paper, {sample: JSON.stringify(sample), ...extendedSheet(paper, sample)})
   papers.tell(tx, paper, 'sampled', {
     ...(paper.sample === null ? {} : {before: payloadOf(JSON.parse(paper.sample) as Sample)}),
     after: payloadOf(sample),
   })
+}
+
+/** A sample with a tick sheet may grow, and keeps its ticks. @throws Refusal conflict: an item would drop out */
+function extendedSheet(paper: WorkingPaperTable, sample: Sample) {
+  const sheet = sheetOf(paper, ownSample)
+  const before = sampleOf(paper.sample)
+  if (!sheet || !before) return {}
+  const numbers = new Set(sample.drawn.map(({number}) => number))
+  const isSamePopulation = before.count === sample.count && before.populationHash === sample.populationHash
+  if (!isSamePopulation || !before.drawn.every(({number}) => numbers.has(number)))
+    throw conflict('sampling.problem.redraw')
+  return withSheet(paper, ownSample, {...sheet, title: sampleText(sample, translator('th'))})
 }
 
 const payloadOf = ({count, size, method, seed}: Sample) => ({

@@ -5,7 +5,8 @@ import {tableUpload} from '#services/imports'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {mostInPopulation, mostInSample, mostLines, sampleMethods} from './sample.ts'
+import {planFields} from '../sampling/plan.fields.ts'
+import {mostInPopulation, mostLines, sampleMethods} from './sample.ts'
 
 const texts = (name: string) => ({label: `paper.sample.${name}`, help: `paper.sample.${name}Help`})
 
@@ -39,7 +40,7 @@ export const sampleFields = {
         help: t(`paper.sample.methodHelp.${value}`),
       })),
   }),
-  size: field.integer(1, mostInSample, texts('size')),
+  ...planFields,
   seed: field.text(60, {...texts('seed'), optional: true, width: 'medium'}),
 }
 export type SampleInput = Input<typeof sampleFields>

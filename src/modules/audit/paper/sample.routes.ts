@@ -4,6 +4,7 @@ import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {receiveTable} from '#services/imports'
 import {type Ctx, callerOf, type Done, type Routes, sendWorkbook, translatorFor} from '#web'
+import {checkPlan, planOf, usualPlan} from '../sampling/plan.fields.ts'
 import {samplePrint} from './paper-print.page.ts'
 import {paperForms, paperRoute, unitNameOf} from './paper-route.ts'
 import {paperInFile, readPaper, requireWrites} from './read-paper.ts'
@@ -20,7 +21,7 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     path: `${paperRoute}/sample`,
     requireOpen: requireWrites,
     fields: sampleFields,
-    values: () => ({population: 'numbers', method: 'random'}),
+    values: () => ({population: 'numbers', method: 'random', ...usualPlan}),
     version: ({paper}) => paper.version,
     page: ({paper}, t) => ({
       title: t('paper.sample.draw'),
@@ -31,7 +32,7 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     check(input, file, ctx) {
       // A workbook may be stored to wait for questions, before any action has checked who sent it.
       requireWrites(file, ctx)
-      return checkPopulation(input)
+      return [...checkPopulation(input), ...checkPlan(input)]
     },
     handle: ({paper}, input, {version, ctx}) => draw(ctx, deps, paper, {...input, version}),
     redirect: ({location}) => location,
@@ -48,7 +49,7 @@ async function draw(
   input: SampleInput & {version: number},
 ): Promise<Done> {
   const {size, method, version, column} = input
-  const drawing = {size, method, seed: input.seed ?? madeSeed(), version}
+  const drawing = {size, method, seed: input.seed ?? madeSeed(), plan: planOf(input), version}
   if (input.population !== 'workbook') {
     const params = {...typedPopulation(input), ...drawing}
     const location = await transact(deps, callerOf(ctx), async (tx) => {

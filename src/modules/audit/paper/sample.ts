@@ -1,6 +1,7 @@
 // Samples that anybody can draw again: the same population, size, method and seed give the same items
 // (docs/sampling.md).
 import {createHash, randomInt} from 'node:crypto'
+import type {Plan} from '../sampling/statistics.ts'
 
 export const sampleMethods = ['random', 'interval'] as const
 type SampleMethod = (typeof sampleMethods)[number]
@@ -20,6 +21,7 @@ export type Sample = Draw & {
   lines: string[] | null
   /** The population, one item per line. */
   populationHash: string | null
+  plan?: Plan
   drawn: {number: number; text: string | null}[]
   drawnOn: string
   drawnByName: string

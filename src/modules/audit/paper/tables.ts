@@ -33,6 +33,8 @@ export type WorkingPaperTable = Recorded & {
   sample: string | null
   /** The results of tests and samples of ledgers that it holds, as JSON. */
   ledgerResults: string | null
+  /** What the examination of its samples showed, as JSON. */
+  tickSheets: string | null
   /** Corrections after the report, as JSON. No signature covers them. */
   addenda: string | null
   workDone: string | null

@@ -121,6 +121,7 @@ export async function removePaper(tx: Tx, engagementId: string, paperId: string)
   if ((await signaturesOf(tx.db, paperId)).length > 0) throw conflict('paper.problem.signedOnce')
   const belongings = [...(await evidenceOf(tx.db, paperId)), ...(await notesOf(tx.db, paperId))]
   if (belongings.length > 0) throw conflict('paper.problem.holdsSomething')
+  if (paper.tickSheets) throw conflict('sampling.problem.hasSheet')
   await deleteReferencesTo(tx.db, engagementId, paperId)
   await papers.remove(tx, paper)
   // by this event its history is found when the engagement is destroyed

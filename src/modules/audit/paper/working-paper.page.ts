@@ -74,9 +74,9 @@ const signButton = ({paper, unsigned}: PaperRead, t: Translate) =>
       )
     : null
 
-/** A paper can be deleted only while it has no signatures, evidence or notes. */
+/** A paper can be deleted only while it has no signatures, evidence, notes or tick sheets. */
 const removalButton = ({paper, writes, signatures, evidence, notes}: PaperRead, t: Translate) =>
-  writes && signatures.length === 0 && evidence.length === 0 && notes.length === 0
+  writes && signatures.length === 0 && evidence.length === 0 && notes.length === 0 && !paper.tickSheets
     ? confirmButton(
         {
           action: `${paperPath(paper)}/removal`,

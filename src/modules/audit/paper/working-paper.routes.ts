@@ -5,6 +5,8 @@ import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, readerOf, show} from '#web'
 import {resultsInPrint, resultsOfPage} from '../analysis/in-paper.page.ts'
+import {sheetsInPrint, sheetsOfPage} from '../sampling/tick-sheet.page.ts'
+import {tickSheetRoutes} from '../sampling/tick-sheet.routes.ts'
 import {crossReferenceRoutes} from './cross-reference.routes.ts'
 import {evidenceRoutes} from './evidence.routes.ts'
 import {type PaperFilter, papersPage} from './paper-index.page.ts'
@@ -29,6 +31,7 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
   router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx, deps))
   evidenceRoutes(router, deps)
   sampleRoutes(router, deps)
+  tickSheetRoutes(router, deps)
   reviewNoteRoutes(router, deps)
   crossReferenceRoutes(router, deps)
 }
@@ -87,12 +90,14 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const history = await timelineFor(deps, caller, 'WorkingPaper', read.paper.id, lang)
   const reader = {...readerOf(ctx, deps), accountId: caller.actor.accountId}
   const results = await resultsOfPage(deps.db, read, reader)
-  show(ctx, deps, 'audit/paper/show', {...paperPage(read, history, reader), results})
+  const tickSheets = await sheetsOfPage(deps.db, read, reader)
+  show(ctx, deps, 'audit/paper/show', {...paperPage(read, history, reader), results, tickSheets})
 }
 
 async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readPaper(ctx, deps)
   const unitName = await unitNameOf(deps, read.engagement.unitId)
   const annex = await resultsInPrint(deps.db, ctx.state.caller.ability, read.paper)
+  annex.push(...(await sheetsInPrint(deps.db, ctx.state.caller.ability, read.paper)))
   await showDocument(ctx, deps, 'audit/paper/print', paperPrint(read, unitName, annex))
 }

@@ -17,6 +17,7 @@ export const papers = entity('workingPaper', {
     'procedureId',
     'sample',
     'ledgerResults',
+    'tickSheets',
     'addenda',
     'state',
     'preparerId',

@@ -5,11 +5,14 @@ import {arabicDigits} from '#thai'
 import {requiredText} from '#web/fields'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable, EvidenceTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
+import {hashOfSheet, sheetsIn} from '../sampling/tick-sheet.ts'
 import {sampleOf} from './sample.ts'
 
 export const papersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
 export const paperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
   `${papersPath(engagementId)}/${id}`
+export const ticksPath = (paper: Pick<WorkingPaperTable, 'engagementId' | 'id'>, key: string): string =>
+  `${paperPath(paper)}/ticks/${key}`
 
 export const paperStates = ['draft', 'prepared', 'reviewed'] as const satisfies readonly WorkingPaperTable['state'][]
 
@@ -68,10 +71,11 @@ export type SignedContent = Pick<
 > & {
   sample: object | null
   results?: AttachedResult[]
+  tickSheets?: {title: string; sha256: string}[]
   evidence: Pick<EvidenceTable, 'id' | 'name' | 'edition' | 'sha256'>[]
 }
 
-/** What a signature covers, as JSON: the whole text, the sample as drawn, results and evidence with their hashes. */
+/** What a signature covers, as JSON: the whole text, the sample as drawn, and hashes of results, ticks and evidence. */
 export function paperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
   const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = paper
   const sample = sampleOf(paper.sample)
@@ -84,6 +88,9 @@ export function paperContent(paper: WorkingPaperTable, evidence: readonly Eviden
     // its hash stands for the population
     sample: sample && {...sample, lines: null},
     ...(paper.ledgerResults && {results: resultsIn(paper)}),
+    ...(paper.tickSheets && {
+      tickSheets: sheetsIn(paper).map((sheet) => ({title: sheet.title, sha256: hashOfSheet(sheet)})),
+    }),
     workDone,
     result,
     conclusion,

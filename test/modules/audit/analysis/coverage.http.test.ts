@@ -94,7 +94,11 @@ test('a sample by money says which rows it could not draw', async (t) => {
   const rows = [100_00, 200_00, 0, null].map((amount) => ({day: '2026-03-02', amount}))
   const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', rows)
   const draw = async (kind: string) =>
-    read(auditor, (await auditor.client.post(`${path}/samples`, {kind, size: '2', bounds: '150'})).location ?? '')
+    read(
+      auditor,
+      (await auditor.client.post(`${path}/samples`, {kind, size: kind === 'strata' ? '3' : '2', bounds: '150'}))
+        .location ?? '',
+    )
   const monetary = await draw('monetary')
   t.like(monetary.coverage, {tested: 2, rows: 4, untested: [{reason: 'amount'}, {reason: 'zero'}]})
   t.notRegex(monetary.lead, /4 แถว/)

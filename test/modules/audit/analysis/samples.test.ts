@@ -65,3 +65,36 @@ test('strata share a sample by their money', (t) => {
     [2, 8, 2],
   )
 })
+
+test('a sample without a side has the rows that earlier versions drew', (t) => {
+  const all = Array.from({length: 40}, (_, at) => (at % 7 === 3 ? -1 : 1) * at ** 3 * 100).with(20, 500_000_00)
+  const lines = (kind: SampleKind) =>
+    drawn(all, kind, {size: 8, seed: '2569', bounds: [100_00, 5000_00]}).hits.map(({line}) => line)
+  t.deepEqual(
+    {random: lines('random'), strata: lines('strata'), monetary: lines('monetary')},
+    {random: [1, 4, 6, 22, 28, 31, 35, 39], strata: [2, 11, 19, 20, 21, 24, 30, 32], monetary: [21, 28, 33, 37, 39]},
+  )
+})
+
+test('each stratum gets two items, and none of them is negative', (t) => {
+  const all = [-1e9, 5, 50, 500, 1e9].flatMap((amount) => Array(100).fill(amount))
+  const {parts, hits} = drawn(all, 'strata', {size: 60, seed: '1', bounds: [10, 100, 1000], side: 'positive'})
+  t.deepEqual(
+    parts.map(({drawn}) => drawn),
+    [2, 2, 2, 54],
+  )
+  t.true(hits.every(({line}) => line > 100))
+})
+
+test('a sample by money value has its size in rows of one sign, among them all that reach the interval', (t) => {
+  const sides = fc.constantFrom('positive' as const, 'negative' as const)
+  const holds = fc.property(amounts, fc.record(drawing), sides, (all, {size, seed}, side) => {
+    const own = all.map((amount) => Math.max(side === 'positive' ? amount : -amount, 0))
+    fc.pre(own.filter(Boolean).length >= size)
+    const lines = drawn(all, 'monetary', {size, seed, side}).hits.map(({line}) => line)
+    const interval = own.reduce((sum, amount) => sum + amount) / size
+    t.is(new Set(lines).size, size)
+    t.true(own.every((amount, at) => (lines.includes(at + 1) ? amount > 0 : amount < interval)))
+  })
+  fc.assert(holds, {numRuns: 100, seed: 28})
+})

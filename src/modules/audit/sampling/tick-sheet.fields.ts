@@ -1,0 +1,95 @@
+// The forms of a tick sheet: what is checked, and what each item showed.
+import type {Problem} from '#lib'
+import {field, type Input, optionsOf} from '#web'
+import {problemAt, words} from '#web/fields'
+import {criteriaFields} from './plan.fields.ts'
+import {measures} from './statistics.ts'
+import {type DrawnSample, type Item, type Mark, marks, type Tick, type TickSheet, tickOf} from './tick-sheet.ts'
+
+const maxChecks = 12
+
+export const setupFields = {
+  checks: field.custom({kind: 'textarea', help: true, values: {most: maxChecks}, rows: 6}, words(160)),
+  changedChecks: field.radios(['reworded', 'replaced'], 'sampling.changedChecks', {optional: true}),
+  measure: field.radios(measures, 'sampling.measure'),
+  bookValue: field.money({}, {optional: true, help: true}),
+  ...criteriaFields,
+}
+export type SetupInput = Input<typeof setupFields>
+
+export const lacksBookValue = ({strata}: DrawnSample): boolean => strata.some(({amount}) => amount === null)
+
+export function checkSetup(input: Partial<SetupInput>, sample: DrawnSample, sheet: TickSheet | undefined): Problem[] {
+  const {checks = [], changedChecks, measure, bookValue} = input
+  const ticks = Object.values(sheet?.ticks ?? {})
+  const lost = sheet?.checks.find((check, at) => !checks.includes(check) && ticks.some((tick) => tick.marks[at]))
+  const isMoved = (check: string, at: number) => checks.includes(check) && checks[at] !== check
+  const isRearranged = checks.length !== sheet?.checks.length || sheet.checks.some(isMoved)
+  return [
+    ...(checks.length > maxChecks ? [problemAt('checks', 'sampling.problem.checks', {most: maxChecks})] : []),
+    ...(lost && !changedChecks ? [problemAt('changedChecks', 'sampling.problem.lostCheck', {check: lost})] : []),
+    ...(changedChecks === 'reworded' && isRearranged ? [problemAt('checks', 'sampling.problem.rearranged')] : []),
+    ...(measure === 'monetary' && lacksBookValue(sample) && !bookValue
+      ? [problemAt('bookValue', 'form.required')]
+      : []),
+  ]
+}
+
+export const checkName = (at: number): string => `check${at + 1}`
+export const inputName = (name: string, number: number | string): string => `${name}-${number}`
+
+type Shape = Pick<TickSheet, 'checks' | 'measure'>
+
+/** Each label names its item, for the summary of errors. */
+export function itemFields({checks, measure}: Shape, {place, book}: Pick<Item, 'place' | 'book'>) {
+  const labelled = (name: string) => ({label: 'sampling.fieldOfItem', values: {place, name}, optional: true}) as const
+  const mark = (check: string) =>
+    field.radios(marks, 'sampling.mark', {
+      label: 'sampling.checkOfItem',
+      values: {place, check},
+      optional: true,
+      options: (t) => [...optionsOf(marks, 'sampling.mark', t), {value: '', label: t('sampling.mark.open')}],
+    })
+  const amounts = measure === 'attribute' ? [] : book === null ? ['book', 'audited'] : ['audited']
+  return Object.fromEntries<field.Field>([
+    ...checks.map((check, at) => [checkName(at), mark(check)] as const),
+    ...amounts.map((name) => [name, field.money({zero: true}, labelled(name))] as const),
+    ['note', field.text(500, labelled('note'))],
+    ['rest', field.checkbox(labelled('rest'))],
+  ])
+}
+
+/** With no arguments it has every field that an item can have, for the description for programs. */
+export function itemRows(
+  sheet: Shape = {checks: Array(maxChecks).fill(''), measure: 'monetary'},
+  items: readonly Item[] = [],
+) {
+  const byKey = new Map(items.map((item) => [String(item.number), item]))
+  const fieldsOf = (key: string) => itemFields(sheet, byKey.get(key) ?? {place: 0, book: null})
+  return field.rows({keys: [...byKey.keys()], fieldsOf, nameOf: inputName})
+}
+
+/** A field that a program leaves out keeps its value. */
+export const onlySent = (rows: readonly {key: string}[], body: object) =>
+  rows.map(({key, ...values}) => ({
+    ...Object.fromEntries(Object.entries(values).filter(([name]) => inputName(name, key) in body)),
+    key,
+  }))
+
+/** An item's tick by the names of its fields. */
+export function valuesOf(sheet: TickSheet, item: Item): Record<string, string | number | null> {
+  const {marks, ...others} = tickOf(sheet, item)
+  return {...Object.fromEntries(marks.map((mark, at) => [checkName(at), mark])), ...others}
+}
+
+/** The item's tick with these valid values put in. `rest` says that whatever is still open was found correct. */
+export function tickWith(sheet: TickSheet, item: Item, input: Record<string, unknown>): Tick {
+  const values = {...valuesOf(sheet, item), ...input}
+  const {book, audited, note} = values as Omit<Tick, 'marks'>
+  return {
+    marks: sheet.checks.map((_, at) => (values[checkName(at)] as Mark | null) ?? (input.rest ? 'pass' : null)),
+    book,
+    audited: audited ?? (input.rest && sheet.measure === 'monetary' ? (item.book ?? book) : null),
+    note,
+  }
+}

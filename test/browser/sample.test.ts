@@ -1,0 +1,86 @@
+import test from 'ava'
+import {ledgerInFieldwork} from '../support/analysis.ts'
+import {htmlProblems} from '../support/html.ts'
+import {payments, setup} from '../support/tick-sheets.ts'
+import {browserOfAll} from './browser.ts'
+import {axe, tooWide} from './checks.ts'
+import {complaintsOf} from './complaints.ts'
+import {box, heading} from './deeds.ts'
+import {phone} from './soundness.ts'
+
+test('a sample to its conclusion: planned, drawn, ticked on a phone, and put into paper and finding', async (t) => {
+  const {auditor, address} = await ledgerInFieldwork(t, 'payments', payments)
+  const {url} = auditor.client
+  const context = await (await browserOfAll()).newContext({
+    baseURL: url,
+    locale: 'th-TH',
+    reducedMotion: 'reduce',
+    ...phone,
+  })
+  t.teardown(() => context.close())
+  const problems: string[] = []
+  complaintsOf(context, problems, {scripts: true, refusals: false})
+  const [name = '', value = ''] = auditor.cookie.split('=')
+  await context.addCookies([{name, value, url}])
+  const page = await context.newPage()
+  const follow = (name: string) => page.getByRole('link', {name}).first().click()
+  const submit = () => page.locator('main .form-actions button').click()
+  const confirm = async (name: string) => {
+    await page.locator('summary', {hasText: name}).click()
+    await page.getByRole('button', {name}).click()
+  }
+  const shows = async (text: string) => {
+    await page.getByText(text).first().waitFor()
+    await page.waitForLoadState()
+    const html = await (await page.request.get(page.url())).text()
+    problems.push(...(await tooWide(page)), ...(await axe(page, 'main')), ...(await htmlProblems(html)))
+  }
+
+  await page.goto(`${address}/samples`)
+  await follow('คำนวณจำนวนตัวอย่าง')
+  await submit()
+  await shows('ต้องตรวจ 59 รายการ')
+  await follow('คำนวณขีดจำกัดบน')
+  await page.getByRole('radio', {name: 'จำนวนเงินที่ผิดพลาด'}).check()
+  await box(page, 'จำนวนตัวอย่างที่ตรวจ').fill('145')
+  await box(page, 'สัดส่วนที่ผิด').fill('1, 1, 1')
+  await submit()
+  await shows('ขีดจำกัดบนร้อยละ 5.27')
+
+  await page.goto(`${address}/samples/new`)
+  await page.getByRole('radio', {name: 'สุ่มตามมูลค่า'}).check()
+  await box(page, 'ระดับความเชื่อมั่น').fill('80')
+  await box(page, 'ข้อผิดพลาดที่ยอมรับได้').fill('10')
+  await submit()
+  await page.getByText('แยกยอดติดลบ 1 แถว').waitFor()
+  await follow('เข้ากระดาษทำการ')
+  await submit()
+  await follow('เริ่มตรวจตัวอย่าง')
+  await box(page, 'จุดตรวจ').fill(setup.checks)
+  await submit()
+  await follow('บันทึกผลการตรวจ')
+  await shows('ตัวอย่างที่ 10')
+
+  for (const [place, audited] of [
+    [1, '700,000'],
+    [11, '0'],
+  ] as const) {
+    const item = page.getByRole('region', {name: `ตัวอย่างที่ ${place}`, exact: true})
+    await item.getByRole('group', {name: 'มีใบเสร็จรับเงิน'}).getByLabel('ไม่ผ่าน').check()
+    await item.getByLabel('ยอดที่ถูกต้อง').fill(audited)
+    await item.getByLabel('สิ่งที่พบ').fill('ใบเสร็จไม่ครบ')
+    for (const rest of await page.getByLabel('ส่วนที่ไม่ได้ระบุถูกต้องทั้งหมด').all()) await rest.check()
+    await submit()
+  }
+  // 200,000 as found, and a sixteenth of the 2,178,990 that were sampled
+  const projection = 'ราว 336,186.88 บาท'
+  await shows(projection)
+  await confirm('นำข้อสรุปเข้ากระดาษทำการ')
+  await confirm('ร่างข้อตรวจพบ')
+  await heading(page, 'ข้อผิดพลาดจากการสุ่มตรวจ').waitFor()
+  t.regex(await page.locator('main').innerText(), /ฎ\.1\/2569.*ใบเสร็จไม่ครบ.*มีสาระสำคัญ/s)
+  await page.locator('#papers a').click()
+  await page.locator('#words').getByText(projection).waitFor()
+  await shows('ตรวจแล้ว 17 จาก 17')
+  t.deepEqual(problems, [])
+})

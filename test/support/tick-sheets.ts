@@ -1,0 +1,43 @@
+import type {ExecutionContext} from 'ava'
+import {ledgerInFieldwork} from './analysis.ts'
+
+/** 200 payments: one very large, one negative. */
+export const payments = Array.from({length: 200}, (_, at) => ({
+  number: `ฎ.${at + 1}/2569`,
+  day: '2026-03-02',
+  party: at % 2 ? 'ร้านรวมช่าง' : 'หจก. มุกดาการค้า',
+  description: at % 3 ? 'ค่าวัสดุสำนักงาน' : 'รวมค่าซ่อมแซม',
+  amount: [900_000_00, -5000_00][at] ?? (10_000 + at * 10) * 100,
+}))
+
+export const setup = {checks: 'อนุมัติโดยผู้มีอำนาจ\nมีใบเสร็จรับเงิน', measure: 'attribute', confidence: '95', tolerable: '10'}
+
+/** A working paper with a sample of five, drawn in it or from a ledger, whose tick sheet is set up. */
+export async function tickSheet(t: ExecutionContext, source: 'paper' | 'ledger', more: Record<string, string> = {}) {
+  const office = await ledgerInFieldwork(t, 'payments', payments)
+  const {auditor, address, read} = office
+  const paper = await office.paper()
+  const send = async (path: string, fields: Record<string, string> = {}) =>
+    auditor.client.post(path, {version: String((await read(auditor, paper)).version), ...fields})
+  const draw = async (fields: Record<string, string> = {}) => {
+    const drawing = {size: '5', seed: '1', ...fields}
+    if (source === 'paper')
+      return send(`${paper}/sample`, {population: 'numbers', count: '200', method: 'random', ...drawing})
+    const {location} = await send(`${address}/samples`, {kind: 'monetary', ...drawing})
+    return send(`${address}/results/paper`, {paperId: paper.slice(-26), results: String(location).slice(-26)})
+  }
+  await draw()
+  const sent = await send((await read(auditor, paper)).tickSheets[0].href, {...setup, ...more})
+  t.is(sent.status, 303, sent.text)
+  const path = sent.location ?? ''
+  const sheet = () => read(auditor, path)
+  const {items} = await sheet()
+  /** The fields of the first item, the second, and so on. */
+  const tick = (...rows: Record<string, string>[]) => {
+    const named = rows.flatMap((row, at) =>
+      Object.entries(row).map(([name, value]) => [`${name}-${items[at].number}`, value]),
+    )
+    return send(`${path}/items`, Object.fromEntries(named))
+  }
+  return {...office, paper, path, send, draw, sheet, tick}
+}
