@@ -75,7 +75,7 @@ async function written(tx: Tx, scenario: Telling, at: number, procedure: DemoPro
 /** All items but the last three are examined, and one lacks its evidence. */
 async function beginTicking(tx: Tx, {ids}: Telling, at: number): Promise<void> {
   const ref = {engagementId: ids.engagement, paperId: ids.papers[at] ?? '', key: ownSample}
-  const checks = ['อนุมัติโดยผู้มีอำนาจ', 'มีหลักฐานประกอบครบถ้วน']
+  const checks = ['ยอดตรงกับทะเบียนคุม', 'มีหลักฐานประกอบครบถ้วน']
   const criteria = {measure: 'attribute', confidence: 90, tolerable: 15, bookValue: null, changedChecks: null} as const
   await setUpSheet(tx, ref, {checks, ...criteria}, (await papers.locked(tx, ref.paperId, null)).version)
   const locked = await lockSheet(tx, ref, null)

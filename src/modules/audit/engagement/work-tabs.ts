@@ -8,7 +8,7 @@ const places = [
   {tab: 'findings', href: '/audit/findings', needs: 'Finding'},
   {tab: 'procedures', href: '/audit/procedures', needs: 'ProcedureTemplate'},
   {tab: 'matrixLibrary', href: '/audit/matrix-library', needs: 'MatrixTemplate'},
-  {tab: 'sampling', href: '/audit/sampling/size', needs: 'Engagement'},
+  {tab: 'sampling', href: '/audit/sampling/size', needs: 'AuditUnit'},
   {tab: 'annualReports', href: '/audit/annual-reports', needs: 'AnnualAuditReport'},
 ] as const
 

@@ -63,6 +63,8 @@ export const boundCalculator: Calculator<typeof boundFields> = {
   // the page shows `deviations` only with the method that requires it
   fields: {...boundFields, deviations: field.custom({kind: 'number', help: true}, boundFields.deviations.schema)},
   check({method, n = Number.NaN, deviations, population, taints = []}) {
+    if (method === 'monetary' && deviations && taints.length === 0)
+      return [problemAt('deviations', 'sampling.problem.needsTaints')]
     if (method === 'monetary') return taints.length > n ? [problemAt('taints', 'sampling.problem.aboveSize')] : []
     return [
       ...(deviations === null ? [problemAt('deviations', 'form.required')] : []),

@@ -36,8 +36,8 @@ function rewrite(paper: WorkingPaperTable, {concluded}: TickSheet, texts: Texts)
   return {changes, hasRemnants}
 }
 
-/** Leaves room for method and checks within the length of a finding's text. */
-const maxListLength = 3500
+/** Fits into the text of a finding. */
+const maxListLength = 7000
 
 function exceptionLines(examination: Examination): string[] {
   const {sample, sheet} = examination
@@ -60,12 +60,13 @@ export async function concludeSheet(tx: Tx, ref: SheetRef, version: number) {
   const evaluation = evaluate(locked)
   if (!evaluation) throw conflict(`sampling.obstacle.${obstacleOf(locked)}`)
   if (isConcluded(sheet)) throw conflict('sampling.problem.concluded')
+  const name = locked.samples.length > 1 ? [sheet.title] : []
   // cleaned as the paper's form cleans them, so that they are found again after it was saved
   const texts = {
     result: cleanLines(
       [...methodLines(locked, evaluation, t), ...checkLines(locked, t), ...exceptionLines(locked)].join('\n'),
     ),
-    conclusion: cleanLines(conclusionLines(locked, evaluation, t).join('\n')),
+    conclusion: cleanLines([...name, ...conclusionLines(locked, evaluation, t)].join('\n')),
   }
   const {changes, hasRemnants} = rewrite(paper, sheet, texts)
   const stored = withSheet(paper, sheet.key, {...sheet, concluded: {...texts, sha256: hashOfSheet(sheet)}})
@@ -96,9 +97,10 @@ export async function findingFromSheet(tx: Tx, ref: SheetRef): Promise<string> {
   if (!sheet.concluded || !isConcluded(sheet)) throw conflict('sampling.problem.notConcluded')
   if (!sample.items.some((item) => isException(sheet, item))) throw conflict('sampling.problem.noException')
   if (await findingOf(tx.db, tx.ability, sheet)) throw conflict('sampling.problem.findingAlready')
-  const {result, conclusion, sha256} = sheet.concluded
+  const {conclusion, sha256} = sheet.concluded
+  const opening = t('sampling.text.findingOpening', {n: sample.items.length, reference: paper.reference})
   const title = t('sampling.text.findingTitle', {title: paper.title}).slice(0, 240)
-  const texts = {title, conditionFound: result.slice(0, 8000), effect: conclusion}
+  const texts = {title, conditionFound: `${opening} ${exceptionLines({sample, sheet}).join('\n')}`, effect: conclusion}
   const id = await draftFindingFrom(tx, engagement, texts, [paper.id])
   const stored = withSheet(paper, sheet.key, {...sheet, finding: {id, sha256}})
   await papers.change(tx, paper, stored, 'finding-drafted', {after: {linkedTo: title}})

@@ -1,6 +1,15 @@
 // What a tick sheet shows about the population: projection, upper bound and verdict (docs/sampling.md).
 import {precisionOf, stringerRate, sum, upperItems, upperRates} from './statistics.ts'
-import {bookOf, type Examination, errorOf, fails, type Item, isExamined, tickOf} from './tick-sheet.ts'
+import {
+  bookOf,
+  type DrawnSample,
+  type Examination,
+  errorOf,
+  fails,
+  type Item,
+  isExamined,
+  tickOf,
+} from './tick-sheet.ts'
 
 /** `total`, `found`, `projected` and `upper` are items for the unit 'items', else satang. */
 export type Evaluation = {
@@ -75,6 +84,12 @@ function inMoney(examination: Examination): Figures {
   return {unit: 'overstatement', ...over, understated: found > 0 ? {found, projected} : null}
 }
 
+/** The size of a random sample allows for a small population, so its bound must too. */
+const rateOf = ({kind, strata: [all]}: DrawnSample): typeof upperRates.binomial =>
+  kind === 'random' && all
+    ? (confidence, n, k) => upperItems(confidence, n, k, all.count) / all.count
+    : upperRates.binomial
+
 function project(examination: Examination, errorIn: (item: Item) => number): Omit<Figures, 'unit' | 'understated'> {
   const {sample, sheet} = examination
   const total = bookValueOf(examination)
@@ -100,7 +115,7 @@ function project(examination: Examination, errorIn: (item: Item) => number): Omi
   const known = sum(inFull.map(errorIn))
   const projected = known + sum(shares)
   const taints = rest > 0 ? shares.map((share) => (share * n) / rest) : []
-  const stringer = known + rest * stringerRate(sheet.confidence, n, taints)
+  const stringer = known + rest * stringerRate(sheet.confidence, n, taints, rateOf(sample))
   const errors = strata.map(({count, items}) => ({count, errors: items.map(errorIn)}))
   const precision = byMoney ? 0 : precisionOf(sheet.confidence, errors)
   const figures = {basis: byMoney ? 'stringer' : 'meanPerUnit', total, found, projected: Math.round(projected)} as const

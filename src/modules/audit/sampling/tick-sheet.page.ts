@@ -28,11 +28,12 @@ import {
 
 type InPaper = PaperFile & {paper: WorkingPaperTable}
 
-const markTones = {pass: 'good', fail: 'attention', na: 'neutral'}
+const markTones = {pass: 'good', fail: 'danger', na: 'neutral'}
+const verdictTones: Record<string, string> = {open: 'neutral', accept: 'good', material: 'danger'}
 
 const verdictBadge = (evaluation: Evaluation | null, t: Translate) => ({
   label: t(`sampling.verdict.${evaluation?.verdict ?? 'open'}`),
-  tone: !evaluation ? 'neutral' : evaluation.verdict === 'accept' ? 'good' : 'attention',
+  tone: verdictTones[evaluation?.verdict ?? 'open'] ?? 'attention',
 })
 
 const amountHeadings = ({sheet}: Examination, t: Translate) =>

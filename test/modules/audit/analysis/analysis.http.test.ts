@@ -118,7 +118,11 @@ test('of a test that hits every row the largest are kept, and a job writes all o
 test('a sample is drawn again from its seed, and what cannot be drawn is told at the field', async (t) => {
   const {auditor, address: path, read} = await ledgerInFieldwork(t, 'payments', payments)
   const draw = (fields: Record<string, string>) =>
-    auditor.client.post(`${path}/samples`, {size: '4', bounds: '100\n10,000', ...fields})
+    auditor.client.post(`${path}/samples`, {
+      size: fields.kind === 'strata' ? '5' : '3',
+      bounds: '100\n10,000',
+      ...fields,
+    })
   for (const kind of ['random', 'strata', 'monetary']) {
     const first = await read(auditor, (await draw({kind})).location ?? '')
     t.regex(first.parameters.seed, /^\d{10}$/)
@@ -132,7 +136,7 @@ test('a sample is drawn again from its seed, and what cannot be drawn is told at
   t.is((await read(auditor, `${path}/samples`)).items.length, 6)
   const wrong = await draw({kind: 'strata', size: '6', bounds: 'หมื่น'})
   for (const part of [/href="#f-size"/, /href="#f-bounds"/, /หมื่น/]) t.regex(wrong.text, part)
-  t.regex((await draw({kind: 'strata', size: '2'})).text, /โปรดระบุอย่างน้อย 4/)
+  t.regex((await draw({kind: 'strata', size: '2'})).text, /โปรดระบุอย่างน้อย 5/)
 })
 
 test('a result stands in a paper with its source, and the signature covers it', async (t) => {

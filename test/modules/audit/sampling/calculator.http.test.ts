@@ -27,6 +27,7 @@ test('what cannot be calculated is refused at its fields, and stays as it was ty
     'size?method=monetary&confidence=95&tolerable=0.01': ['tolerable'],
     'bound?method=attribute&confidence=95&n=60': ['deviations'],
     'bound?method=attribute&confidence=95&n=60&deviations=61&population=59': ['deviations', 'population'],
+    'bound?method=monetary&confidence=95&n=60&deviations=2': ['deviations'],
     'bound?method=monetary&confidence=95&n=1&taints=1,1': ['taints'],
     'bound?method=monetary&confidence=95&n=1e99&taints=25': ['n', 'taints'],
   }

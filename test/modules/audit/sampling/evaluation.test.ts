@@ -98,6 +98,11 @@ test('a few correct amounts prove little, all of them everything', (t) => {
   t.is(obstacleOf(examined('random', [{count: 9, amount: null}], times(5), {bookValue: 4999})), 'bookValue')
 })
 
+test('a random sample sized for a small population accepts correct amounts too', (t) => {
+  const n = sampleSize('attribute', {confidence: 95, tolerable: 5, expected: 0, population: 200})!
+  t.is(evaluate(examined('random', [{count: 200, amount: 200_000}], times(n)))?.verdict, 'accept')
+})
+
 test('a bound in money is never below the projection, nor that below what was found', (t) => {
   const errors = fc.array(fc.record({error: fc.integer({min: -1000, max: 1000})}), {minLength: 2, maxLength: 40})
   const holds = fc.property(fc.constantFrom('random', 'monetary'), errors, (kind, rows) => {
