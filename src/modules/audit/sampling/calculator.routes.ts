@@ -37,7 +37,7 @@ function showCalculator<F extends Fields>(
   {fields, check, calculate}: Calculator<F>,
 ) {
   const {ability, t} = readerOf(ctx, deps)
-  if (!canSome(ability, 'read', 'Engagement')) throw forbidden()
+  if (!canSome(ability, 'read', 'AuditUnit')) throw forbidden()
   const query = queryOf(ctx)
   const isSent = Object.keys(fields).some((field) => field in query)
   let result: object = {answer: null}
