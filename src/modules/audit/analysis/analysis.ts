@@ -42,6 +42,11 @@ export type Terms = {
   size: number
   seed: string
   bounds: number[]
+  /** The rows from which a sample is drawn; all of them if it has none. */
+  side?: 'positive' | 'negative'
+  confidence: number
+  tolerable: number
+  expected: number
 }
 
 /** `isEarlier`: the ledger is read as by the versions that knew neither lines of documents nor `consults`. */
@@ -56,8 +61,15 @@ export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullab
 /** A line of a result's own table: a first digit, an age or a stratum. */
 export type Part = {count: number; amount: number; drawn?: number}
 
-/** `pairs`: how many amounts begin with 10, 11 and so on. */
-export type Summary = {said?: Message[]; parts?: Part[]; pairs?: number[]}
+export type Summary = {
+  said?: Message[]
+  parts?: Part[]
+  /** How many amounts begin with 10, 11 and so on. */
+  pairs?: number[]
+  population?: Part
+  /** A sample has taken every row from this amount on. */
+  fullFrom?: number
+}
 
 /** Why a row was passed over: the field that it lacks, or words under `analysis.coverage.reason`. */
 export type Reason =
@@ -67,6 +79,8 @@ export type Reason =
   | 'noHolidays'
   | 'notPositive'
   | 'zero'
+  | 'negative'
+  | 'notNegative'
   | 'belowLeast'
   | 'tooFew'
   | 'fewOfParty'

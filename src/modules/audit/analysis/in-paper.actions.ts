@@ -12,6 +12,7 @@ import {lockPaperForWriting, openPaper, writeInPaper} from '../paper/working-pap
 import {paperFields} from '../paper/working-paper.fields.ts'
 import {lastReference, papers} from '../paper/working-paper.store.ts'
 import {type AttachedResult, nextReference, resultsIn} from '../paper/working-paper.ts'
+import {sheetOf} from '../sampling/tick-sheet.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {lastRevision} from './explanation.store.ts'
@@ -122,6 +123,7 @@ export async function takeFromPaper(tx: Tx, engagementId: string, paperId: strin
   const attached = resultsIn(paper)
   const taken = attached.find(({id}) => id === resultId)
   if (!taken) throw conflict('analysis.problem.notInPaper')
+  if (sheetOf(paper, resultId)) throw conflict('sampling.problem.hasSheet')
   const left = attached.filter((each) => each !== taken)
   await writeInPaper(tx, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
   papers.tell(tx, paper, 'result-removed', {before: {analysis: taken.title}})
@@ -163,17 +165,17 @@ export async function draftFinding(
   const cited = [...new Set(holding.flat().map(({id}) => id))]
   const loose = resultIds.filter((_, at) => holding[at]?.length === 0)
   if (loose.length > 0) cited.push(await putInPaper(tx, ledger, loose, null))
-  const severities = await severitiesOn(tx.db, tx.today)
-  const draft = {
-    ...texts,
-    // not the gravest, with which the time to inform the governor would begin
-    severity: severities[severities.length >> 1] ?? '',
-    agencyId: engagement.agencyId,
-    papers: cited,
-  }
-  const findingId = await addFinding(tx, engagement.id, {...parseFields(findingFields, draft), version: 0})
+  const findingId = await draftFindingFrom(tx, engagement, texts, cited)
   await insertLedgerFinding(tx.db, {findingId, resultId: resultIds[0]!, ...origin})
   return findingId
+}
+
+/** A draft with these texts, which cites these papers. @returns its id @throws Refusal as `addFinding` */
+export async function draftFindingFrom(tx: Tx, {id, agencyId}: EngagementTable, texts: object, cited: string[]) {
+  const severities = await severitiesOn(tx.db, tx.today)
+  // not the gravest, with which the time to inform the governor would begin
+  const severity = severities[severities.length >> 1] ?? ''
+  return addFinding(tx, id, {...parseFields(findingFields, {...texts, severity, agencyId, papers: cited}), version: 0})
 }
 
 const rowsInFinding = 15

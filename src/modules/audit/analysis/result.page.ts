@@ -92,6 +92,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
     coverage: isEnded ? coverage : null,
     remarks: [
       ...remarksOf(result, t),
+      ...(isSample(kind) && writes ? [t('sampling.nextStep')] : []),
       ...(isEnded && hits.length < (result.hitCount ?? 0) ? [t('analysis.remark.largest', {kept: hits.length})] : []),
       ...(isEarlier && writes ? [t('hit.earlier')] : []),
     ],
