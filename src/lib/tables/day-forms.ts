@@ -82,7 +82,8 @@ export function settleDays(dayColumns: readonly (DayColumn & {proofs: Proofs})[]
     const suits = (rows: number[], form: Partial<DayForm>) => fitting(rows, all, form, place.today)
     const odd = oddRows(each)
     const cellsOf = (oddity: Oddity) => odd[oddity].map((row) => each.cells[row] ?? null)
-    const isUsual = (rows: number[]) => rows.length >= usual * each.cells.filter((cell) => !isEmpty(cell)).length
+    const isUsual = (rows: number[]) =>
+      rows.length >= usual * each.cells.filter((cell) => !isEmpty(cell) && cell !== '-').length
     if (odd.shortYear.length > 0) {
       const era = isUsual(odd.shortYear) ? likelierEra((shortYear) => suits(odd.shortYear, {shortYear})) : null
       each.form.shortYear = ask(each, 'shortYear', ['buddhist', 'christian'], cellsOf('shortYear'), era)

@@ -3,8 +3,8 @@ import {Refusal} from '#lib'
 import {isDateCell, isTextRow, limits, type Row, type Sheet} from '#lib/sheets'
 import {message} from './asking.ts'
 import type {Heading, HeadingReader} from './headings.ts'
-import {filledCells, isNumbering, lineOf} from './lines.ts'
-import {hasLongNumber} from './texts.ts'
+import {filledCells, hasFigures, isNumbering, lineOf} from './lines.ts'
+import {hasLongNumber, isEmpty} from './texts.ts'
 
 /** The rows of one sheet under the same headings. */
 export type Found = {
@@ -15,12 +15,14 @@ export type Found = {
   rows: readonly Row[]
   /** About as many as it has known headings. */
   score: number
+  /** See `KnownLayout`. */
+  wraps?: boolean
 }
 
 /** Indexes into the rows of a sheet; `to` is the first row after the headings. */
 type Head = {from: number; to: number; score: number}
 
-const searchedRows = 50
+export const searchedRows = 50
 /** A single column with more lines is a list. */
 const coverLines = 10
 const deepest = 3
@@ -78,7 +80,10 @@ const knownIn = ({cells}: Row, reader: HeadingReader): number =>
 /** The best headings that begin in this row. A row whose cells are merged with those above belongs to them. */
 function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader): Head {
   const heads: Head[] = [{from, to: from + 1, score: 0}]
-  if (!rows.slice(from, from + deepest).some((row) => !holdsValues(row) && knownIn(row, reader) > 0)) return heads[0]!
+  // an entry has figures, so a row without any may hold halves of headings
+  const mayBeHalves = (row: Row) => reader.entries && !hasFigures(row)
+  const mayName = (row: Row) => !holdsValues(row) && (mayBeHalves(row) || knownIn(row, reader) > 0)
+  if (!rows.slice(from, from + deepest).some(mayName)) return heads[0]!
   const begins = rows[from]!.row
   const near = merges.filter(({top}) => top >= begins && top < begins + deepest)
   for (const [depth, row] of rows.slice(from, from + deepest).entries()) {
@@ -86,7 +91,9 @@ function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader)
     const headings = reader.read(rows.slice(from, from + depth + 1), near)
     const fields = headings.flatMap(({meanings}) => meanings[0]?.column.field ?? [])
     const known = new Set(fields).size
-    const isJoined = depth > 0 && near.some(({top, bottom}) => top === begins && bottom >= row.row)
+    const completes = ({at, meanings}: Heading) => meanings.length > 0 && !isEmpty(row.cells[at])
+    const isLowerHalf = (heads[1]?.score ?? 0) >= 2 && mayBeHalves(row) && headings.some(completes)
+    const isJoined = isLowerHalf || (depth > 0 && near.some(({top, bottom}) => top === begins && bottom >= row.row))
     const doubled = Math.min(0.5, (fields.length - known) / 10)
     heads.push({
       from,

@@ -60,6 +60,8 @@ export type Column<F extends string = string> = {
   perhaps?: RegExp
   kind: Kind | Vocabulary
   needed?: boolean
+  /** It is looked for as a needed one, but a table in which no column could be it is read without it. */
+  dispensable?: boolean
   /** It says who or what a row is about. A row without any such value is no record. */
   key?: boolean
   /** No two rows may have the same national id. */
@@ -77,7 +79,7 @@ export type Column<F extends string = string> = {
    * undefined for a column that the table lacks.
    */
   split?(text: string, beside: (field: F) => string | undefined): Partial<Record<F, string>> | null
-  /** The columns for which it stands, where it is no value of its own: a whole name. */
+  /** The columns for which it stands, where it is no value of its own: a whole name. Without `split` the module parts it. */
   gives?: readonly F[]
   /** Whether a day is likely beside the row's other days. By default it is, from 30 years ago to 10 years ahead. */
   fits?(day: Day, beside: (field: F) => Day | null): boolean
@@ -85,10 +87,24 @@ export type Column<F extends string = string> = {
   first?: boolean
 }
 
+/** A published form or export. Its patterns see a heading without spaces and signs. */
+export type KnownLayout<F extends string = string> = {
+  remark: Message
+  /** It has a heading for each of these. */
+  marks: readonly RegExp[]
+  /** Headings that mean something else here than in other tables. */
+  means?: Partial<Record<F, RegExp>>
+  /** Headings for which the rows may have no cell, so that all later cells stand too far left. */
+  phantoms?: RegExp
+  /** A record goes on in the rows beneath it whose first column is empty. */
+  wraps?: boolean
+}
+
 export type TableForm<F extends string = string> = {
   /** Corrected headings are remembered under this name. */
   name: string
   columns: readonly Column<F>[]
+  layouts?: readonly KnownLayout<F>[]
   mostRows?: number
   /** The rows are people, so that a row with a post and nobody in it is a vacancy, not a mistake. */
   people?: boolean

@@ -48,7 +48,7 @@ const unbracketed = (text: string) => text.replace(/\([^()]*\)|（[^（）]*）|
 
 export type HeadingReader = ReturnType<typeof headingReader>
 
-export function headingReader({name, columns}: TableForm, answers: Answers) {
+export function headingReader({name, columns, entries = false}: TableForm, answers: Answers) {
   const names = columns.flatMap((column) =>
     [
       ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * everydayRank})),
@@ -77,6 +77,8 @@ export function headingReader({name, columns}: TableForm, answers: Answers) {
   }
 
   return {
+    entries,
+
     knows(text: string): boolean {
       if (!known.has(text))
         known.set(text, text.length < longest && meaningsOf([cleanCell(text)], idOf(wordKey(text))).length > 0)
@@ -107,7 +109,8 @@ function keysOf(texts: readonly string[]): string[] {
   const whole = texts.join('')
   if (former.test(whole)) return [wordKey(whole)]
   const bare = texts.map((text) => wordKey(unbracketed(unnumbered(text)))).filter(Boolean)
-  const named = bare.length > 1 && measure.test(bare.at(-1) ?? '') ? bare.slice(0, -1) : bare
+  const isDayOfPaper = bare[0]?.startsWith('เลขที่') && bare.at(-1) === 'วันที่'
+  const named = bare.length > 1 && measure.test(bare.at(-1) ?? '') && !isDayOfPaper ? bare.slice(0, -1) : bare
   const shorter = named.map((_, from) => named.slice(from).join(''))
   const unmeasured = named.join('').replace(/\d+หลัก$|บาท$|พศ$/, '')
   // under a group that means nothing, `วันที่` is a heading of its own

@@ -2,7 +2,8 @@
 // ambiguous becomes a question for the user.
 
 export {chosen, message, methodChoices} from './asking.ts'
-export type {Column, TableForm, Unknown, Vocabulary} from './form.ts'
+export type {Column, KnownLayout, TableForm, Unknown, Vocabulary} from './form.ts'
+export {hasKnownLayout} from './known-layouts.ts'
 export {nearestNames} from './nearest-names.ts'
 export {readLargeTable} from './read-large-table.ts'
 export {type PlainTable, readTable, type Table} from './read-table.ts'

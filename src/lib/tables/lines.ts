@@ -1,6 +1,6 @@
 // Tells the records of a table from the other lines in it.
 
-import {type Cell, isBadCell, type Row} from '#lib/sheets'
+import {type Cell, isBadCell, type Row, textOf} from '#lib/sheets'
 import {arabicDigits, splitTitle} from '#thai'
 import {cleanCell, hasLongNumber, isEmpty, isNothing} from './texts.ts'
 
@@ -19,6 +19,8 @@ export type Layout = {
   people: boolean
   /** Where the rows are entries of a book: its columns of money. */
   money: readonly number[]
+  /** Those of them that hold nothing else. */
+  sums: readonly number[]
   /** For a form of one column: how many cells its rows usually have. */
   listWidth: number | null
   /** Only the title or lines between tell a needed value, so that none of these lines may be missed. */
@@ -40,6 +42,10 @@ export const usualWidth = (rows: readonly Row[]): number =>
   rows.map((row) => filledCells(row).length).sort((one, other) => other - one)[Math.floor(rows.length / 4)] ?? 0
 
 export const lineOf = (row: Row): string => filledCells(row).map(cleanCell).join(' ')
+
+const isFigure = (cell: Cell | undefined): boolean => /[\d๐-๙]/.test(textOf(cell))
+
+export const hasFigures = ({cells}: Row): boolean => cells.some(isFigure)
 
 /** `(1) (2) (3)` beneath the headings. A spreadsheet makes -1 of `(1)`. */
 export function isNumbering(row: Row, head: Row | undefined): boolean {
@@ -85,7 +91,9 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
       : (layout.people || keys.length === 0 ? /^รวม/ : subtotal).test(first) && words.length === 1 && !isWhole
   )
     return 'total'
-  const inBook = isWhole && !sumInBook.test(first) ? null : kindInBook(row, words, layout)
+  const isPlainEntry =
+    isWhole && noted === null && words.length > 0 && !sumInBook.test(first) && !nothingToList.test(first)
+  const inBook = isPlainEntry || layout.money.length === 0 ? null : kindInBook(row, words, layout, noted)
   if (inBook) return inBook
   if (layout.people && (keys.length > 0 ? keys : texts).some((text) => vacant.test(text))) return 'vacant'
   const isOffice = layout.people && layout.needsLines && layout.namesOffice(row)
@@ -95,20 +103,26 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
 }
 
 const sumInBook = /^(?:ยอด)?(?:รวม|คงเหลือ|ยก(?:ไป|มา))|บาท(?:ถ้วน|.*สตางค์)\)?$/
+const nothingToList = /^[- ]*ไม่มี(?:การ|รายการ|ข้อมูล|[- ]*$)/
 
 /** A row with money is a sum if nothing but such words names it, and else an entry, however little it says. */
 function kindInBook(
   {cells}: Row,
   [first = '']: readonly string[],
   {money, read, keys, needed}: Layout,
+  noted: string | null,
 ): LineKind | null {
   const has = (at: number) => !isNothing(cleanCell(cells[at]))
-  if (!money.some(has)) return null
+  if (noted !== null && !cells.some(isFigure)) return 'note'
+  if (!money.some(has)) return nothingToList.test(first) ? 'note' : null
   const others = read.filter((at) => !money.includes(at) && has(at))
   const isNamed = (at: number) => (keys.includes(at) || needed.includes(at)) && cleanCell(cells[at]) !== first
   if (sumInBook.test(first) && !others.some(isNamed)) return 'total'
+  if (first === '' && others.length === 0 && read.length > money.length) return 'total'
   return others.length > 0 && !note.test(first) ? 'record' : null
 }
+
+const aside = /^\((?! ?(?:นาย|นาง|ลงชื่อ|\.))/
 
 /** Whether a row may only go on with texts of the record right above it, which were too long for their cells. */
 export function mayContinue(row: Row, above: readonly Cell[], layout: Layout): boolean {
@@ -116,9 +130,17 @@ export function mayContinue(row: Row, above: readonly Cell[], layout: Layout): b
   const goesOn = (at: number) => layout.flowing.includes(at) && typeof above[at] === 'string'
   if (layout.needed.every(isFilled) || layout.read.some((at) => isFilled(at) && !goesOn(at))) return false
   const line = lineOf(row)
-  const isAside = /^\((?! ?(?:นาย|นาง|ลงชื่อ|\.))/.test(line)
-  if (!isAside && (note.test(line) || isFilled(above.findIndex((cell) => !isEmpty(cell))))) return false
+  if (!aside.test(line) && (note.test(line) || isFilled(above.findIndex((cell) => !isEmpty(cell))))) return false
   return layout.read.some(isFilled) && !/^รวม|^\(?ว่าง/.test(line) && !total.test(line) && !layout.standsApart(row, line)
+}
+
+/** In a form that wraps: whether a row is a further line of the record above, such as the price beneath a name. */
+export function isWrapped(row: Row, above: readonly Cell[], firstColumn: number, layout: Layout): boolean {
+  if (!isEmpty(row.cells[firstColumn]) || isEmpty(above[firstColumn])) return false
+  if (layout.sums.some((at) => isFigure(row.cells[at]) && isFigure(above[at]))) return false
+  const line = lineOf(row)
+  const isNote = note.test(line) && !/^วัน/.test(line) && !aside.test(line)
+  return !isNote && !/^(?:ยอด)?รวม|^แบบ ?สขร/.test(line) && !total.test(line) && !layout.standsApart(row, line)
 }
 
 /** Any text may be an item of a list, so it takes a row shorter than the others to make a note of one. */

@@ -161,6 +161,7 @@ function joined(all: Matched[], isFree: (each: Matched) => boolean, sampleOf: (p
     const isDayAlone = () => !holdsDays(each) && !each.sample.some((cell) => typeof cell === 'number' && cell > 31)
     const goesOn = ({label, isCovered, isOfDay}: Matched) => {
       if (column?.kind === 'day') return (label === '' || isOfDay) && isDayAlone()
+      if (column?.gives && !column.split) return label === ''
       return (
         column?.split && (isCovered || (label === '' && column.gives && isOneWord && (share(each, column) ?? 0) < most))
       )

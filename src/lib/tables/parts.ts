@@ -4,6 +4,7 @@ import {type Asking, message, methodChoices} from './asking.ts'
 import {type Found, findTables} from './find-tables.ts'
 import {type Column, labelsOf, type TableForm} from './form.ts'
 import {headingReader, unread} from './headings.ts'
+import {withKnownLayout} from './known-layouts.ts'
 import {type Matched, type Matching, matchColumns, mayBe} from './match-columns.ts'
 import {type CellProblem, placeOf} from './reading.ts'
 import {inLine, recordsOf} from './records.ts'
@@ -23,7 +24,8 @@ export type Part = Found &
 export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Asking) {
   const needed = form.columns.filter((column) => column.needed)
   const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
-  const all = found.map((table): Part => {
+  const all = found.map((each): Part => {
+    const table = withKnownLayout(each, form, asking)
     const matching = matchColumns(table, form, asking.answers)
     const missing = needed.filter(({field}) => !matching.given.has(field))
     return {...table, ...matching, records: [], leftOut: [], sheetAt: 0, whole: new Map(), missing}
@@ -34,7 +36,9 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const wanted = likely.filter((part) => !isSeveral || isWanted(part, asking))
   for (const part of wanted) {
     Object.assign(part, recordsOf(part, form, asking))
-    part.missing = part.missing.filter((column) => !standsAbove(part, column, asking))
+    part.missing = part.missing.filter(
+      (column) => !standsAbove(part, column, asking) && !doesWithout(part, column, asking),
+    )
     heedTitles(part, form, asking)
   }
   const parts = wanted.filter(({missing, doubled}) => missing.length + doubled.length === 0)
@@ -53,6 +57,11 @@ function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
     choices: () => methodChoices('read', unread),
   }
   return asking.ask(question, rows.length, 'read') === 'read'
+}
+
+function doesWithout({matched}: Part, column: Column, {answers}: Asking): boolean {
+  const free = matched.filter((each) => each.column === null && answers[each.id] !== unread)
+  return column.dispensable === true && !free.some((each) => each.doubts.includes(column) || mayBe(each, column))
 }
 
 /** Whether lines between the rows, the title or somebody's answer give what no column does. */

@@ -4,7 +4,16 @@ import {type Cell, type Merge, type Row, textOf} from '#lib/sheets'
 import {type Asking, message, methodChoices} from './asking.ts'
 import {type Found, isSameRow} from './find-tables.ts'
 import {type Column, labelsOf, type TableForm} from './form.ts'
-import {kindOfLine, type Layout, type LineKind, lineOf, mayContinue, usualWidth} from './lines.ts'
+import {
+  hasFigures,
+  isWrapped,
+  kindOfLine,
+  type Layout,
+  type LineKind,
+  lineOf,
+  mayContinue,
+  usualWidth,
+} from './lines.ts'
 import type {Matched} from './match-columns.ts'
 import {cleanCell, isEmpty, shown} from './texts.ts'
 
@@ -37,21 +46,28 @@ export function* eachRecord(
 ): Generator<TableRecord, undefined> {
   const layout = layoutOf(found, form)
   const merged = mergedDown(found)
+  const head = wholeHead(found, layout)
   let last: TableRecord | undefined
   let carried: Carried = {}
   let lines: string[] = []
   let noted: string | null = null
   let above: readonly Cell[] = []
   let endsIn = -1
+  function goesOn(record: TableRecord, row: Row): boolean {
+    if (!found.wraps || !isWrapped(row, record.cells, found.matched[0]?.at ?? 0, layout))
+      return mayContinue(row, record.cells, layout) && continues(record, row, asking)
+    record.cells = joinedCells(record.cells, row.cells)
+    return true
+  }
   for (const row of rows) {
     const whole = merged(row)
-    if (last && row.row === endsIn + 1 && mayContinue(row, last.cells, layout) && continues(last, row, asking)) {
+    if (last && row.row === endsIn + 1 && goesOn(last, row)) {
       if (!last.waits) leaveOut({kind: 'continued', row: row.row})
       above = last.cells
       endsIn = row.row
       continue
     }
-    const kind: LineKind | 'headings' = found.head.some((each) => isSameRow(each, row))
+    const kind: LineKind | 'headings' = head.some((each) => isSameRow(each, row))
       ? 'headings'
       : kindOfLine(row, whole, layout, noted)
     if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
@@ -75,11 +91,20 @@ function continues(record: TableRecord, row: Row, asking: Asking): boolean {
   const answer = asking.ask({id: 'continued', asks, choices: () => methodChoices('joined', 'apart')})
   const places = [...row.cells.keys()].filter((at) => !isEmpty(row.cells[at]))
   if (answer === null) record.waits = [...(record.waits ?? []), ...places]
-  if (answer === 'joined')
-    record.cells = record.cells.map((cell, at) =>
-      places.includes(at) ? `${textOf(cell)}\n${textOf(row.cells[at])}` : cell,
-    )
+  if (answer === 'joined') record.cells = joinedCells(record.cells, row.cells)
   return answer !== 'apart'
+}
+
+const joinedCells = (upper: readonly Cell[], lower: readonly Cell[]): Cell[] =>
+  Array.from({length: Math.max(upper.length, lower.length)}, (_, at) => {
+    if (isEmpty(lower[at])) return upper[at] ?? null
+    return isEmpty(upper[at]) ? lower[at]! : `${textOf(upper[at])}\n${textOf(lower[at])}`
+  })
+
+/** A first row with words for its money and no figure anywhere is the unknown rest of the headings. */
+function wholeHead({head, rows: [first]}: Found, {money}: Layout): readonly Row[] {
+  const isRest = first && !hasFigures(first) && money.some((at) => /^[(\p{L}]/u.test(cleanCell(first.cells[at])))
+  return isRest ? [...head, first] : head
 }
 
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
@@ -98,6 +123,7 @@ function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people,
     details: placesOf(({key, between}) => !key && !between).filter((at) => at > (matched[1]?.at ?? 0)),
     people: people ?? false,
     money: entries ? placesOf(({kind}) => kind === 'money') : [],
+    sums: placesOf(({kind, gives}) => kind === 'money' && !gives),
     listWidth: columns.length === 1 ? usualWidth(rows.slice(0, 200)) : null,
     needsLines: columns.some((each) => each.between && each.needed && !matched.some(({column}) => column === each)),
     namesOffice: ({cells}) =>

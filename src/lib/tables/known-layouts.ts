@@ -1,0 +1,43 @@
+// Tells published forms and exports by their headings, and applies what is known of them.
+import type {Cell, Sheet} from '#lib/sheets'
+import {type Asking, message} from './asking.ts'
+import {type Found, findTables, searchedRows} from './find-tables.ts'
+import type {KnownLayout, TableForm} from './form.ts'
+import {answeredRank, type Heading, headingReader} from './headings.ts'
+import {isEmpty, wordKey} from './texts.ts'
+
+function knownLayoutOf({headings}: Found, {layouts = []}: TableForm): KnownLayout | undefined {
+  const keys = headings.map(({label}) => wordKey(label))
+  return layouts.find(({marks}) => marks.every((mark) => keys.some((key) => mark.test(key))))
+}
+
+/** Whether the first table of a workbook has one of the form's layouts. */
+export function hasKnownLayout<F extends string>(sheets: readonly Sheet[], declared: TableForm<F>): boolean {
+  const form = declared as TableForm
+  const tops = sheets.map((sheet) => ({...sheet, rows: sheet.rows.slice(0, searchedRows)}))
+  const [first] = findTables(tops, headingReader(form, {}), 2)
+  return first !== undefined && knownLayoutOf(first, form) !== undefined
+}
+
+export function withKnownLayout(table: Found, form: TableForm, asking: Asking): Found {
+  const layout = knownLayoutOf(table, form)
+  if (!layout) return table
+  asking.remark(layout.remark)
+  const headings = aligned(table, layout, asking).map((heading) => {
+    const column = form.columns.find(({field}) => layout.means?.[field]?.test(wordKey(heading.label)))
+    return column && heading.meanings[0]?.rank !== answeredRank ? {...heading, meanings: [{column, rank: 0}]} : heading
+  })
+  return {...table, headings, wraps: layout.wraps ?? false}
+}
+
+function aligned({headings, rows}: Found, {phantoms}: KnownLayout, asking: Asking): Heading[] {
+  const surplus = headings.filter(({label}) => phantoms?.test(wordKey(label)))
+  const last = headings.filter(({label}) => label !== '').slice(-surplus.length)
+  if (surplus.length === 0 || rows.some(({cells}) => last.some((each) => isValueOf(each, cells[each.at]))))
+    return headings
+  asking.remark(message('remark.shifted', {names: surplus.map(({label}) => label).join(', ')}))
+  return headings.filter((heading) => !surplus.includes(heading)).map((heading, at) => ({...heading, at}))
+}
+
+/** Files that were put together repeat their headings. */
+const isValueOf = ({label}: Heading, cell: Cell | undefined): boolean => !isEmpty(cell) && cell !== label
