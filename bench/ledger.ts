@@ -1,5 +1,6 @@
 // Compares a ledger of 500,000 payments, from its upload to all tests and a sample, with reading its workbook and one
 // pass in plain SQL. Meanwhile it asks the server for a page again and again.
+// `node bench/ledger.ts 500000 contracts` takes a list of e-GP instead, with the tests of procurement.
 import {execFileSync, spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {mkdtempSync, rmSync} from 'node:fs'
@@ -18,6 +19,7 @@ import {paymentsWorkbook} from './payments-workbook.ts'
 import {report, startFlags} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 500_000)
+const kind = process.argv[3] === 'contracts' ? 'contracts' : 'payments'
 // on the disk that the real database would use, not in memory
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const url = `sqlite:${join(folder, 'bench.db')}`
@@ -77,9 +79,9 @@ async function throughPages(bytes: Buffer) {
     let ledger = ''
     const reading = await timed(async () => {
       const file = new File([bytes as Uint8Array<ArrayBuffer>], 'payments.xlsx')
-      ledger = (await ask(`${ledgers}/new`, {kind: 'payments', title: 'รายการจ่าย', file})).location
+      ledger = (await ask(`${ledgers}/new`, {kind, title: 'รายการจ่าย', file})).location
       const {rowCount} = await finished(ledger)
-      if (rowCount !== count) throw new Error(`${rowCount} payments arrived`)
+      if (rowCount !== count) throw new Error(`${rowCount} ${kind} arrived`)
     })
     const mbReading = mb
     mb = 0
@@ -87,7 +89,8 @@ async function throughPages(bytes: Buffer) {
     await ask(`${ledger}/confirmation`, {version: String(version), differenceReason: 'ไม่มียอดคุม'})
     const testing = await timed(async () => {
       await ask(`${ledger}/tests`, {})
-      await finished(`${ledger}/tests`)
+      const tests = JSON.stringify(await finished(`${ledger}/tests`))
+      if (tests.includes('"hits":null')) throw new Error('a test was not run')
       await ask(`${ledger}/samples`, {kind: 'monetary', size: '200'})
     })
     return {reading, testing, mbReading, mb, slowest: Math.max(...waits)}
@@ -100,7 +103,8 @@ async function throughPages(bytes: Buffer) {
 /** The cells as they are, in a table without checks, and one question over all of them. */
 async function plainly(bytes: Buffer) {
   const db = openDatabase(`sqlite:${join(folder, 'plain.db')}`)
-  await sql`create table plain (number, day, party, reference, account, description, office, amount)`.execute(db)
+  const others = kind === 'contracts' ? 'method, budget, ceiling, price, amount, status' : 'account, amount'
+  await sql`create table plain (number, day, party, reference, description, office, ${sql.raw(others)})`.execute(db)
   let rows: Row[] = []
   const reading = await timed(async () => {
     rows = (await parseSheets(bytes, {...limits, rows: count + 1}))[0]!.rows.slice(1)
@@ -119,11 +123,11 @@ async function plainly(bytes: Buffer) {
 }
 
 try {
-  const bytes = await paymentsWorkbook(count)
+  const bytes = await paymentsWorkbook(count, kind)
   const {reading, testing, mbReading, mb, slowest} = await throughPages(bytes)
   const plain = await plainly(bytes)
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
-  const detail = `${count} payments in ${Math.round(bytes.length / 2 ** 20)} MB`
+  const detail = `${count} ${kind} in ${Math.round(bytes.length / 2 ** 20)} MB`
   report({
     name: 'a ledger read and stored + all tests and a sample / its cells read + inserted and summed plainly',
     ratio: (reading + testing) / (plain.reading + plain.pass),

@@ -1,4 +1,4 @@
-// A year of invented payments as a spreadsheet saves them: with shared texts, and days as numbers in a date format.
+// A year of invented payments or contracts as a spreadsheet saves them: with shared texts, and days as numbers in a date format.
 import {Readable} from 'node:stream'
 import {buffer} from 'node:stream/consumers'
 import {ZipFile} from 'yazl'
@@ -32,7 +32,37 @@ function* payments(count: number): Generator<(string | number)[]> {
     ]
 }
 
-export async function paymentsWorkbook(count: number): Promise<Buffer> {
+const ofProject = [
+  'รหัสโครงการ',
+  'ชื่อโครงการ',
+  'ชื่อหน่วยงาน',
+  'วิธีจัดซื้อฯ',
+  'งบประมาณ(บาท)',
+  'ราคากลาง(บาท)',
+  'ราคาตกลงซื้อ/จ้าง',
+]
+
+/** The same rows under the headings of e-GP, with all that the tests of procurement read. */
+function* contracts(count: number): Generator<(string | number)[]> {
+  yield ['เลขที่สัญญา', 'วันที่ลงนามสัญญา', 'ชื่อผู้ชนะ', ...ofProject, 'งบสัญญา(บาท)', 'สถานะสัญญา']
+  yield* payments(count)
+    .drop(1)
+    .map(([number = '', day = 0, party = '', , , name = '', office = '', amount = 0], at) => {
+      const ceiling = Math.ceil(Number(amount)) - (at % 100 === 0 ? 10 : 0)
+      const project = [
+        68_100_000_000 + at,
+        name,
+        office,
+        at % 10 === 0 ? 'e-bidding' : 'เฉพาะเจาะจง',
+        ceiling,
+        ceiling,
+        amount,
+      ]
+      return [number, day, party, ...project, amount, at % 3 === 0 ? 'ระหว่างดำเนินการ' : 'สิ้นสุดสัญญา']
+    })
+}
+
+export async function paymentsWorkbook(count: number, kind: 'payments' | 'contracts'): Promise<Buffer> {
   const shared = new Map<string, number>()
   const cellXml = (row: number) => (cell: string | number, column: number) => {
     const kind = typeof cell === 'string' ? ' t="s"' : column === 1 ? ` s="${styleOf.date}"` : ''
@@ -40,7 +70,7 @@ export async function paymentsWorkbook(count: number): Promise<Buffer> {
     return `<c r="${columnName(column)}${row}"${kind}><v>${value}</v></c>`
   }
   const rows = Array.from(
-    payments(count),
+    {payments, contracts}[kind](count),
     (cells, at) => `<row r="${at + 1}">${cells.map(cellXml(at + 1)).join('')}</row>`,
   )
   const texts = Array.from(shared.keys(), (text) => `<si><t>${text}</t></si>`)

@@ -339,6 +339,8 @@ export const addresses: Record<string, May> = {
   'GET /audit/engagements/:id/ledgers/:ledgerId/confirmation': audits,
   'POST /audit/engagements/:id/ledgers/:ledgerId/confirmation': audits,
   'POST /audit/engagements/:id/ledgers/:ledgerId/removal': audits,
+  'GET /audit/engagements/:id/ledgers/:ledgerId/withdrawal': audits,
+  'POST /audit/engagements/:id/ledgers/:ledgerId/withdrawal': audits,
   'GET /audit/papers/:paperId': seesAuditors,
   'GET /audit/engagements/:id/papers': seesAuditors,
   'GET /audit/engagements/:id/papers/print': seesAuditors,

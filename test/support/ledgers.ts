@@ -41,6 +41,8 @@ export async function ledgerOf(
     differenceReason: null,
     confirmedOn: clock.today(),
     confirmedByName: 'ผู้ตรวจสอบ',
+    withdrawnOn: null,
+    withdrawalReason: null,
     recordedAt: clock.now(),
     recordedByName: 'ผู้ตรวจสอบ',
     version: 1,

@@ -97,7 +97,7 @@ export const auditWaysBack: Record<string, WayBack> = {
   impairment: [`${engagement}/team/impairments/:impairment/mistake`],
   // It is signed on screen: the next one replaces it, and both stay.
   independence_confirmation: ['/audit/units/:id/confirmation'],
-  ledger: [`${engagement}/ledgers/:ledgerId/removal`],
+  ledger: [`${engagement}/ledgers/:ledgerId/removal`, `${engagement}/ledgers/:ledgerId/withdrawal`],
   ledger_finding: {derived: 'ties the hits of a test to the finding that was drafted from them'},
   ledger_result: {derived: 'computed from a ledger; a test with other parameters gives another result'},
   ledger_row: {derived: 'read from the file of a ledger, and removed with it'},

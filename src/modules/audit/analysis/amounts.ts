@@ -1,5 +1,4 @@
 // Tests of the amounts of rows.
-import type {Hit, Terms} from './analysis.ts'
 import {type Book, isRare, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
 import {isPaid, unpaid} from './doubles.ts'
 
@@ -28,30 +27,6 @@ export const notPositive: LedgerTest = {
   kinds: transactions.filter((kind) => kind !== 'vouchers'),
   reads: ['amount'],
   find: (book) => amountsWhere(book, (amount) => amount <= 0),
-}
-
-export const splitting: LedgerTest = {
-  kinds: purchases,
-  reads: ['party', 'day', 'amount'],
-  defaults: ({limit}) => ({limit, least: Math.ceil(limit / 10), days: 7}),
-  async find(book, terms) {
-    const {party, day, amount} = book
-    const isPiece = (line: number) => amount[line]! >= terms.least && amount[line]! <= terms.limit
-    const parties = runs(await book.sorted([party, day], isPiece), (a, b) => party[a] === party[b])
-    return {hits: parties.flatMap((lines) => splits(book, lines, terms))}
-  },
-}
-
-/** From each purchase on, those of the next `days`, if together they pass the limit. No purchase is in two hits. */
-function* splits({day, amount}: Book, lines: Int32Array, {limit, days}: Terms): Generator<Hit> {
-  for (let start = 0, end = 0, sum = 0; start < lines.length; ) {
-    const last = day[lines[start]!]! + days
-    while (end < lines.length && day[lines[end]!]! <= last) sum += amount[lines[end++]!]!
-    if (sum > limit) {
-      yield {lines: lines.subarray(start, end), note: {over: sum - limit}}
-      ;[start, sum] = [end, 0]
-    } else sum -= amount[lines[start++]!]!
-  }
 }
 
 /** With fewer payments, nothing is usual for a party. */

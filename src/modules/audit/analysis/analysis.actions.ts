@@ -3,6 +3,7 @@ import {conflict, newId, notFound} from '#lib'
 import {type JobRunner, planJob} from '#services/jobs'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
+import {whyUntestable} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
@@ -34,7 +35,8 @@ export async function testedEngagement(tx: Tx, ledger: LedgerTable): Promise<Eng
   tx.require('work', 'Ledger', ledger)
   await requireTeam(tx, engagement)
   await requireUnimpaired(tx, engagement)
-  if (ledger.state !== 'confirmed') throw conflict('analysis.problem.notConfirmed')
+  const why = whyUntestable(await ledgers.locked(tx, ledger.id, null))
+  if (why) throw conflict(why)
   return engagement
 }
 

@@ -22,6 +22,7 @@ export const termFields = {
   unit: money,
   days: whole(0, 3650),
   percent: whole(1, 50),
+  share: whole(1, 100),
   times: whole(2, 1000),
   longest: whole(1, 1_000_000),
 }

@@ -5,6 +5,7 @@ import {type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 
 /** In the order in which they are shown. Words `analysis.group.<group>` and `analysis.kind.<kind>`. */
 export const testGroups = {
+  procurement: ['aboveReference', 'aboveBudget', 'methodLimit', 'splitSubject', 'sellerShare'],
   doubles: ['doubles', 'nearDoubles', 'nearAmounts', 'sameReference', 'otherParty'],
   numbers: ['gaps', 'repeatedNumbers', 'reusedNumbers', 'outOfOrder'],
   days: ['outsidePeriod', 'weekends', 'holidays', 'paidLate', 'ageing'],
@@ -27,6 +28,7 @@ export const isSample = (kind: ResultKind): kind is SampleKind => sampleKinds.so
 export type Terms = {
   days: number
   percent: number
+  share: number
   times: number
   longest: number
   limit: number
@@ -68,6 +70,7 @@ export type Reason =
   | 'belowLeast'
   | 'tooFew'
   | 'fewOfParty'
+  | 'fewOfOffice'
   | 'aloneInSeries'
 
 /** The rows that a test judged or a sample could draw, and the others by their reason. */

@@ -1,7 +1,6 @@
 // Tests of balances, and of debits against credits.
 import {arabicDigits} from '#thai'
-import {countWhere, type LedgerTest, remarkOn, rowsWhere} from './book.ts'
-import {byNumber} from './numbers.ts'
+import {countWhere, type LedgerTest, remarkOn, rowsWhere, runs} from './book.ts'
 
 /** Assets and expenses stand on the debit side; liabilities, equity and revenue on the credit side. */
 const sides: Record<string, number> = {1: 1, 2: -1, 3: -1, 4: -1, 5: 1}
@@ -47,7 +46,7 @@ export const unbalanced: LedgerTest = {
   kinds: ['vouchers'],
   reads: ['number', 'net'],
   find: async (book) => ({
-    hits: (await byNumber(book, 1))
+    hits: runs(await book.sorted([book.number]), (a, b) => book.number[a] === book.number[b], 1)
       .map((lines) => ({lines, note: {difference: lines.reduce((sum, line) => sum + (book.net[line] || 0), 0)}}))
       .filter(({note}) => note.difference !== 0),
   }),

@@ -1,10 +1,20 @@
 // Reads a ledger into numbers, in one pass and a range of lines at a time. No row is kept.
 import {type Reader, rawQuery, yieldToEventLoop} from '#core'
 import {dayNumber} from '#thai'
-import {fieldsIn} from '../ledger/ledger.ts'
+import {fieldsIn, priceFields} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {sideOf} from './balances.ts'
-import {amountField, type Book, type Column, emptyBook, runs, type Shape, sinceField} from './book.ts'
+import {
+  amountField,
+  type Book,
+  type Column,
+  emptyBook,
+  procurementColumns,
+  runs,
+  type Shape,
+  sinceField,
+} from './book.ts'
+import {buyerReaders, partSeries} from './book-buyers.ts'
 import {filledFields} from './cells.ts'
 import {hashOf, seriesReader, wordsOf} from './document-number.ts'
 
@@ -35,18 +45,33 @@ const selections = (shape: Shape): Record<Column, string> => ({
   net: `case when ${['debit', 'credit'].map(isRead).join(' and ')} then ${net} end as net`,
   empty: `case when ${[...filledFields(shape).map(isEmpty), '1 = 0'].join(' or ')} then 1 end as \`empty\``,
   unread: 'case when unread is not null then 1 end as unread',
+  office: 'office',
+  project: 'place, reference as project',
+  subject: 'description',
+  method: 'method',
+  status: 'status',
+  // a zero stands for a price that was not set
+  budget: 'case when budget > 0 then budget end as budget',
+  referencePrice: 'case when reference_price > 0 then reference_price end as referencePrice',
+  projectPrice: 'project_price as projectPrice',
 })
 
-type Row = Record<Column | 'account' | 'description', string | number | null>
+const hasColumn = ({kind, fields}: Shape, column: Column): boolean =>
+  column === 'office'
+    ? fields.includes(column)
+    : kind === 'contracts' || !procurementColumns.some((it) => it === column)
+
+type Row = Record<Column | 'account' | 'description' | 'place', string | number | null>
 
 /** `step` hears which share has been read; it may throw to stop. */
 export async function readBook(
   db: Reader,
   ledger: LedgerTable,
-  reads: readonly Column[],
+  wanted: readonly Column[],
   step: (share: number) => void = () => {},
   knowsLines = true,
 ): Promise<Book> {
+  const reads = wanted.filter((column) => hasColumn(shapeOf(ledger), column))
   const book = emptyBook(ledger.rowCount ?? 0, reads)
   if (reads.length === 0) return book
   const all = selections(shapeOf(ledger))
@@ -60,22 +85,25 @@ export async function readBook(
   }
   for (const column of ['number', 'reference'] as const)
     if (reads.includes(column)) await confirm(db, ledger.id, book, column)
+  await partSeries(book)
   return book
 }
 
 /** Puts the rows from the line `first` on into the book. */
 function keeper(book: Book, reads: readonly Column[], knowsLines: boolean) {
   const readSeries = seriesReader(knowsLines)
+  const readers = buyerReaders()
   return (rows: readonly Row[], first: number): void => {
     const fill = (column: Column, read: (row: Row, index: number) => number) => {
       const numbers = book[column]
       if (reads.includes(column)) numbers.set(rows.map(read), first)
     }
     const hashed = (words: readonly string[] = []) => (words.length > 0 ? hashOf(words) : Number.NaN)
-    for (const column of ['amount', 'party', 'difference', 'net', 'empty', 'unread'] as const)
+    for (const column of ['amount', 'party', 'difference', 'net', 'empty', 'unread', ...priceFields] as const)
       fill(column, (row) => Number(row[column] ?? Number.NaN))
     for (const column of ['day', 'dueOn', 'since'] as const)
       fill(column, (row) => (row[column] === null ? Number.NaN : dayNumber(String(row[column]))))
+    for (const column of ['office', 'project', 'subject', 'method', 'status'] as const) fill(column, readers[column])
     fill('side', ({account, description}) => sideOf(String(account ?? ''), String(description ?? '')))
     fill('reference', ({reference}) => hashed(wordsOf(String(reference ?? ''))))
     if (!reads.includes('number') && !reads.includes('series')) return

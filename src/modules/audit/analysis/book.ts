@@ -1,14 +1,21 @@
 // A ledger as numbers: a few bytes for each row, instead of the rows.
 import type {Message} from '#lib'
-import type {LedgerField, LedgerKind} from '../ledger/ledger.ts'
+import {type LedgerField, type LedgerKind, priceFields} from '../ledger/ledger.ts'
 import type {Found, Hit, Reason, Terms} from './analysis.ts'
 import {type Numbers, type Sorted, sorter} from './sorter.ts'
+
+/**
+ * Only contracts have these. `project` and `subject` are equal for the same; a row that names no project is its own.
+ * `method` and `status` are as in `procurement.ts` of ledgers.
+ */
+export const procurementColumns = ['project', 'subject', 'method', 'status', ...priceFields] as const
 
 /**
  * `day`, `dueOn` and `since` (from when an item ages) are day numbers. `party`, `number`, `reference` and `series` are
  * equal where the texts mean the same, and `serial` is the running part of the number. `side` is 1 for an account
  * that should have a debit balance and -1 for a credit; `difference` is what opening, debit and credit leave
  * unexplained of the closing balance; `net` is debit less credit. `empty` and `unread` are 1 for rows with such a cell.
+ * `office` counts the buyers from 0; rows that name none are one buyer.
  */
 const columns = [
   'amount',
@@ -25,6 +32,8 @@ const columns = [
   'net',
   'empty',
   'unread',
+  'office',
+  ...procurementColumns,
 ] as const
 export type Column = (typeof columns)[number]
 
@@ -67,6 +76,8 @@ export function fieldsFor(column: Column, shape: Shape): LedgerField[] {
   if (column === 'amount') return [amountField(shape)]
   if (column === 'since') return [sinceField(shape)]
   if (column === 'series' || column === 'serial') return ['number']
+  if (column === 'subject') return ['description']
+  if (column === 'project') return ['reference']
   if (column === 'side') return ['account']
   if (column === 'difference') return ['opening', 'debit', 'credit', 'amount']
   if (column === 'net') return ['debit', 'credit']
@@ -74,7 +85,7 @@ export function fieldsFor(column: Column, shape: Shape): LedgerField[] {
 }
 
 /** Four bytes hold whole numbers up to 16 million exactly; money and running numbers need eight. */
-const wide: readonly Column[] = ['amount', 'serial', 'difference', 'net']
+const wide: readonly Column[] = ['amount', 'serial', 'difference', 'net', 'project', 'subject', ...priceFields]
 
 export function emptyBook(count: number, reads: readonly Column[]): Book {
   const made = (column: Column) =>
@@ -94,6 +105,14 @@ export function* runs(lines: Int32Array, together: (before: number, line: number
     start = end
   }
 }
+
+/** As `runs`, for lines that were sorted by office first: two agencies are not one buyer. */
+export const runsOfBuyer = (
+  {office}: Book,
+  lines: Int32Array,
+  together: (before: number, line: number) => boolean,
+  fewest = 2,
+) => runs(lines, (a, b) => office[a] === office[b] && together(a, b), fewest)
 
 /** Each of these stretches as a hit. */
 export const groups = (found: IteratorObject<Int32Array>): Found => ({hits: found.map((lines) => ({lines}))})

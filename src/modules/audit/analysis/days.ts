@@ -1,5 +1,6 @@
 // Tests of the days of rows.
 import {dayFrom, dayNumber, weekdayOfNumber} from '#thai'
+import {statuses} from '../ledger/procurement.ts'
 import {type Book, countWhere, type LedgerTest, partsOf, remarkOn, rowsWhere, transactions} from './book.ts'
 
 export const outsidePeriod: LedgerTest = {
@@ -75,10 +76,12 @@ export const ages = [0, 30, 60, 90, 180, 365] as const
 export const ageing: LedgerTest = {
   kinds: ['advances', 'contracts'],
   reads: ['since', 'amount'],
+  consults: ['status'],
   defaults: ({asOf}) => ({asOf, days: 30}),
   find(book, {asOf, days}) {
     const last = dayNumber(asOf)
-    const ageOf = (line: number) => (book.amount[line]! > 0 ? last - book.since[line]! : Number.NaN)
+    const isOver = (line: number) => book.status[line] === statuses.ended || book.status[line] === statuses.cancelled
+    const ageOf = (line: number) => (book.amount[line]! > 0 && !isOver(line) ? last - book.since[line]! : Number.NaN)
     const partOf = (age: number) => (Number.isNaN(age) ? -1 : ages.findLastIndex((most) => age > most) + 1)
     return {
       hits: rowsWhere(
@@ -87,6 +90,13 @@ export const ageing: LedgerTest = {
         (line) => ({count: ageOf(line)}),
       ),
       parts: partsOf(book, ages.length + 1, (line) => partOf(ageOf(line))),
+      said: [
+        ...remarkOn('ended', countWhere(book, isOver)),
+        ...remarkOn(
+          'noStatus',
+          countWhere(book, (line) => Number.isNaN(book.status[line])),
+        ),
+      ],
     }
   },
 }

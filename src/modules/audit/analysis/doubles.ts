@@ -9,6 +9,7 @@ import {
   purchases,
   repeats,
   runs,
+  runsOfBuyer,
   type Skip,
   transactions,
 } from './book.ts'
@@ -23,11 +24,15 @@ export const unpaid = ({amount}: Book): Skip[] => [{reason: 'notPositive', appli
 /** Payments of the same amount to the same party, each at most `days` after the one before it. */
 async function samePayments(book: Book, days: number) {
   const {party, amount, day} = book
-  const lines = await book.sorted([party, amount, day], isPaid(book))
-  return runs(lines, (a, b) => party[a] === party[b] && amount[a] === amount[b] && day[b]! - day[a]! <= days)
+  const lines = await book.sorted([book.office, party, amount, day], isPaid(book))
+  return runsOfBuyer(
+    book,
+    lines,
+    (a, b) => party[a] === party[b] && amount[a] === amount[b] && day[b]! - day[a]! <= days,
+  )
 }
 
-const numbering = ['number', 'series', 'serial'] as const
+const numbering = ['number', 'series', 'serial', 'office'] as const
 
 /** Such as `60084053 - 1` and `60084053 - 2`. */
 const areLines = ({number, series, serial}: Book, lines: Int32Array): boolean =>
@@ -81,22 +86,29 @@ export const nearAmounts: LedgerTest = {
   async find(book, {percent}) {
     const {party, amount, day} = book
     const isNear = (a: number, b: number) => (amount[b]! - amount[a]!) * 100 <= amount[b]! * percent
-    const lines = await book.sorted([party, day, amount], isPaid(book))
-    const near = runs(lines, (a, b) => party[a] === party[b] && day[a] === day[b] && isNear(a, b))
+    const lines = await book.sorted([book.office, party, day, amount], isPaid(book))
+    const near = runsOfBuyer(book, lines, (a, b) => party[a] === party[b] && day[a] === day[b] && isNear(a, b))
     return groups(near.filter((found) => differ(found, amount) && !areLines(book, found)))
   },
 }
 
+/** The reference of a contract is no invoice but its project, which may have several contracts. */
+const areOwnContracts = ({project, number}: Book, lines: Int32Array): boolean =>
+  project.length > 0 &&
+  (!repeats(lines, (line) => project[line]!) ||
+    (lines.every((line) => number[line]! > 0) && !repeats(lines, (line) => number[line]!)))
+
+/** It looks across offices, because two of them may have paid the same invoice. */
 export const sameReference: LedgerTest = {
   kinds: purchases,
   reads: ['party', 'reference', 'amount'],
   skips: unpaid,
-  consults: numbering,
+  consults: [...numbering, 'project'],
   async find(book) {
     const {party, reference} = book
     const lines = await book.sorted([party, reference], isPaid(book))
     const same = runs(lines, (a, b) => party[a] === party[b] && reference[a] === reference[b])
-    return groups(same.filter((found) => !areLines(book, found)))
+    return groups(same.filter((found) => !areLines(book, found) && !areOwnContracts(book, found)))
   },
 }
 
@@ -104,10 +116,11 @@ export const otherParty: LedgerTest = {
   kinds: purchases,
   reads: ['party', 'reference', 'amount'],
   skips: unpaid,
+  consults: ['number', 'project'],
   async find(book) {
     const {party, reference, amount} = book
     const lines = await book.sorted([reference, amount], isPaid(book))
     const same = runs(lines, (a, b) => reference[a] === reference[b] && amount[a] === amount[b])
-    return groups(same.filter((found) => differ(found, party)))
+    return groups(same.filter((found) => differ(found, party) && !areOwnContracts(book, found)))
   },
 }

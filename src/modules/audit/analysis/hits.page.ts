@@ -4,6 +4,7 @@ import {cell, figure} from '#services/approvals'
 import {formatBaht, formatInstant, grouped, type Lang} from '#thai'
 import {rowsAt} from '../ledger/ledger.store.ts'
 import {isTied, type LedgerField, ledgerPath} from '../ledger/ledger.ts'
+import {withdrawalText} from '../ledger/ledgers.page.ts'
 import {rowColumns} from '../ledger/rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSample, type Part, type ResultKind, type StoredHit} from './analysis.ts'
@@ -11,7 +12,7 @@ import {shapeOf} from './book.store.ts'
 import {amountField} from './book.ts'
 import {ages} from './days.ts'
 import {expectedShare, sharesOf} from './first-digits.ts'
-import {fieldsOfTest} from './ledger-tests.ts'
+import {fieldsShownBy} from './ledger-tests.ts'
 import {analysisQueryOf, hitsOf, noteOf, summaryOf} from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
 
@@ -47,7 +48,7 @@ function fieldsShown(ledger: LedgerTable, kind: ResultKind): readonly LedgerFiel
   const shape = shapeOf(ledger)
   if (kind === 'unreadCells' || shape.kind === 'trialBalance') return shape.fields
   const named = shape.fields.includes('party') && shape.kind !== 'vouchers'
-  const tested = isSample(kind) ? [] : fieldsOfTest(kind, shape)
+  const tested = isSample(kind) ? [] : fieldsShownBy(kind, shape)
   return [
     'number',
     'day',
@@ -148,7 +149,7 @@ export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Locale) {
   return [
     fact('ledger', t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}), ledgerPath(ledger)),
     fact('file', ledger.fileName),
-    fact('tie', tieText(ledger, t)),
+    fact('tie', withdrawalText(ledger, t) ?? tieText(ledger, t)),
     fact('fileHash', inBlocks(ledger.fileHash)),
     fact('rowsHash', inBlocks(ledger.rowsHash)),
     fact('by', `${result.recordedByName} · ${formatInstant(result.recordedAt, lang)}`),

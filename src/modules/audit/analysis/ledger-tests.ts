@@ -1,6 +1,6 @@
 // All tests by name, and which of them a ledger allows.
 import type {LedgerField} from '../ledger/ledger.ts'
-import {notPositive, oneTime, roundSums, splitting, underLimit, unusual} from './amounts.ts'
+import {notPositive, oneTime, roundSums, underLimit, unusual} from './amounts.ts'
 import {type TestKind, testKinds} from './analysis.ts'
 import {abnormalBalances, unbalanced, unfooted} from './balances.ts'
 import {fieldsFor, type LedgerTest, type Shape} from './book.ts'
@@ -9,8 +9,10 @@ import {ageing, holidays, outsidePeriod, paidLate, weekends} from './days.ts'
 import {doubles, nearAmounts, nearDoubles, otherParty, sameReference} from './doubles.ts'
 import {firstDigits} from './first-digits.ts'
 import {gaps, outOfOrder, repeatedNumbers, reusedNumbers} from './numbers.ts'
+import {aboveBudget, aboveReference, methodLimit, sellerShare, splitSubject, splitting} from './procurement.ts'
 
 export const ledgerTests: Record<TestKind, LedgerTest> = {
+  ...{aboveReference, aboveBudget, methodLimit, splitSubject, sellerShare},
   ...{doubles, nearDoubles, nearAmounts, sameReference, otherParty},
   ...{gaps, repeatedNumbers, reusedNumbers, outOfOrder},
   ...{outsidePeriod, weekends, holidays, paidLate, ageing},
@@ -26,8 +28,15 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
 }
 
 /** The fields that a test looks at. */
-export const fieldsOfTest = (kind: TestKind, shape: Shape): LedgerField[] => [
+const fieldsOfTest = (kind: TestKind, shape: Shape): LedgerField[] => [
   ...new Set(ledgerTests[kind].reads.flatMap((column) => fieldsFor(column, shape))),
+]
+
+/** Those too without which its hits cannot be understood: who bought, and what a contract is for. */
+export const fieldsShownBy = (kind: TestKind, shape: Shape): LedgerField[] => [
+  ...fieldsOfTest(kind, shape),
+  ...(shape.kind === 'contracts' ? (['description', 'office'] as const) : []),
+  ...(ledgerTests[kind].consults?.includes('office') ? (['office'] as const) : []),
 ]
 
 /** The tests for this kind of ledger, each with the fields that it needs and the file lacks. */

@@ -9,14 +9,14 @@ import {
   type LedgerTest,
   remarkOn,
   repeats,
-  runs,
+  runsOfBuyer,
   transactions,
 } from './book.ts'
 
-/** The rows of each number that has at least `fewest`. */
-export async function byNumber(book: Book, fewest: number) {
-  const {number} = book
-  return runs(await book.sorted([number]), (a, b) => number[a] === number[b], fewest)
+/** The rows of each number that an office has more than once. */
+async function repeated(book: Book) {
+  const {office, number} = book
+  return runsOfBuyer(book, await book.sorted([office, number]), (a, b) => number[a] === number[b])
 }
 
 /** Two rows that follow each other in a series, wherever `by` is above zero. */
@@ -32,6 +32,7 @@ function* neighbours({series}: Book, lines: Int32Array, by: (before: number, lin
 export const gaps: LedgerTest = {
   kinds: transactions,
   reads: ['series', 'serial'],
+  consults: ['office'],
   defaults: () => ({longest: 100}),
   skips: (book) => [{reason: 'aloneInSeries', applies: isRare(book, book.series, 2)}],
   unsummed: true,
@@ -60,14 +61,14 @@ export const gaps: LedgerTest = {
 export const repeatedNumbers: LedgerTest = {
   kinds: transactions.filter((kind) => kind !== 'vouchers'),
   reads: ['number'],
-  consults: ['party', 'day', 'amount'],
+  consults: ['party', 'day', 'amount', 'office'],
   async find(book) {
     const {party, day, amount} = book
     const areItems = (lines: Int32Array) =>
       agree(lines, party) && agree(lines, day) && !repeats(lines, (line) => amount[line]!)
-    const documents = (await byNumber(book, 2)).reduce((count, lines) => count + Number(areItems(lines)), 0)
+    const documents = (await repeated(book)).reduce((count, lines) => count + Number(areItems(lines)), 0)
     return {
-      ...groups((await byNumber(book, 2)).filter((lines) => !areItems(lines))),
+      ...groups((await repeated(book)).filter((lines) => !areItems(lines))),
       said: remarkOn('itemised', documents),
     }
   },
@@ -77,12 +78,14 @@ export const repeatedNumbers: LedgerTest = {
 export const reusedNumbers: LedgerTest = {
   kinds: ['vouchers'],
   reads: ['number', 'day'],
-  find: async (book) => groups((await byNumber(book, 2)).filter((lines) => differ(lines, book.day))),
+  consults: ['office'],
+  find: async (book) => groups((await repeated(book)).filter((lines) => differ(lines, book.day))),
 }
 
 export const outOfOrder: LedgerTest = {
   kinds: transactions,
   reads: ['series', 'serial', 'day'],
+  consults: ['office'],
   defaults: () => ({days: 7}),
   skips: (book) => [
     {reason: 'aloneInSeries', applies: isRare(book, book.series, 2, (line) => !Number.isNaN(book.day[line]))},

@@ -4,7 +4,7 @@ import {idPattern, type Message, notFound, Refusal} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {ledgerPath, ledgersPath} from '../ledger/ledger.ts'
+import {ledgerPath, ledgersPath, whyUntestable} from '../ledger/ledger.ts'
 import {paperFileOf} from '../paper/read-paper.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
 import {isBarred} from '../team/unimpaired.ts'
@@ -24,7 +24,8 @@ export async function readLedger(ctx: Ctx, deps: Deps) {
   const whyNot = async (): Promise<Message | null> => {
     if (!writes) return whyNotWritten(engagement) ?? {key: 'team.problem.notMember'}
     if (await isBarred(deps.db, engagement, actor.officialId, deps.clock.today())) return {key: 'team.problem.impaired'}
-    return ledger.state === 'confirmed' ? null : {key: 'analysis.problem.notConfirmed'}
+    const key = whyUntestable(ledger)
+    return key === null ? null : {key}
   }
   const works = can(ability, 'work', 'Ledger', ledger)
   const why = works ? await whyNot() : null

@@ -112,7 +112,9 @@ export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Tr
     .map((each) => t('analysis.coverage.rows', {why: why(each.reason), rows: each.rows}))
     .join(', ')
   const key = `analysis.coverage.${isSample(kind) ? 'sample' : 'test'}.${tested === rows ? 'all' : 'some'}`
-  return {tested, rows, untested, text: t(key, {tested, rows, others: rows - tested, reasons})}
+  const text = t(key, {tested, rows, others: rows - tested, reasons})
+  // this sentence goes wherever the result goes
+  return {tested, rows, untested, text: ledger.withdrawnOn ? `${text} · ${t('ledger.resultWithdrawn')}` : text}
 }
 
 /** What was found, never without the rows in which it was looked for. */

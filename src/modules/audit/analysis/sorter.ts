@@ -6,7 +6,7 @@ export type Numbers = Float32Array | Float64Array
 
 /**
  * The lines that have all these keys and are `wanted`, ordered by them and then by line. The list is valid until the
- * next one is asked for.
+ * next one is asked for. A column that was not read is no key.
  */
 export type Sorted = (keys: readonly Numbers[], wanted?: (line: number) => boolean) => Promise<Int32Array>
 
@@ -16,7 +16,8 @@ export function sorter(count: number): Sorted {
   const lists = [new Int32Array(count), new Int32Array(count)] as const
   const digits = new Uint16Array(count + 1)
   const starts = new Int32Array(radix + 1)
-  return async (keys, wanted = () => true) => {
+  return async (columns, wanted = () => true) => {
+    const keys = columns.filter(({length}) => length > 0)
     const size = listed(lists[0], keys, wanted)
     let from = lists[0].subarray(0, size)
     let to = lists[1].subarray(0, size)

@@ -48,7 +48,7 @@ type TestsRead = {results: readonly ListedResult[]; usual: Usual; progress: JobP
 export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRead, t: Translate) {
   const {ledger, writes} = read
   const path = testsPath(ledger)
-  const tests = ledger.state === 'confirmed' ? testsFor(shapeOf(ledger)) : []
+  const tests = ledger.confirmedOn ? testsFor(shapeOf(ledger)) : []
   const ended = results.filter(({kind, hitCount}) => hitCount !== null && !isSample(kind))
   const rowOf = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)

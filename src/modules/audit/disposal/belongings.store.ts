@@ -44,7 +44,7 @@ export const belongings: readonly Belonging[] = [
   own('signOff'),
   own('crossReference', {words: []}),
   own('ledger', {subjects: ['Ledger']}),
-  ofLedger('ledgerRow', {words: ['party', 'description', 'office', 'unread']}),
+  ofLedger('ledgerRow', {words: ['party', 'description', 'office', 'method', 'status', 'unread']}),
   ofLedger('ledgerResult'),
   own('finding', {subjects: ['Finding', agencyFinding]}),
   ofFinding('findingEdition', {subjects: [editionSubject]}),

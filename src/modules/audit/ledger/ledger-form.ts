@@ -1,9 +1,19 @@
 // The columns of each kind of ledger, under the headings that New GFMIS Thai, e-GP and registers kept by hand give them.
-import type {Column, TableForm} from '#lib/tables'
+import type {Column, KnownLayout, TableForm} from '#lib/tables'
 import {type LedgerField, type LedgerKind, mostLedgerRows} from './ledger.ts'
 
-/** A balance may stand in two columns, one for each side, and a number beside that of its `book`. */
-export type FormField = LedgerField | 'book' | `${'opening' | 'closing'}${'Debit' | 'Credit'}`
+/**
+ * A balance may stand in two columns, one for each side, and a number beside that of its `book`. e-GP has two columns
+ * each for the office and the method. In สขร.1 `award` has winner and price, and `contract` number and day.
+ */
+export type FormField =
+  | LedgerField
+  | 'book'
+  | 'subOffice'
+  | 'methodGroup'
+  | 'award'
+  | 'contract'
+  | `${'opening' | 'closing'}${'Debit' | 'Credit'}`
 
 type Names = [heading: string, ...also: (string | RegExp)[]]
 
@@ -16,12 +26,20 @@ const column = (field: FormField, kind: Column['kind'], [heading, ...also]: Name
 })
 
 const number = (...names: Names) =>
-  column('number', 'code', [...names, 'เลขที่เอกสาร', 'เลขเอกสาร', 'ที่เอกสาร', 'เลขที่', /^doc(?:ument)?n(?:o|umber)$/], {
-    key: true,
-  })
+  column(
+    'number',
+    'code',
+    [...names, 'เลขที่เอกสาร', 'เลขเอกสาร', 'ที่เอกสาร', 'เลขที่', /^(?:doc(?:ument)?|trans(?:action)?)n(?:o|umber)$/],
+    {
+      key: true,
+    },
+  )
 
 const day = (...names: Names) =>
-  column('day', 'day', [...names, 'วันที่เอกสาร', 'วันที่', 'วันเดือนปี', 'ว/ด/ป', 'Posting date', 'Date'], {needed: true})
+  column('day', 'day', [...names, 'วันที่เอกสาร', 'วันที่', 'วันเดือนปี', 'ว/ด/ป', 'Posting date', 'Date'], {
+    needed: true,
+    dispensable: true,
+  })
 
 const party = (...names: Names) => column('party', 'text', names, {key: true})
 
@@ -63,10 +81,64 @@ const whole = (...patterns: string[]) => new RegExp(`^${patterns.join('')}$`)
 const debit = column('debit', 'money', ['เดบิต', whole(sides.debit)])
 const credit = column('credit', 'money', ['เครดิต', whole(sides.credit)])
 
+const buying = '(?:ใน|การ|จัด|ซื้อ|จ้าง|หรือ|และ)*'
+const winner = '(?:ราย)?(?:ชื่อ)?ผู้(?:ที่)?(?:ชนะ(?:การเสนอราคา)?|ได้รับ(?:การ)?คัดเลือก|ประกอบการ)'
+const award = `${winner}(?:และ)?ราคา(?:ที่)?(?:ตกลง)?${buying}(?:บาท)?`
+const contract = `เลขที่(?:สัญญา)?(?:และ)?วันที่(?:ของ|สัญญา|หรือ|ข้อตกลง|ใบสั่ง)*${buying}`
+const work = `(?:ชื่อ)?(?:รายการ(?:ของงาน|พัสดุ)?|งาน)(?:ที่)?(?:จะ)?(?=.)${buying}`
+
+const contracts: readonly Column<FormField>[] = [
+  {...number('เลขที่สัญญา', /^เลขที่(?:ของ)?(?:สัญญา|ใบสั่ง)(?!.*วันที่)/), fallback: [/^เลขคุมสัญญา/]},
+  {
+    ...day('วันที่', /^วัน(?:ที่)?(?:ลงนาม(?:ใน)?|ทำ|ของ)?(?:สัญญา|ใบสั่ง)/, 'ลงวันที่'),
+    fallback: [whole('วันที่ประกาศ', buying), 'วันที่เกิดรายการ', /^วัน(?:ที่)?เริ่ม(?:ต้น)?สัญญา$/],
+  },
+  column('contract', 'any', ['เลขที่และวันที่ของสัญญา', whole(contract)], {gives: ['number', 'day'], key: true}),
+  column('dueOn', 'day', ['วันสิ้นสุดสัญญา', /^วัน(?:ที่)?(?:สิ้นสุด|ครบกำหนด)/]),
+  party('คู่สัญญา', new RegExp(`^(?!${award})${winner}|^${award}(?:รายชื่อ|ชื่อ|ผู้)`), ...(payee.also ?? []), 'Contractor'),
+  column('award', 'money', ['ผู้ได้รับการคัดเลือกและราคา', whole(award)], {gives: ['party', 'amount'], key: true}),
+  column('reference', 'code', ['เลขที่อ้างอิง', /^(?:เลขที่|รหัส)โครงการ/]),
+  description(/^ชื่อโครงการ/, whole(work)),
+  office,
+  column('subOffice', 'text', ['หน่วยงานย่อย', 'ชื่อหน่วยงานย่อย']),
+  column('method', 'term', ['วิธีจัดซื้อจัดจ้าง', whole('(?:ชื่อ)?วิธี', buying, '(?:หา)?'), 'Method']),
+  column('methodGroup', 'term', ['กลุ่มวิธีจัดซื้อจัดจ้าง', whole('(?:ชื่อ)?กลุ่มวิธี', buying)]),
+  column('status', 'term', ['สถานะสัญญา', whole('สถานะ', buying), 'Status'], {fallback: ['สถานะโครงการ']}),
+  column('budget', 'money', [
+    'วงเงินงบประมาณ',
+    /^(?:วงเงิน)?งบประมาณ(?:ที่ได้รับ(?:การ)?(?:จัดสรร)?|โครงการ)?$/,
+    whole('วงเงิน(?:ที่จะ|ที่|จะ|จัด)', buying),
+    'Budget',
+  ]),
+  column('referencePrice', 'money', ['ราคากลาง', 'Reference price']),
+  // e-GP repeats the price of a whole project beside each of its contracts
+  column('projectPrice', 'money', ['ราคารวมทั้งโครงการ', /^ราคา(?:ที่)?ตกลง.*ทุกสัญญา/]),
+  amount(
+    'จำนวนเงิน',
+    /^(?:วงเงิน(?:งบประมาณ)?|มูลค่า|งบ)(?:ตาม|ใน)?สัญญา$/,
+    /^ราคา(?:ที่)?ตกลง(?!.*ทุกสัญญา)/,
+    new RegExp(`^${award}(?:ราคา|จำนวนเงิน)`),
+    whole('จำนวนเงินรวมที่', buying),
+  ),
+]
+
+const layout = (name: string, marks: RegExp[], more: Partial<KnownLayout<FormField>> = {}) => ({
+  remark: {key: `ledger.layout.${name}`},
+  marks,
+  ...more,
+})
+
+const procurementLayouts = [
+  layout('egp2569', [/^รหัสโครงการ$/, /^วงเงินงบประมาณในสัญญา/]),
+  layout('egp2568', [/^(?:รหัสโครงการ|ชื่อผู้ชนะ)$/, /^งบสัญญา/], {means: {projectPrice: /^ราคาตกลง/}, phantoms: /eng$/}),
+  layout('ita', [/^วงเงินงบประมาณที่ได้รับ/, /^สถานะการจัดซื้อ/, /^ราคาที่ตกลง/]),
+  layout('monthly', [/ผู้เสนอราคา|เหตุผล/, /ได้รับ(?:การ)?คัดเลือก/, /วิธี/], {wraps: true}),
+]
+
 const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
   payments: [
     number('เลขที่เอกสาร', /^เลขที่(?:เอกสาร)?(?:ขอเบิก|ขบ|ฎีกา|ใบสำคัญ(?:จ่าย)?|จ่าย)$/),
-    day('วันที่', /^วัน(?:ที่)?(?:สั่ง)?จ่าย(?:เงิน)?$/, 'วันที่ผ่านรายการ', 'วันผ่านรายการ', 'วันที่เบิก'),
+    day('วันที่', /^วัน(?:ที่)?(?:สั่ง)?จ่าย(?:เงิน)?$/, 'วันที่ผ่านรายการ', 'วันผ่านรายการ', 'วันที่เบิก', /^pa(?:id|yment)date$/),
     column('dueOn', 'day', ['วันครบกำหนด', /^วัน(?:ที่)?ครบกำหนด(?:ชำระ|จ่าย)?(?:เงิน)?$/, 'Due date']),
     payee,
     reference,
@@ -75,17 +147,7 @@ const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
     office,
     amount('จำนวนเงิน', /^(?:จำนวนเงิน|ยอด)(?:ที่)?(?:ขอ)?(?:เบิก|จ่าย|เบิกจ่าย)$/, /^(?:จำนวนเงิน|ยอด|จ่าย)(?:ขอรับ|สุทธิ)$/),
   ],
-  contracts: [
-    number('เลขที่สัญญา', /^เลขที่(?:สัญญา|ใบสั่ง)/, 'เลขคุมสัญญา'),
-    day('วันที่', /^วัน(?:ที่)?(?:ลงนาม(?:ใน)?|ทำ|ของ)?(?:สัญญา|ใบสั่ง)/, 'ลงวันที่'),
-    column('dueOn', 'day', ['วันสิ้นสุดสัญญา', /^วัน(?:ที่)?(?:สิ้นสุด|ครบกำหนด)/]),
-    party('คู่สัญญา', /^(?:ราย)?(?:ชื่อ)?ผู้(?:ชนะ|ได้รับการคัดเลือก|ประกอบการ)/, ...(payee.also ?? []), 'Contractor'),
-    column('reference', 'code', ['เลขที่อ้างอิง', /^(?:เลขที่|รหัส)โครงการ/]),
-    description(/^ชื่อโครงการ/, 'งานที่จัดซื้อหรือจัดจ้าง', 'ชื่อรายการของงานที่ซื้อหรือจ้าง'),
-    office,
-    // e-GP repeats the price of a whole project beside each of its contracts
-    amount('จำนวนเงิน', /^(?:วงเงิน(?:งบประมาณ)?|มูลค่า|งบ)(?:ตาม|ใน)?สัญญา$/, /^ราคา(?:ที่)?ตกลง(?!.*ทุกสัญญา)/),
-  ],
+  contracts,
   vouchers: [
     number('เลขที่เอกสาร', /^(?:เลขที่)?(?:ใบสำคัญ|ฎีกา)/),
     day('วันที่', 'วันที่ผ่านรายการ', 'วันผ่านรายการ'),
@@ -139,4 +201,5 @@ export const ledgerForm = (kind: LedgerKind): TableForm<FormField> => ({
   mostRows: mostLedgerRows,
   entries: true,
   columns: columns[kind],
+  layouts: kind === 'contracts' ? procurementLayouts : [],
 })

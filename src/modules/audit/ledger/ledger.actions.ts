@@ -5,6 +5,7 @@ import {jobProgress, planJob} from '#services/jobs'
 import {engagements} from '../engagement/engagement.store.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
+import {requireUnimpaired} from '../team/unimpaired.ts'
 import type {Tie} from './ledger.fields.ts'
 import {deleteSomeRows, ledgers} from './ledger.store.ts'
 import {isUnderWay, type LedgerKind, ledgerPath, ledgersPath, readLedgerJob} from './ledger.ts'
@@ -52,7 +53,7 @@ const unread = {
 async function unconfirmed(tx: Tx, engagementId: string, id: string, version: number | null): Promise<LedgerTable> {
   await requireTeam(tx, await writtenEngagement(tx, engagementId, 'work'))
   const ledger = await ledgers.lockForUpdate(tx, id, 'work', null)
-  if (ledger.state === 'confirmed') throw conflict('ledger.problem.confirmed')
+  if (ledger.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
   if (isUnderWay(await jobProgress(tx.db, ledger.jobId ?? ''))) throw conflict('ledger.problem.underWay')
   if (version !== null && version !== ledger.version) throw conflict('ledger.problem.readMeanwhile')
   return ledger
@@ -64,6 +65,22 @@ export async function confirmLedger(tx: Tx, {engagementId, id}: LedgerTable, {ve
   if (ledger.state !== 'read') throw conflict('ledger.problem.notRead')
   const confirmed = {state: 'confirmed', confirmedOn: tx.today, confirmedByName: tx.actor.name} as const
   await ledgers.change(tx, ledger, {...tie, ...confirmed}, 'confirmed')
+}
+
+/** @throws Refusal conflict */
+export function requireWithdrawable({state}: LedgerTable): void {
+  if (state !== 'confirmed') throw conflict(`ledger.problem.${state === 'withdrawn' ? 'withdrawn' : 'notConfirmed'}`)
+}
+
+/** Its rows and results stay, because signatures may cover them. @throws Refusal conflict */
+export async function withdrawLedger(tx: Tx, {engagementId, id}: LedgerTable, reason: string): Promise<void> {
+  const engagement = await writtenEngagement(tx, engagementId, 'work')
+  await requireTeam(tx, engagement)
+  await requireUnimpaired(tx, engagement)
+  const ledger = await ledgers.lockForUpdate(tx, id, 'work', null)
+  requireWithdrawable(ledger)
+  const withdrawn = {state: 'withdrawn', withdrawnOn: tx.today, withdrawalReason: reason} as const
+  await ledgers.change(tx, ledger, withdrawn, 'withdrawn', {reason})
 }
 
 /** Deletes a ledger that was not confirmed, with its file and rows. */

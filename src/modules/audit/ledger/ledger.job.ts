@@ -40,7 +40,13 @@ export const readLedger: JobRunner = async (deps, run) => {
     await transact(deps, caller, (tx) => insertRows(tx.db, rows))
   }
   const remarks = [...read.reading.remarks, ...(isWhole ? tallied.remarks() : [])]
-  const figures = {...tallied.figures(), fileHash, sheets: JSON.stringify(read.reading.sheets), state: 'read'} as const
+  const figures = {
+    ...tallied.figures(),
+    kind: read.kind,
+    fileHash,
+    sheets: JSON.stringify(read.reading.sheets),
+    state: 'read',
+  } as const
   return conclude(deps, run, ledger, isWhole ? figures : null, {...read.reading, problems, remarks})
 }
 

@@ -1,5 +1,6 @@
 // The page of a ledger: how its file was read, what it adds up to, and its rows.
 
+import type {Translate} from '#core'
 import type {Message} from '#lib'
 import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
@@ -8,8 +9,11 @@ import type {JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, grouped} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton, pagerOf} from '#web'
+import {findingPath} from '../finding/finding.ts'
+import {paperPath} from '../paper/working-paper.ts'
+import type {restingOn} from './ledger.store.ts'
 import {isUnderWay, ledgerPath} from './ledger.ts'
-import {badgeOf, crumbsToLedgers, sumOf} from './ledgers.page.ts'
+import {badgeOf, crumbsToLedgers, sumOf, withdrawalText} from './ledgers.page.ts'
 import {rowColumns} from './rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
@@ -17,6 +21,9 @@ export const rowsShown = 50
 
 /** These stay on one line. */
 const whole = ['number', 'day', 'dueOn']
+const long = ['party', 'description', 'office']
+
+type Resting = Awaited<ReturnType<typeof restingOn>>
 
 type LedgerPageData = {
   engagement: {id: string; title: string}
@@ -24,6 +31,9 @@ type LedgerPageData = {
   job: JobProgress | null
   /** The reader may still have it read again, confirm it or delete it. */
   isOpen: boolean
+  writes: boolean
+  /** Null unless it was withdrawn. */
+  resting: Resting | null
   asked: {after: number; unread: boolean}
   rows: LedgerRowTable[]
   reading: ReturnType<typeof readingPanel>
@@ -63,6 +73,8 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
     tests: ledger.state === 'confirmed' ? `${href}/tests` : null,
     samples: ledger.state === 'confirmed' ? `${href}/samples` : null,
     removal: isOpen ? confirmButton({...removal, danger: true}, t) : null,
+    withdrawal: read.writes && ledger.state === 'confirmed' ? `${href}/withdrawal` : null,
+    withdrawn: read.resting && withdrawnNotice(ledger, read.resting, t),
     unread: unreadOf(read, reader),
     rows: isRead ? rowsOf(read, reader) : null,
     facts: factsOf(ledger, reader),
@@ -70,6 +82,21 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
     files,
     history: history.events,
     allHistory: history.all,
+  }
+}
+
+export const linksTo = ({papers, findings}: Resting, t: Translate) => [
+  ...papers.map((paper) => ({text: `${paper.reference} ${paper.title}`, href: paperPath(paper)})),
+  ...findings.map(({id, number}) => ({text: t('analysis.finding.made', {number}), href: findingPath(id)})),
+]
+
+function withdrawnNotice(ledger: LedgerTable, resting: Resting, t: Translate) {
+  const items = linksTo(resting, t)
+  return {
+    tone: 'attention',
+    title: withdrawalText(ledger, t),
+    text: items.length > 0 ? t('ledger.resting') : null,
+    items,
   }
 }
 
@@ -97,6 +124,7 @@ function rowsOf({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageRe
         label,
         isNumber,
         isWhole: whole.includes(field),
+        isLong: long.includes(field),
         text: of(row),
       })),
     })),

@@ -1,6 +1,7 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {filesFor} from '#services/files'
+import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf} from '#services/imports'
 import {jobProgress} from '#services/jobs'
@@ -11,10 +12,10 @@ import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {paperFileHeadOf, paperFileOf} from '../paper/read-paper.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
-import {confirmLedger, removeLedger} from './ledger.actions.ts'
+import {confirmLedger, removeLedger, requireWithdrawable, withdrawLedger} from './ledger.actions.ts'
 import {checkTie, tieFields, uploadFields} from './ledger.fields.ts'
-import {ledgerPage, rowsShown} from './ledger.page.ts'
-import {ledgers, rowsAfter} from './ledger.store.ts'
+import {ledgerPage, linksTo, rowsShown} from './ledger.page.ts'
+import {ledgers, restingOn, rowsAfter} from './ledger.store.ts'
 import {isUnderWay, ledgerPath} from './ledger.ts'
 import {crumbsToLedgers, ledgersPage, sumOf} from './ledgers.page.ts'
 import type {LedgerTable} from './tables.ts'
@@ -62,7 +63,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     },
     requireOpen(row) {
       requireWritten(row)
-      if (row.ledger.state === 'confirmed') throw conflict('ledger.problem.confirmed')
+      if (row.ledger.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
       if (row.ledger.state !== 'read') throw conflict('ledger.problem.notRead')
     },
     fields: tieFields,
@@ -82,6 +83,25 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     },
     redirect: (_, {ledger}) => ledgerPath(ledger),
     flash: 'ledger.said.confirmed',
+  })
+  form('withdrawal', {
+    path: `${ledgerRoute}/withdrawal`,
+    load: withLedger,
+    requireOpen(row) {
+      requireWritten(row)
+      requireWithdrawable(row.ledger)
+    },
+    fields: {reason: slipReason},
+    async lead({ledger}, t) {
+      const names = linksTo(await restingOn(deps.db, ledger), t).map(({text}) => text)
+      return {title: ledger.title, resting: names.length > 0 ? `${t('ledger.resting')} ${names.join(', ')}` : ''}
+    },
+    page: ({ledger, ...engagement}, t) => ({
+      above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
+      back: ledgerPath(ledger),
+    }),
+    run: (tx, {ledger}, {reason}) => withdrawLedger(tx, ledger, reason),
+    redirect: (_, {ledger}) => ledgerPath(ledger),
   })
   form('removal', {
     postTo: `${ledgerRoute}/removal`,
@@ -113,12 +133,14 @@ async function loadLedger(ctx: Ctx, deps: Deps) {
   const job = ledger.state === 'reading' ? await jobProgress(db, ledger.jobId ?? '') : null
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
   const params = {after, unread: ctx.query.unread === 'yes'}
-  const isOpen = writes && ledger.state !== 'confirmed' && !isUnderWay(job)
+  const isOpen = writes && ledger.confirmedOn === null && !isUnderWay(job)
   const data = {
     engagement,
     ledger,
     job,
     isOpen,
+    writes,
+    resting: ledger.state === 'withdrawn' ? await restingOn(db, ledger) : null,
     asked: params,
     rows: ledger.state === 'reading' ? [] : await rowsAfter(db, ledger.id, params, rowsShown + 1),
     reading: isUnderWay(job) ? null : readingPanel(ctx, await sentOf(deps, ledger.id), isOpen),

@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {entity, insertMany, type Reader, type Writer} from '#core'
-import type {LedgerRowTable} from './tables.ts'
+import type {LedgerRowTable, NewLedgerRow} from './tables.ts'
 
 /** Whoever may read a ledger may read its history and download its file. Each download is recorded. */
 export const ledgers = entity('ledger', {
@@ -15,8 +15,18 @@ export const ledgers = entity('ledger', {
     confidential: true,
   },
   as: {total: 'totalAmount', controlTotal: 'controlAmount'},
-  // where it stands; how it was read; the event's type, actor and day
-  unlogged: ['engagementId', 'state', 'jobId', 'fields', 'sheets', 'confirmedOn', 'confirmedByName'],
+  // where it stands; how it was read; the event's type, actor, day and reason
+  unlogged: [
+    'engagementId',
+    'state',
+    'jobId',
+    'fields',
+    'sheets',
+    'confirmedOn',
+    'confirmedByName',
+    'withdrawnOn',
+    'withdrawalReason',
+  ],
 })
 
 /** At most some hundred at a time, in the order of the file. */
@@ -36,7 +46,28 @@ export function rowsAfter(db: Reader, ledgerId: string, query: {after: number; u
   return (query.unread ? rows.where('unread', 'is not', null) : rows).orderBy('line').limit(sql.lit(most)).execute()
 }
 
-export const insertRows = (db: Writer, rows: readonly LedgerRowTable[]) => insertMany(db, 'ledgerRow', rows)
+export const insertRows = (db: Writer, rows: readonly NewLedgerRow[]) => insertMany(db, 'ledgerRow', rows)
+
+/** The working papers that hold one of its results, and the standing findings that were drafted from one. */
+export async function restingOn(db: Reader, {id, engagementId}: {id: string; engagementId: string}) {
+  const results = db.selectFrom('ledgerResult').select('id').where('ledgerId', '=', id)
+  const ids = await results.execute()
+  const papers = await db
+    .selectFrom('workingPaper')
+    .select(['id', 'engagementId', 'reference', 'title', 'ledgerResults'])
+    .where('engagementId', '=', engagementId)
+    .orderBy('referenceKey')
+    .execute()
+  const findings = await db
+    .selectFrom('ledgerFinding')
+    .innerJoin('finding', 'finding.id', 'ledgerFinding.findingId')
+    .select(['finding.id', 'finding.number'])
+    .where('resultId', 'in', results)
+    .where('finding.state', '<>', 'withdrawn')
+    .orderBy('finding.number')
+    .execute()
+  return {papers: papers.filter(({ledgerResults}) => ids.some((each) => ledgerResults?.includes(each.id))), findings}
+}
 
 const deletedAtOnce = 5000
 

@@ -5,6 +5,9 @@ import {engagementPath} from '../engagement/engagement.ts'
 export const ledgerKinds = ['payments', 'contracts', 'vouchers', 'fuel', 'advances', 'trialBalance'] as const
 export type LedgerKind = (typeof ledgerKinds)[number]
 
+/** Money that a contract's amount is compared with. It counts in no total. */
+export const priceFields = ['budget', 'referencePrice', 'projectPrice'] as const
+
 /** In the order in which they are shown. */
 export const ledgerFields = [
   'number',
@@ -15,6 +18,9 @@ export const ledgerFields = [
   'account',
   'description',
   'office',
+  'method',
+  'status',
+  ...priceFields,
   'opening',
   'debit',
   'credit',
@@ -38,6 +44,12 @@ export const fieldsIn = ({fields}: {fields: string | null}): LedgerField[] => JS
 export const totalField = (fields: readonly LedgerField[]) => (fields.includes('debit') ? 'debit' : 'amount')
 
 export const isUnderWay = (job: JobProgress | null): boolean => job?.state === 'waiting' || job?.state === 'running'
+
+/** The key of the reason for which it cannot be tested or sampled. */
+export function whyUntestable({state}: {state: string}): string | null {
+  if (state === 'confirmed') return null
+  return state === 'withdrawn' ? 'ledger.problem.withdrawn' : 'analysis.problem.notConfirmed'
+}
 
 export type Figures = {total: number | null; rowCount: number | null}
 type Control = {controlTotal: number | null; controlCount: number | null}

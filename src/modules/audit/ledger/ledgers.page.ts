@@ -25,6 +25,9 @@ export function badgeOf(ledger: LedgerTable, t: Translate) {
     : {tone: 'attention', label: t('ledger.notTied')}
 }
 
+export const withdrawalText = ({withdrawnOn, withdrawalReason}: LedgerTable, t: Translate): string | null =>
+  withdrawnOn && t('ledger.withdrawn', {on: withdrawnOn, reason: withdrawalReason ?? ''})
+
 /** How many rows it has, and what they add up to. */
 export const sumOf = (ledger: LedgerTable, t: Translate): string =>
   t('ledger.sum', {

@@ -1,29 +1,50 @@
 // Makes the rows of a ledger of those of its table. None is dropped: what cannot be read stays empty, and is kept as text.
-import {pack, packedAtOnce, type Sheet, textOf} from '#lib/sheets'
-import {type Answers, cleanCell, type Reading, readLargeTable, type TableRow, wordKey} from '#lib/tables'
+import {pack, packedAtOnce, type Sheet, textOf, tooManyRows} from '#lib/sheets'
+import {
+  type Answers,
+  cleanCell,
+  hasKnownLayout,
+  type Reading,
+  readLargeTable,
+  type TableRow,
+  wordKey,
+} from '#lib/tables'
 import {type Day, readBookAmount} from '#thai'
-import {type LedgerField, type LedgerKind, ledgerFields} from './ledger.ts'
+import {awardsIn, contractsIn} from './joint-cells.ts'
+import {type LedgerField, type LedgerKind, ledgerFields, mostLedgerRows} from './ledger.ts'
 import {type FormField, ledgerForm} from './ledger-form.ts'
-import type {LedgerRowTable} from './tables.ts'
+import {methodAmong} from './procurement.ts'
+import type {NewLedgerRow} from './tables.ts'
 
-export type RowRead = Omit<LedgerRowTable, 'ledgerId' | 'line'>
+export type RowRead = Omit<NewLedgerRow, 'ledgerId' | 'line'>
 
 export type RowsParams = {kind: LedgerKind; answers: Answers; today: Day}
 
 /** `pieces` are packed `RowRead`. `turned`: columns that are written as negative throughout, which no row mends. */
-export type RowsRead = {reading: Reading; fields: LedgerField[]; turned: ('credit' | 'amount')[]; pieces: Uint8Array[]}
+export type RowsRead = {
+  kind: LedgerKind
+  reading: Reading
+  fields: LedgerField[]
+  turned: ('credit' | 'amount')[]
+  pieces: Uint8Array[]
+}
 
 /** @throws Refusal too-large */
-export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsParams): RowsRead {
+export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today}: RowsParams): RowsRead {
+  // the form that asks for the file begins with payments
+  const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerForm('contracts')) ? 'contracts' : chosen
   const form = ledgerForm(kind)
-  const rowOf = rowMaker(new Map(form.columns.map(({heading, field}) => [heading, field])))
+  const rowOf = rowMaker(kind, new Map(form.columns.map(({heading, field}) => [heading, field])))
   const pieces: Uint8Array[] = []
   const signs = {credit: new Set<number>(), amount: new Set<number>()}
   let rows: RowRead[] = []
   let above: RowRead | undefined
   let carried = 0
-  const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
-    const row = rowOf(read)
+  let parted = 0
+  const partyNo = partyNumbers()
+  function add(row: RowRead): void {
+    if (pieces.length * packedAtOnce + rows.length >= mostLedgerRows) throw tooManyRows(mostLedgerRows)
+    if (row.party !== null) row.partyNo = partyNo(row.party)
     if (kind === 'vouchers' && above && goesOn(row)) {
       Object.assign(row, {number: above.number, day: above.day})
       carried += 1
@@ -34,12 +55,26 @@ export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsP
     if (rows.push(row) < packedAtOnce) return
     pieces.push(pack(rows))
     rows = []
+  }
+  const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
+    if (!read.values.award && !read.values.contract) return add(rowOf(read))
+    const awarded = takenApart(rowOf(read), read)
+    if (awarded.length > 1) parted += 1
+    awarded.forEach(add)
   })
   if (rows.length > 0) pieces.push(pack(rows))
-  const input = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? wholeOf(answer) : [])))
+  const input = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? fieldsOf(answer) : [])))
   const mayTurn = kind === 'trialBalance' ? (['credit'] as const) : (['credit', 'amount'] as const)
-  const remarks = carried > 0 ? [{problem: {key: 'ledger.remark.carried', values: {rows: carried}}}] : []
+  const remark = (name: string, applies: boolean, rows = 0) =>
+    applies ? [{problem: {key: `ledger.remark.${name}`, values: {rows}}}] : []
+  const remarks = [
+    ...remark('asContracts', kind !== chosen),
+    ...remark('noDays', kind !== 'trialBalance' && pieces.length > 0 && !input.has('day')),
+    ...remark('carried', carried > 0, carried),
+    ...remark('parted', parted > 0, parted),
+  ]
   return {
+    kind,
     reading: {...reading, remarks: [...reading.remarks, ...remarks]},
     fields: ledgerFields.filter((field) => input.has(field)),
     turned: mayTurn.filter((field) => signs[field].has(-1) && !signs[field].has(1)),
@@ -51,9 +86,20 @@ export function readRows(sheets: readonly Sheet[], {kind, answers, today}: RowsP
 const goesOn = ({number, day, unread}: RowRead): boolean =>
   number === null && day === null && !/"(?:number|day)":/.test(unread ?? '')
 
-/** The field of a row to which a column contributes. */
-const wholeOf = (field: string): string =>
-  field === 'book' ? 'number' : field.startsWith('closing') ? 'amount' : field.startsWith('opening') ? 'opening' : field
+const contributions: Record<string, LedgerField[]> = {
+  book: ['number'],
+  subOffice: ['office'],
+  methodGroup: ['method'],
+  award: ['party', 'amount'],
+  contract: ['number', 'day'],
+  openingDebit: ['opening'],
+  openingCredit: ['opening'],
+  closingDebit: ['amount'],
+  closingCredit: ['amount'],
+} satisfies Record<Exclude<FormField, LedgerField>, LedgerField[]>
+
+/** The fields of a row to which a column contributes. */
+const fieldsOf = (field: string): string[] => contributions[field] ?? [field]
 
 const longest = 255
 const cut = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1).toWellFormed()}…` : text)
@@ -61,12 +107,11 @@ const cut = (text: string): string => (text.length > longest ? `${text.slice(0, 
 /** A spreadsheet has kept only the first digits of such a number. */
 const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
 
-function rowMaker(fieldOf: ReadonlyMap<string, FormField>): (row: TableRow<FormField>) => RowRead {
-  const partyNo = partyNumbers()
+function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (row: TableRow<FormField>) => RowRead {
   return ({place, values, written, problems}) => {
     let unread: Record<string, string> | null = null
     const leave = (field: FormField) => {
-      unread = {...unread, [wholeOf(field)]: cut(cleanCell(written[field]))}
+      for (const each of fieldsOf(field)) unread = {...unread, [each]: cut(cleanCell(written[field]))}
       return null
     }
     for (const {column} of problems) leave(fieldOf.get(column)!)
@@ -81,26 +126,63 @@ function rowMaker(fieldOf: ReadonlyMap<string, FormField>): (row: TableRow<FormF
       const net = (money(`${side}Debit`) ?? 0) - Math.abs(money(`${side}Credit`) ?? 0)
       return unread && field in unread ? null : net
     }
-    const party = text('party')
     const number = code('number')
     return {
       place,
       number: number && values.book ? cut(`${values.book}/${number}`) : number,
       day: text('day'),
       dueOn: text('dueOn'),
-      party,
-      partyNo: party === null ? null : partyNo(party),
+      party: text('party'),
+      partyNo: null,
       reference: code('reference'),
       account: code('account'),
       description: text('description'),
-      office: text('office'),
+      office: values.subOffice ? buyerOf(values.subOffice, values.office) : text('office'),
       amount: balance('amount', 'closing'),
       opening: balance('opening', 'opening'),
       debit: money('debit'),
       credit: money('credit'),
+      ...(kind === 'contracts' && {
+        method:
+          values.method || values.methodGroup
+            ? cut(methodAmong(values.method, values.methodGroup, values.description))
+            : null,
+        status: text('status'),
+        budget: money('budget'),
+        referencePrice: money('referencePrice'),
+        projectPrice: money('projectPrice'),
+      }),
       unread: unread && JSON.stringify(unread),
     }
   }
+}
+
+/** Each office of a department buys for itself, and many municipalities have a `กองคลัง`. */
+const buyerOf = (subOffice: string, office = ''): string =>
+  cut(subOffice.includes(office) ? subOffice : `${subOffice} ${office}`)
+
+/** A row for each winner. A column of its own counts before a part of a cell. */
+function takenApart(row: RowRead, {values, written}: TableRow<FormField>): RowRead[] {
+  const awards = values.award ? awardsIn(textOf(written.award), row.referencePrice || row.budget || null) : [undefined]
+  const contracts = values.contract ? contractsIn(textOf(written.contract)) : []
+  return (row.amount === null ? awards : awards.slice(0, 1)).map((award, at) => {
+    const contract = contracts[contracts.length > 1 ? at : 0]
+    const amount = row.amount ?? award?.amount ?? null
+    const day = row.day ?? contract?.day
+    const unread = JSON.stringify({
+      ...JSON.parse(row.unread ?? '{}'),
+      ...(award && amount === null && {amount: cut(cleanCell(written.award))}),
+      ...(day === null && {day: cut(cleanCell(written.contract))}),
+    })
+    return {
+      ...row,
+      number: row.number ?? (cut(contract?.number ?? '') || null),
+      day: day ?? null,
+      party: row.party ?? (cut(award?.party ?? '') || null),
+      amount,
+      unread: unread === '{}' ? null : unread,
+    }
+  })
 }
 
 const legalForm =

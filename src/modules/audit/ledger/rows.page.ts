@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {rowsNamed} from '#lib/tables'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {fieldsIn, type LedgerField, moneyFields} from './ledger.ts'
+import {fieldsIn, type LedgerField, moneyFields, priceFields} from './ledger.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
 type Shown = Pick<LedgerTable, 'kind' | 'fields' | 'sheets'>
@@ -45,7 +45,7 @@ export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[]
     ...fieldsIn(ledger).map((field) => ({
       field,
       label: fieldLabel(ledger, field, t),
-      isNumber: moneyFields.some((each) => each === field),
+      isNumber: [...moneyFields, ...priceFields].some((each) => each === field),
       of: (row: LedgerRowTable) => cellOf(field, row),
     })),
   ]

@@ -1,6 +1,6 @@
 // The tables of ledgers: whole books of an agency, read from a workbook to be tested.
 import type {Recorded} from '../paper-columns.ts'
-import type {LedgerKind} from './ledger.ts'
+import type {LedgerKind, priceFields} from './ledger.ts'
 
 declare module '#core' {
   interface Database {
@@ -11,8 +11,9 @@ declare module '#core' {
 
 /**
  * `id` is that of its file too. `reading`: a job reads it, or its questions wait; `read`: its rows can be looked at;
- * `confirmed`: it was tied to a control total, never changes again, and can be tested. `fields` (those that the file
- * has) and `sheets` are lists as JSON. `total` sums `totalField`. Money is in satang.
+ * `confirmed`: it was tied to a control total, never changes again, and can be tested; `withdrawn`: it was confirmed by
+ * mistake, and can only be read. `fields` (those that the file has) and `sheets` are lists as JSON.
+ * `total` sums `totalField`. Money is in satang.
  */
 export type LedgerTable = Recorded & {
   id: string
@@ -21,7 +22,7 @@ export type LedgerTable = Recorded & {
   kind: LedgerKind
   title: string
   fileName: string
-  state: 'reading' | 'read' | 'confirmed'
+  state: 'reading' | 'read' | 'confirmed' | 'withdrawn'
   jobId: string | null
   fileHash: string | null
   rowsHash: string | null
@@ -38,6 +39,8 @@ export type LedgerTable = Recorded & {
   differenceReason: string | null
   confirmedOn: string | null
   confirmedByName: string | null
+  withdrawnOn: string | null
+  withdrawalReason: string | null
   version: number
 }
 
@@ -46,6 +49,7 @@ export type LedgerTable = Recorded & {
  * payee, contractor, borrower or vehicle, and `partyNo` is the same for all writings of its name. In a trial balance
  * `amount` is the closing balance; it and `opening` are negative on the credit side, while `debit` and `credit` are as
  * posted, without that sign. A cell that could not be read is null, and `unread` has its text by field, as JSON.
+ * `budget`, `referencePrice` and `projectPrice` are those of a whole project, repeated beside each of its contracts.
  */
 export type LedgerRowTable = {
   ledgerId: string
@@ -64,5 +68,15 @@ export type LedgerRowTable = {
   opening: number | null
   debit: number | null
   credit: number | null
+  method: string | null
+  status: string | null
+  budget: number | null
+  referencePrice: number | null
+  projectPrice: number | null
   unread: string | null
 }
+
+type OfProcurement = 'method' | 'status' | (typeof priceFields)[number]
+
+/** Only contracts carry the fields of procurement, which would slow down the storing of other books. */
+export type NewLedgerRow = Omit<LedgerRowTable, OfProcurement> & Partial<Pick<LedgerRowTable, OfProcurement>>

@@ -4,7 +4,7 @@ import {Refusal} from '#lib'
 import type {Remark} from '#lib/tables'
 import {ledgerFields, moneyFields, totalField} from './ledger.ts'
 import type {RowRead, RowsRead} from './read-rows.ts'
-import type {LedgerRowTable} from './tables.ts'
+import type {NewLedgerRow} from './tables.ts'
 
 export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead, 'fields' | 'turned'>) {
   const hasSides = present.includes('debit') || present.includes('credit')
@@ -19,7 +19,7 @@ export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead
   let lastDay: string | null | undefined
   return {
     /** @throws Refusal invalid when its sums would no longer be exact */
-    add(read: RowRead): LedgerRowTable {
+    add(read: RowRead): NewLedgerRow {
       const row = {ledgerId, line: ++rowCount, ...read}
       for (const field of turned) row[field] &&= -row[field]
       if (isDerived && !/"(?:opening|debit|credit)":/.test(row.unread ?? ''))

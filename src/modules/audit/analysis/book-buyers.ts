@@ -1,0 +1,69 @@
+// The columns of a book that say who bought what, and how.
+import {wordKey} from '#lib/tables'
+import {methodOf, namesProject, statusOf, subjectOf} from '../ledger/procurement.ts'
+import {type Book, runsOfBuyer} from './book.ts'
+
+/** 48 bits, so that among 500,000 texts hardly ever two share them and none has to stay in memory. */
+function keyOf(text: string): number {
+  let high = 0x811c9dc5
+  let low = 0x9e3779b9
+  for (let place = 0; place < text.length; place++) {
+    high = Math.imul(high ^ text.charCodeAt(place), 0x01000193)
+    low = Math.imul(low ^ (low >>> 15) ^ text.charCodeAt(place), 0x5bd1e995)
+  }
+  return (high >>> 0) * 2 ** 16 + (low >>> 16)
+}
+
+type Value = string | number | null
+type Row = Record<'office' | 'project' | 'place' | 'description' | 'method' | 'status', Value>
+
+const mostCached = 5000
+
+/** The same few words stand in thousands of rows. */
+function cached(read: (text: string) => number) {
+  const known = new Map<Value, number>()
+  const compute = (value: Value) => read(String(value ?? ''))
+  return (value: Value): number => {
+    if (known.size >= mostCached) known.clear()
+    return known.getOrInsertComputed(value, compute)
+  }
+}
+
+export function buyerReaders() {
+  const offices = new Map<number, number>()
+  const office = cached((text) => offices.getOrInsert(keyOf(wordKey(text)), offices.size))
+  const subject = cached((text) => {
+    const words = subjectOf(text)
+    return words === '' ? Number.NaN : keyOf(words)
+  })
+  const method = cached(methodOf)
+  const status = cached(statusOf)
+  return {
+    office: (row: Row) => office(row.office),
+    subject: (row: Row) => subject(row.description),
+    method: (row: Row) => method(row.method),
+    status: (row: Row) => status(row.status),
+    // the winners of one cell share their place in the file
+    project: ({project, place}: Row) => (namesProject(String(project)) ? keyOf(String(project)) : Number(place)),
+  }
+}
+
+/**
+ * Agencies number their documents apart, while the divisions of one agency share a register. Gives each office its own
+ * series, unless more numbers follow each other when all are taken together.
+ */
+export async function partSeries(book: Book): Promise<void> {
+  const {office, series, serial} = book
+  if (series.length === 0 || !office.some((each) => each > 0)) return
+  const follows = (a: number, b: number) => series[a] === series[b] && serial[b] === serial[a]! + 1
+  const pairs = (lines: Int32Array, is: typeof follows) =>
+    lines.reduce((count, line, at) => count + Number(at > 0 && is(lines[at - 1]!, line)), 0)
+  const together = pairs(await book.sorted([series, serial]), follows)
+  const lines = await book.sorted([office, series, serial])
+  if (together > pairs(lines, (a, b) => office[a] === office[b] && follows(a, b))) return
+  let next = 0
+  for (const run of runsOfBuyer(book, lines, (a, b) => series[a] === series[b], 1)) {
+    for (const line of run) series[line] = next
+    next += 1
+  }
+}

@@ -1,0 +1,88 @@
+// Takes apart the cells of form สขร.1 that hold two values: winner and price, number and day.
+import {cleanCell} from '#lib/tables'
+import {arabicDigits, type Day, readBookAmount, readThaiDate} from '#thai'
+
+/** No such cell is longer, and the patterns below would take long over one. */
+const longest = 2000
+
+const linesOf = (text: string): string =>
+  text
+    .split(/[\r\n]+/)
+    .map(cleanCell)
+    .filter(Boolean)
+    .join('\n')
+
+const trimmed = (text: string): string => text.replace(/\s+/g, ' ').replace(/^[ ,;:/)=–-]+|[ ,;:/(=฿–-]+$/g, '')
+
+/** What `pattern` finds in Arabic digits, each with the text that stands before it as it was written. */
+function piecesOf(text: string, pattern: RegExp) {
+  let from = 0
+  const pieces = [...arabicDigits(text).matchAll(pattern)].map(({0: all, 1: value = '', index}) => {
+    const before = trimmed(text.slice(from, index))
+    from = index + all.length
+    return {before, value}
+  })
+  return {pieces, rest: trimmed(text.slice(from))}
+}
+
+/** Names have digits too, so a price has commas, satang, its unit or a line of its own. */
+const price =
+  /(?<!\d[,.]?)(\d+(?:,\d+)+(?:\.\d+)?|\d+\.\d+|\d+(?=\s?(?:บาท|\.-))|(?<=^|(?:ราคา|เงิน|ตกลง|฿) ?)\d{1,10}$)(?:\.?-)?(?:\s?บาท(?:ถ้วน)?)?/gm
+const brokenThousands = /(?<=(?<![\d๐-๙])[\d๐-๙]{1,3}) ?,\s(?=[\d๐-๙]{3}(?![\d๐-๙]))/g
+const barePrice = /(?<=[ /])(\d+)$/g
+const priceWords =
+  /(?:^|[ /(])(?:(?:ใน|โดย|รวม)?(?:เสนอ|ตกลง)?(?:ราคา|(?:เป็น|จำนวน|วง)+เงิน)(?:ที่|ตกลง|เสนอ|ซื้อ|จ้าง|หรือ|ทั้งสิ้น|\/)* ?)+$/
+const ordinal = /^(?:และ ?|\(?[\d๐-๙]{1,2}[.)] ?)/
+const seller = /^(?:บริษัท|บจ|บมจ|บ\.|ห้าง|หจก|หสม|ร้าน|นาย|นาง|น\.ส|อู่|สหกรณ์|โรง|องค์การ|กลุ่ม|วิสาหกิจ)/
+
+type Award = {party: string | null; amount: number | null}
+
+/** One for each winner. Where the prices cannot be told for sure, there is one without an amount. */
+export function awardsIn(cell: string, budget: number | null): Award[] {
+  if (cell.length > longest) return [{party: null, amount: null}]
+  const text = linesOf(cell).replace(brokenThousands, ',')
+  const marked = piecesOf(text, price)
+  const isLikely = ({value}: {value: string}) =>
+    budget ? Number(value) * 200 >= budget && Number(value) * 50 <= budget : value.length > 2
+  const pieces = marked.pieces.length > 0 ? marked.pieces : piecesOf(text, barePrice).pieces.filter(isLikely)
+  const nameIn = (words: string) => trimmed(words.replace(ordinal, '').replace(priceWords, '')) || null
+  const isWinner = (words: string) => ordinal.test(words) || seller.test(words)
+  const [first, ...others] = pieces
+  const lacksPrice = marked.pieces[0]?.before && isWinner(marked.rest)
+  // a second price without a second winner may be a tax, a rate or what was bargained
+  if (!first || lacksPrice || !others.every(({before}) => isWinner(before)))
+    return [{party: nameIn(first?.before ?? trimmed(text)), amount: null}]
+  return pieces.map(({before, value}) => ({party: nameIn(before || marked.rest), amount: readBookAmount(value)}))
+}
+
+const month = String.raw`(?:(?:ม|ก|มี|เม|พ|มิ|ส|ต|ธ)\.? ?[คพย]\.?|[ก-๎]{2,7}(?:คม|ยน|พันธ์))`
+const dayForms = [
+  String.raw`\d\d?[\s-]?(?:เดือน ?)?${month}[\s-]?(?:พ\.? ?ศ\.?\s?)?(?:\d\d){1,2}`,
+  String.raw`\d\d?(?<sign>[/.-])\d\d?\k<sign>(?:\d\d){1,2}`,
+  String.raw`\d{4}-\d\d-\d\d`,
+]
+const day = new RegExp(String.raw`(?<!\d[/.-]?)(${dayForms.join('|')})(?![\d/]|\s?(?:ลว|ลงวัน))`, 'g')
+const dayWords = /(?:(?:ลง|เมื่อ)? ?วันที่|ล\.?ว\.?(?![ก-๎])).*$/
+
+/** `day` is undefined where none is written, and null where it cannot be read. */
+type Contract = {number: string | null; day: Day | null | undefined}
+
+export function contractsIn(cell: string): Contract[] {
+  if (cell.length > longest) return [{number: null, day: null}]
+  const {pieces, rest} = piecesOf(linesOf(cell), day)
+  // the kind of paper stays, because orders to buy and orders to hire are numbered apart
+  const numberIn = (words: string) =>
+    trimmed(
+      arabicDigits(words)
+        .replace(dayWords, '')
+        .replace(/เลขที่|^ที่ /, ' '),
+    ) || null
+  if (pieces.length === 0) return [{number: numberIn(rest), day: dayWords.test(rest) ? null : undefined}]
+  return pieces.map(({before, value}) => ({number: numberIn(before) ?? numberIn(rest), day: dayOf(value)}))
+}
+
+/** Of the two readings of a year of two digits, only one lies in this century. */
+function dayOf(text: string): Day | null {
+  const readings = (['buddhist', 'christian'] as const).values().map((era) => readThaiDate(text, {era}))
+  return readings.flatMap((read) => (read.ok ? [read.day] : [])).find((each) => each >= '2000') ?? null
+}

@@ -1,0 +1,80 @@
+import test from 'ava'
+import {runJobs} from '#services/jobs'
+import {person} from '../support/people.ts'
+import {egp2568, egpRow} from '../support/procurement.ts'
+import {province} from '../support/province.ts'
+import {engagementAt} from '../support/working-papers.ts'
+import {box, heading} from './deeds.ts'
+import {desk, problemsOf} from './soundness.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => {}})
+
+const contracts = [
+  {name: 'ซื้อเครื่องคอมพิวเตอร์ จำนวน ๑๒ เครื่อง', seller: 'บริษัท ริมโขงไอที จำกัด', baht: 288_000},
+  {name: 'ซื้อเครื่องคอมพิวเตอร์ จำนวน ๑๐ เครื่อง ครั้งที่ ๒', seller: 'ร้านหอแก้วคอม', baht: 240_000},
+  {name: 'ซื้อเครื่องคอมพิวเตอร์ จำนวน ๑๑ เครื่อง', seller: 'บริษัท ริมโขงไอที จำกัด', baht: 264_000, district: 'คำชะอี'},
+  {name: 'จ้างซ่อมหอประชุม', seller: 'หจก. ภูผาก่อสร้าง', baht: 640_000},
+  {name: 'จ้างทาสีรั้ว', seller: 'ห้างหุ้นส่วนจำกัด ภูผาก่อสร้าง', baht: 48_000, ceiling: 45_000},
+  {name: 'ซื้อวัสดุสำนักงาน', seller: 'ร้านดอนตาลเครื่องเขียน', baht: 12_500},
+]
+
+test('a file of e-GP goes in as it was published, a split purchase becomes a finding, and the ledger can be withdrawn', async (t) => {
+  const {deps, holding} = house()
+  const {id} = await province(deps)
+  const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const engagement = await engagementAt(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const page = await holding(cookie)
+  const follow = (name: string) => page.getByRole('link', {name, exact: true}).first().click()
+  const press = (name: string) => page.getByRole('button', {name, exact: true}).first().click()
+  async function jobDone() {
+    await page.getByRole('progressbar').waitFor()
+    await runJobs(deps)
+    await page.getByRole('progressbar').waitFor({state: 'detached'})
+  }
+  async function sees(text: string) {
+    await page.getByText(text).first().waitFor()
+    await page.waitForLoadState()
+    t.deepEqual(await problemsOf(page, 'th'), [], text)
+    await page.setViewportSize(desk.viewport)
+    await page.reload()
+  }
+
+  await page.goto(`/audit/engagements/${engagement}/ledgers/new`)
+  await box(page, 'ชื่อชุดข้อมูล').fill('สัญญาจาก e-GP')
+  const buffer = Buffer.from([egp2568, ...contracts.map(egpRow)].join('\r\n'))
+  await page.locator('input[type=file]').setInputFiles({name: 'egp.csv', mimeType: 'text/csv', buffer})
+  await press('ส่งไฟล์และอ่านข้อมูล')
+  await jobDone()
+  await sees('อ่านได้ 6 รายการ จำนวนเงินรวม 1,492,500 บาท')
+  const ledger = page.url()
+  await follow('กระทบยอดและยืนยัน')
+  await page.locator('#f-controlTotal').fill('1,492,500')
+  await box(page, 'ที่มาของยอดคุม').fill('ทะเบียนคุมสัญญา')
+  await press('ยืนยันชุดข้อมูล')
+  await follow('ทดสอบทุกรายการ')
+  await press('ทดสอบทั้งหมด')
+  await jobDone()
+  const found = {
+    aboveReference: /รวม 48,000/,
+    aboveBudget: /รวม 48,000/,
+    methodLimit: /รวม 640,000/,
+    sellerShare: /รวม 688,000/,
+    splitting: /ไม่พบรายการ/,
+    ageing: /ไม่พบรายการ/,
+  }
+  for (const [kind, text] of Object.entries(found)) t.regex(await page.locator(`#test-${kind}`).innerText(), text)
+
+  await page.locator('#test-splitSubject a').first().click()
+  await sees('เกินวงเงิน 28,000 บาท')
+  await press('ร่างข้อตรวจพบ')
+  await heading(page, 'การแบ่งซื้อเรื่องเดียวกัน').waitFor()
+  t.regex(await page.locator('main').innerText(), /ริมโขงไอที.*อำเภอดอนตาล.*288,000.*หอแก้วคอม.*240,000/s)
+
+  await page.goto(ledger)
+  await follow('ถอนชุดข้อมูล')
+  await sees('ข้อตรวจพบที่ 1')
+  await page.locator('[name=reason]').fill('เป็นไฟล์ของหน่วยรับตรวจอื่น')
+  await press('ถอนชุดข้อมูล')
+  await sees('ถอนชุดข้อมูลเมื่อ')
+})

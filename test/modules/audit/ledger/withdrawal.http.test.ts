@@ -1,0 +1,53 @@
+import test from 'ava'
+import {transact} from '#core'
+import {askAllTests} from '#modules/audit/analysis/analysis.actions.ts'
+import {ledgerInFieldwork} from '../../../support/analysis.ts'
+import {textOf} from '../../../support/answers.ts'
+import {comeTo} from '../../../support/working-papers.ts'
+
+const rows = [1, 2].map((at) => ({number: `PV-${at}`, day: '2026-03-02', party: 'ร้าน', amount: 100_00}))
+const reason = 'ไฟล์ของ <b>ปีก่อน</b>'
+
+test('a ledger is withdrawn with its results and samples, which stay and say so', async (t) => {
+  const {deps, auditor, address: path, ledger, read, run} = await ledgerInFieldwork(t, 'payments', rows)
+  const {client} = auditor
+  const result = await run('doubles')
+  const draw = () => client.post(`${path}/samples`, {kind: 'random', size: '1'})
+  const sample = (await draw()).location ?? ''
+  await client.post(`${result}/findings`, {hit: '1'})
+  t.regex(await textOf(auditor, (await read(auditor, path)).withdrawal), /โปรดทบทวน.*A-1.*ข้อตรวจพบที่ 1/)
+  t.is((await client.post(`${path}/withdrawal`, {reason: ' '})).status, 422)
+  t.is((await client.post(`${path}/withdrawal`, {reason})).location, path)
+
+  const page = await read(auditor, path)
+  t.like(page, {
+    state: 'withdrawn',
+    tests: null,
+    tie: null,
+    removal: null,
+    withdrawal: null,
+    hashes: {rows: ledger.rowsHash},
+  })
+  t.true(JSON.stringify(page.history).includes(reason))
+  t.false((await client.get(path)).text.includes('<b>ปี'))
+  const paper = page.withdrawn.items[0].href
+  for (const each of [result, sample, paper, `${paper}/print`, `${path}/tests`, `${path}/samples`])
+    t.regex(await textOf(auditor, each), /ชุดข้อมูลถูกถอนแล้ว/, each)
+
+  t.is((await draw()).status, 409)
+  for (const act of ['tests', 'removal', 'withdrawal', 'confirmation'])
+    t.is((await client.post(`${path}/${act}`, {reason, differenceReason: reason, version: '2'})).status, 409, act)
+  // a request that loaded the ledger before it was withdrawn
+  await t.throwsAsync(transact(deps, auditor.caller, (tx) => askAllTests(tx, ledger)))
+})
+
+test('only the team withdraws, only what was confirmed, and only while papers are written', async (t) => {
+  const {deps, auditor, staff, address: path, engagementId} = await ledgerInFieldwork(t, 'payments', rows)
+  const withdraw = async ({client} = auditor) => (await client.post(`${path}/withdrawal`, {reason})).status
+  t.is(await withdraw(await staff('auditor', 'นอกทีม')), 403)
+  await comeTo(deps, engagementId, 'closed')
+  t.is(await withdraw(), 409)
+  await comeTo(deps, engagementId, 'fieldwork')
+  await deps.db.updateTable('ledger').set({state: 'read', confirmedOn: null}).execute()
+  t.is(await withdraw(), 409)
+})
