@@ -1,7 +1,7 @@
 // All tests by name, and which of them a ledger allows.
 import type {LedgerField} from '../ledger/ledger.ts'
 import {notPositive, oneTime, roundSums, underLimit, unusual} from './amounts.ts'
-import {type TestKind, testKinds} from './analysis.ts'
+import {type TestKind, testGroups, testKinds} from './analysis.ts'
 import {abnormalBalances, unbalanced, unfooted} from './balances.ts'
 import {fieldsFor, type LedgerTest, type Shape} from './book.ts'
 import {emptyCells, unreadCells} from './cells.ts'
@@ -35,7 +35,7 @@ const fieldsOfTest = (kind: TestKind, shape: Shape): LedgerField[] => [
 /** Those too without which its hits cannot be understood: who bought, and what a contract is for. */
 export const fieldsShownBy = (kind: TestKind, shape: Shape): LedgerField[] => [
   ...fieldsOfTest(kind, shape),
-  ...(shape.kind === 'contracts' ? (['description', 'office'] as const) : []),
+  ...(testGroups.procurement.some((each) => each === kind) ? (['description'] as const) : []),
   ...(ledgerTests[kind].consults?.includes('office') ? (['office'] as const) : []),
 ]
 
