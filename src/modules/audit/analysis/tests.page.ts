@@ -50,7 +50,7 @@ type TestsRead = {ended: readonly Reviewed<ListedResult>[]; usual: Usual; progre
 export function testsPage(read: LedgerRead, {ended, usual, progress}: TestsRead, t: Translate) {
   const {ledger, writes} = read
   const path = testsPath(ledger)
-  const tests = ledger.state === 'confirmed' ? testsFor(shapeOf(ledger)) : []
+  const tests = ledger.confirmedOn ? testsFor(shapeOf(ledger)) : []
   const rowOf = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)
     const open = last?.review?.open ?? last
