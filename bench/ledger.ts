@@ -1,5 +1,6 @@
 // Compares a ledger of 500,000 payments, from its upload to all tests and a sample, with reading its workbook and one
 // pass in plain SQL. Meanwhile it asks the server for a page again and again.
+// `node bench/ledger.ts [rows] [contracts] [mariadb]`; the plain pass is always on the embedded database.
 // `node bench/ledger.ts 500000 contracts` takes a list of e-GP instead, with the tests of procurement.
 import {execFileSync, spawn} from 'node:child_process'
 import {once} from 'node:events'
@@ -12,6 +13,7 @@ import {isDateCell, limits, type Row} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {bangkokDay} from '#thai'
 import {depsOn} from '../test/support/app.ts'
+import {privateServer} from '../test/support/mariadb.ts'
 import {person} from '../test/support/people.ts'
 import {province} from '../test/support/province.ts'
 import {engagementAt} from '../test/support/working-papers.ts'
@@ -19,12 +21,21 @@ import {paymentsWorkbook} from './payments-workbook.ts'
 import {report, startFlags} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 500_000)
-const kind = process.argv[3] === 'contracts' ? 'contracts' : 'payments'
+const kind = process.argv.includes('contracts') ? 'contracts' : 'payments'
 // on the disk that the real database would use, not in memory
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
-const url = `sqlite:${join(folder, 'bench.db')}`
+const mariadb = process.argv.includes('mariadb') ? await privateServer() : null
+const url = await newDatabase('bench')
 
 type Page = {location: string; progress?: object; running?: object; rowCount: number; form: {version: number}}
+
+async function newDatabase(name: string): Promise<string> {
+  if (!mariadb) return `sqlite:${join(folder, `${name}.db`)}`
+  const admin = openDatabase(`${mariadb.address}/mysql`)
+  await sql.raw(`create database ${name} character set utf8mb4 collate utf8mb4_bin`).execute(admin)
+  await admin.destroy()
+  return `${mariadb.address}/${name}`
+}
 
 async function timed(act: () => Promise<unknown>): Promise<number> {
   const from = performance.now()
@@ -150,5 +161,6 @@ try {
   report({name: 'memory of the server while it reads, MB', ratio: mbReading, limit: 300, atLeast: false, detail})
   report({name: 'memory of the server while it tests, MB', ratio: mb, limit: 300, atLeast: false, detail})
 } finally {
+  await mariadb?.stop()
   rmSync(folder, {recursive: true, force: true})
 }

@@ -4,6 +4,7 @@ import {newId} from '#lib'
 import {pagerOf, withQuery} from '#web'
 import {isConsulting} from '../engagement/engagement.ts'
 import {findingPath, takesDrafts} from '../finding/finding.ts'
+import {withdrawalText} from '../ledger/ledgers.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {explanationPath, rankingPath, resultPath, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
@@ -30,7 +31,8 @@ export function basisOf(ledger: LedgerTable, {results}: Ranking, t: Translate): 
     earlier: earlier.length,
   }
   const names = earlier.map(({kind}) => nameOf(kind, t)).join(', ')
-  return Object.entries(counts).flatMap(([name, number]) => (number > 0 ? t(`hit.basis.${name}`, {number, names}) : []))
+  const basis = Object.entries(counts).map(([name, number]) => number > 0 && t(`hit.basis.${name}`, {number, names}))
+  return [withdrawalText(ledger, t), ...basis].filter((text) => typeof text === 'string')
 }
 
 export async function rankingPage(db: Reader, read: LedgerRead, query: Record<string, string>, locale: Locale) {

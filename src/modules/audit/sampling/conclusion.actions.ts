@@ -4,6 +4,8 @@ import {conflict} from '#lib'
 import {cleanLines} from '#thai'
 import {draftFindingFrom} from '../analysis/in-paper.actions.ts'
 import {findings} from '../finding/finding.store.ts'
+import {ledgers} from '../ledger/ledger.store.ts'
+import {whyUntestable} from '../ledger/ledger.ts'
 import type {WorkingPaperTable} from '../paper/tables.ts'
 import {writeInPaper} from '../paper/working-paper.actions.ts'
 import {paperFields} from '../paper/working-paper.fields.ts'
@@ -36,6 +38,12 @@ function rewrite(paper: WorkingPaperTable, {concluded}: TickSheet, texts: Texts)
   return {changes, hasRemnants}
 }
 
+/** @throws Refusal conflict: the sample is of a ledger that was withdrawn */
+async function requireStandingLedger(tx: Tx, {ledgerId}: Examination['sample']): Promise<void> {
+  const why = ledgerId && whyUntestable(await ledgers.locked(tx, ledgerId, null))
+  if (why) throw conflict(why)
+}
+
 /** Fits into the text of a finding. */
 const maxListLength = 7000
 
@@ -57,6 +65,7 @@ function exceptionLines(examination: Examination): string[] {
 export async function concludeSheet(tx: Tx, ref: SheetRef, version: number) {
   const locked = await lockSheet(tx, ref, version)
   const {paper, sheet} = locked
+  await requireStandingLedger(tx, locked.sample)
   const evaluation = evaluate(locked)
   if (!evaluation) throw conflict(`sampling.obstacle.${obstacleOf(locked)}`)
   if (isConcluded(sheet)) throw conflict('sampling.problem.concluded')
@@ -94,6 +103,7 @@ export async function findingOf(db: Reader, ability: Ability, sheet: TickSheet) 
 /** Signatures stay valid. @returns its id @throws Refusal as `lockSheet` and `addFinding`; conflict */
 export async function findingFromSheet(tx: Tx, ref: SheetRef): Promise<string> {
   const {engagement, paper, sample, sheet} = await lockSheet(tx, ref, null)
+  await requireStandingLedger(tx, sample)
   if (!sheet.concluded || !isConcluded(sheet)) throw conflict('sampling.problem.notConcluded')
   if (!sample.items.some((item) => isException(sheet, item))) throw conflict('sampling.problem.noException')
   if (await findingOf(tx.db, tx.ability, sheet)) throw conflict('sampling.problem.findingAlready')
