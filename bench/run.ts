@@ -15,6 +15,7 @@ const measures = [
   'compliance',
   'import',
   'ledger',
+  'schedule',
   'report-flood',
   'mail',
   'search',

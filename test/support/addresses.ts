@@ -223,6 +223,8 @@ const schedule: Record<string, May> = {
   'GET /audit/schedule': seesAuditors,
   'GET /audit/schedule/print': seesAuditors,
   'GET /audit/schedule/comparison': seesAuditors,
+  'GET /audit/schedule/proposal': headsAudit,
+  'POST /audit/schedule/proposal': headsAudit,
   'GET /audit/schedule/slots/new': headsAudit,
   'POST /audit/schedule/slots': headsAudit,
   'GET /audit/schedule/slots/:slot': seesAuditors,

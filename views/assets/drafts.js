@@ -96,8 +96,10 @@ document.addEventListener('input', ({target}) => {
 
 document.addEventListener(
   'submit',
-  ({target: form}) => {
+  ({target: form, submitter}) => {
     settle(false)
+    // such a button saves nothing: the form comes back filled in
+    if (submitter?.formMethod === 'get') return
     if (form.matches('[action="/sign-out"], [data-leaves]')) sessionStorage.clear()
     // the form that is kept for the village bears the officer's name; matters that wait stay
     if (form.matches('[action="/sign-out"]')) globalThis.caches?.delete('entry')

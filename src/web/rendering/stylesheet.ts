@@ -46,6 +46,7 @@ export const own = [
   'engagement',
   'matrix',
   'schedule',
+  'timeline',
   'quality',
   'assessment',
   'meeting',

@@ -20,7 +20,7 @@ test('an audit is placed with an auditor: it stands in his months, and he is on 
   t.is(page.unplaced[0].left, 10)
   await place(other, {personDays: '10'})
   t.deepEqual((await read(chief, scheduleYear)).unplaced, [])
-  const html = (await chief.client.get(scheduleYear)).text
+  const html = (await chief.client.get(page.timeline.table)).text
   t.regex(html, /<a class="slot-title" href="[^"]+">ตรวจสอบโครงการปรับปรุงถนน/)
   t.regex(html, /ว่าง 11 จาก 22 วัน/)
   t.regex(html, /5 ธ\.ค\.|6 ธ\.ค\./, 'holidays are told')

@@ -77,6 +77,7 @@ test('what lies over another slot of the same auditor is never free of problem a
       const there = {...slotOf(other), officialId: 'a', engagementId: same ? 'x' : 'y', title: 'อีกงาน'}
       const placed = {...slotOf(one), officialId: 'a'}
       const around = {
+        name: 'ก',
         engagementId: 'x',
         fiscalYear: 2571,
         plannedMonths: null,

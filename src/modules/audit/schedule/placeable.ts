@@ -8,7 +8,14 @@ import type {ToPlace} from './schedule.store.ts'
 import {monthsIn} from './working-time.ts'
 
 /** Something that can be placed, as the form offers it. */
-type Placeable = {value: string; label: string; fromDay: Day | null; toDay: Day | null; personDays: number}
+export type Placeable = {
+  value: string
+  year: number
+  label: string
+  fromDay: Day | null
+  toDay: Day | null
+  personDays: number
+}
 
 export const placeablesOf = (
   engagements: readonly ToPlace[],
@@ -17,12 +24,14 @@ export const placeablesOf = (
 ): Placeable[] => [
   ...engagements.map((row) => ({
     value: `engagement.${row.id}`,
+    year: row.fiscalYear,
     label: `${nameOf(row, t)} · ${row.title}`,
     ...firstMonths(row.fiscalYear, row.months),
     personDays: Math.max(1, row.personDays - row.placed),
   })),
   ...items.map((item) => ({
     value: `item.${item.lineageId}`,
+    year: item.year,
     label: t('schedule.itemToOpen', {year: item.year, what: item.what}),
     ...firstMonths(item.year, JSON.parse(item.months) as number[]),
     personDays: item.personDays,

@@ -1,4 +1,4 @@
-// The schedule of a year on one A4 sheet in landscape format.
+// The schedule of a year as a table for signing, in landscape format.
 import {translator} from '#core'
 import {rowsOf, type ScheduleRead} from './schedule.page.ts'
 import {scheduleOf} from './slot.ts'

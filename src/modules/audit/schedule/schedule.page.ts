@@ -14,7 +14,7 @@ import {leavePath, leavesPath} from './leave.ts'
 import type {ToPlace} from './schedule.store.ts'
 import {type Away, holidaysIn, type MonthOf, monthsOf, type Shown, yearsWithoutTable} from './schedule.ts'
 import type {SlotRow} from './slot.store.ts'
-import {schedulePath, slotPath} from './slot.ts'
+import {placePath, schedulePath, slotPath} from './slot.ts'
 import {type Month, monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
 
 export type ScheduleRead = {
@@ -136,7 +136,7 @@ const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Transl
 })
 
 /** What the form of a slot would send, for dragging it with the mouse. */
-const dragOf = ({id, fromDay, toDay, personDays, version}: SlotRow) => ({
+export const dragOf = ({id, fromDay, toDay, personDays, version}: SlotRow) => ({
   action: slotPath(id),
   from: fromDay,
   to: toDay,
@@ -150,7 +150,7 @@ const awayOf = ({leave, span}: Away, lang: Lang, t: Translate) => ({
 })
 
 /** `3–14 พ.ย. 2570`. A month or year that both dates share is written once. */
-function formatSpan({fromDay, toDay}: Span, lang: Lang): string {
+export function formatSpan({fromDay, toDay}: Span, lang: Lang): string {
   const to = formatDay(toDay, lang, 'short')
   if (fromDay === toDay) return to
   const from =
@@ -158,7 +158,10 @@ function formatSpan({fromDay, toDay}: Span, lang: Lang): string {
   return from.includes(' ') ? `${from} – ${to}` : `${from}–${to}`
 }
 
-function noticesOf(months: readonly Month[], calendar: Calendar, t: Translate) {
+export const formatMonths = (months: readonly number[], t: Translate): string =>
+  months.map((month) => t(`audit.month.${month}`)).join(' ')
+
+export function noticesOf(months: readonly Month[], calendar: Calendar, t: Translate) {
   const years = yearsWithoutTable(months, calendar)
   if (years.length === 0) return []
   const named = years.map((year) => String(Number(year) + 543)).join(', ')
@@ -177,8 +180,7 @@ const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
 
 /** Items of the plan without an engagement, and engagements with person-days still to be placed. */
 function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
-  const formatMonths = (months: readonly number[]) => months.map((month) => t(`audit.month.${month}`)).join(' ')
-  const place = (key: string, id: string) => (leads ? `${schedulePath}/slots/new?year=${year}&${key}=${id}` : null)
+  const place = (key: string, id: string) => (leads ? placePath(year, `${key}.${id}`) : null)
   return [
     ...toPlace
       .filter(({personDays, placed}) => placed < personDays)
@@ -186,7 +188,7 @@ function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: 
         title: row.title,
         href: engagementPath(row.id) as string | null,
         under: nameOf(row, t),
-        months: formatMonths(row.months),
+        months: formatMonths(row.months, t),
         personDays: row.personDays,
         left: row.personDays - row.placed,
         place: place('engagement', row.id),
@@ -195,7 +197,7 @@ function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: 
       title: item.what,
       href: null,
       under: t('schedule.notOpened', {agency: item.agencyName}),
-      months: formatMonths(JSON.parse(item.months) as number[]),
+      months: formatMonths(JSON.parse(item.months) as number[], t),
       personDays: item.personDays,
       left: item.personDays,
       place: place('item', item.lineageId),

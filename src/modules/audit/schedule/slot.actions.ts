@@ -12,6 +12,7 @@ import {lockAuditor, lookBackEnds, plannedMonths, slots, slotsAround} from './sl
 import {
   type Accepted,
   type Around,
+  isCutShort,
   type Placing,
   problemsOf,
   scheduleOf,
@@ -19,11 +20,18 @@ import {
   type Warning,
   warningsOf,
 } from './slot.ts'
-import {monthAround} from './working-time.ts'
+import {monthAround, spread} from './working-time.ts'
 
 const nameOf = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
   auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
 })
+
+/** The id in `engagement.<id>`, or that of an engagement which this opens for `item.<lineage>` of the approved plan. */
+export async function engagementToPlace(tx: Tx, what: string): Promise<string> {
+  const [kind, id = ''] = what.split('.')
+  if (kind !== 'engagement' && kind !== 'item') throw invalidField('what', 'form.choiceUnknown')
+  return kind === 'item' ? openPlanned(tx, id) : id
+}
 
 /**
  * Places an auditor's work on an engagement, or on an item of the approved plan, for which this opens an engagement.
@@ -31,23 +39,31 @@ const nameOf = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
  * @returns where the schedule shows it
  * @throws Refusal invalid at fields with impossible values; with `warnings` in its detail if there are objections
  */
-export async function placeSlot(
+export const placeSlot = (tx: Tx, {officialId, ...input}: Placing & Accepted & {what: string}): Promise<string> =>
+  placeTeam(tx, [officialId], input)
+
+/** The same for several auditors on the same days, who share the person-days evenly. */
+export async function placeTeam(
   tx: Tx,
-  {what, accept, reason, ...slot}: Placing & Accepted & {what: string},
+  officialIds: readonly string[],
+  {what, accept, reason, fromDay, toDay, personDays}: Omit<Placing, 'officialId'> & Accepted & {what: string},
 ): Promise<string> {
-  const [kind, id = ''] = what.split('.')
-  if (kind !== 'engagement' && kind !== 'item') throw invalidField('what', 'form.choiceUnknown')
-  const engagementId = kind === 'item' ? await openPlanned(tx, id) : id
-  const engagement = await engagementFor(tx, engagementId, 'lead', null)
-  const acceptedReason = await checkPlacing(tx, engagement, slot, {accept, reason}, null)
-  await slots.add(tx, {engagementId, ...slot, reason: acceptedReason}, 'slot-placed', {
-    unitId: engagement.unitId,
-    after: await nameOf(tx, slot),
-    ...(acceptedReason ? {reason: acceptedReason} : {}),
-  })
-  await refuseImpaired(tx, engagement, slot)
-  await joinTeam(tx, engagement, slot.officialId, slot)
-  return scheduleOf(fiscalYearOf(slot.fromDay))
+  const engagement = await engagementFor(tx, await engagementToPlace(tx, what), 'lead', null)
+  await requireInService(tx, engagement, officialIds)
+  const shares = spread(
+    personDays,
+    officialIds.map(() => 1),
+  )
+  const team = officialIds.map((officialId, at) => ({officialId, fromDay, toDay, personDays: shares[at] ?? 0}))
+  for (const slot of await checkPlacings(tx, engagement, team, {accept, reason}, null))
+    await slots.add(tx, {engagementId: engagement.id, ...slot}, 'slot-placed', {
+      unitId: engagement.unitId,
+      after: await nameOf(tx, slot),
+      ...(slot.reason ? {reason: slot.reason} : {}),
+    })
+  await refuseImpaired(tx, engagement, officialIds, fromDay)
+  for (const slot of team) await joinTeam(tx, engagement, slot.officialId, slot)
+  return scheduleOf(fiscalYearOf(fromDay))
 }
 
 /** Changes the days or the auditor, who joins the team. @throws Refusal as `placeSlot`; conflict: changed meanwhile */
@@ -57,15 +73,21 @@ export async function moveSlot(
   {version, accept, reason, ...slot}: Placing & Accepted & {version: number},
 ): Promise<string> {
   const {row, engagement} = await slotFor(tx, id, version)
-  const acceptedReason = await checkPlacing(tx, engagement, slot, {accept, reason}, id)
+  // The slot of somebody who has left the unit or is barred by now can still be ended.
+  const assigns = !isCutShort(row, slot)
+  if (assigns) await requireInService(tx, engagement, [slot.officialId])
+  const [checked] = await checkPlacings(tx, engagement, [slot], {accept, reason}, id)
+  const acceptedReason = checked?.reason ?? null
   await slots.change(tx, row, {...slot, reason: acceptedReason}, 'slot-moved', {
     unitId: engagement.unitId,
     before: await nameOf(tx, row),
     after: await nameOf(tx, slot),
     ...(acceptedReason ? {reason: acceptedReason} : {}),
   })
-  await refuseImpaired(tx, engagement, slot)
-  await joinTeam(tx, engagement, slot.officialId, slot)
+  if (assigns) {
+    await refuseImpaired(tx, engagement, [slot.officialId], slot.fromDay)
+    await joinTeam(tx, engagement, slot.officialId, slot)
+  }
   return scheduleOf(fiscalYearOf(slot.fromDay))
 }
 
@@ -96,30 +118,40 @@ async function slotFor(tx: Tx, id: string, version: number) {
   return {row, engagement}
 }
 
-/** @returns the reason to store, or null if there are no objections */
-async function checkPlacing(
+async function requireInService(tx: Tx, {unitId}: EngagementTable, officialIds: readonly string[]): Promise<void> {
+  const auditors = await visibleAuditors(tx.db, tx.ability)
+  if (!officialIds.every((id) => auditors.some((row) => row.id === id && row.unitId === unitId)))
+    throw invalidField('officialId', 'schedule.problem.notInService')
+}
+
+/** What holds for the whole team is said once. */
+const distinct = <T>(all: T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
+
+/** @returns the slots, each with the reason to store, or null if there are no objections to it */
+async function checkPlacings(
   tx: Tx,
   engagement: EngagementTable,
-  slot: Placing,
+  team: readonly Placing[],
   {accept, reason}: Accepted,
   except: string | null,
-): Promise<string | null> {
-  const auditors = await visibleAuditors(tx.db, tx.ability)
-  if (!auditors.some(({id, unitId}) => id === slot.officialId && unitId === engagement.unitId))
-    throw invalidField('officialId', 'schedule.problem.notInService')
-  await lockAuditor(tx.db, slot.officialId)
-  const around = await aroundOf(tx, engagement, slot, except)
-  const warnings = warningsOf(slot, around)
+) {
+  const checked = []
+  for (const slot of team) {
+    await lockAuditor(tx.db, slot.officialId)
+    const around = await aroundOf(tx, engagement, slot, except)
+    checked.push({slot, warnings: warningsOf(slot, around), problems: problemsOf(slot, around)})
+  }
+  const warnings = distinct(checked.flatMap((each) => each.warnings))
   const open = warnings.filter(({kind}) => !accept.includes(kind))
   const problems: Problem[] = [
-    ...problemsOf(slot, around),
+    ...distinct(checked.flatMap((each) => each.problems)),
     ...open.map(({message}) => ({field: 'accept', message})),
     ...(open.length === 0 && warnings.length > 0 && reason === null
       ? [{field: 'reason', message: {key: 'form.required'}}]
       : []),
   ]
   if (problems.length > 0) throw warned(problems, warnings)
-  return warnings.length > 0 ? reason : null
+  return checked.map((each) => ({...each.slot, reason: each.warnings.length > 0 ? reason : null}))
 }
 
 const warned = (problems: Problem[], warnings: Warning[]) =>
@@ -134,6 +166,7 @@ async function aroundOf(
 ): Promise<Around> {
   const months = {fromDay: monthAround(slot.fromDay).fromDay, toDay: monthAround(slot.toDay).toDay}
   return {
+    name: (await nameOf(tx, slot)).auditor ?? '',
     engagementId: id,
     fiscalYear,
     plannedMonths: await plannedMonths(tx.db, planItemId),
@@ -147,16 +180,22 @@ async function aroundOf(
  * Checked after the slot is saved, because the engagement may begin with it.
  * @throws Refusal invalid at `officialId`
  */
-async function refuseImpaired(tx: Tx, engagement: EngagementTable, {officialId, fromDay}: Placing): Promise<void> {
-  const found = await impairmentsOf(tx.db, engagement, [officialId], fromDay)
+async function refuseImpaired(
+  tx: Tx,
+  engagement: EngagementTable,
+  officialIds: readonly string[],
+  fromDay: Day,
+): Promise<void> {
+  const found = await impairmentsOf(tx.db, engagement, officialIds, fromDay)
   const barring = found.filter(({bars}) => bars)
   if (barring.length === 0) return
   const problems: Problem[] = []
-  for (const {kind, reference, what} of barring) {
+  for (const {officialId, kind, reference, what} of barring) {
+    const name = (await nameOf(tx, {officialId})).auditor ?? ''
     const until = kind === 'look-back' && reference ? await lookBackEnds(tx.db, officialId, reference) : null
     const message: Message = until
-      ? {key: 'schedule.problem.lookBack', values: {what, until}}
-      : {key: 'schedule.problem.impaired', values: {what}}
+      ? {key: 'schedule.problem.lookBack', values: {name, what, until}}
+      : {key: 'schedule.problem.impaired', values: {name, what}}
     problems.push({field: 'officialId', message})
   }
   throw invalid(problems)

@@ -2,21 +2,34 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, type FormState, field, formGroup, type Input, type Routes, readerOf, show, translatorFor} from '#web'
-import {choices, optionalText, problemAt, requiredText} from '#web/fields'
+import {
+  type Ctx,
+  type FormState,
+  field,
+  formGroup,
+  type Input,
+  queryOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+} from '#web'
+import {anyTicked, choices, optionalText, problemAt, requiredText} from '#web/fields'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {unopenedItems} from '../engagement/engagement-list.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {plansPath} from '../plan/annual-audit-plan.ts'
 import {requireAuditors} from '../set-up.ts'
+import {teamValues} from './first-free.ts'
 import {placeablesOf} from './placeable.ts'
 import {engagementsToPlace} from './schedule.store.ts'
-import {aboveSchedule, auditorChoice, auditorField, checkSpan, onlyAuditor, spanFields} from './schedule-forms.ts'
-import {moveSlot, placeSlot, removeSlot, splitSlot} from './slot.actions.ts'
+import {aboveSchedule, auditorChoice, auditorField, checkSpan, spanFields} from './schedule-forms.ts'
+import {moveSlot, placeTeam, removeSlot, splitSlot} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
-import {schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
+import {mostPersonDays, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
+import {hrefOf, viewOf} from './timeline/timeline.ts'
 import {lengthOf} from './working-time.ts'
 
 const slots = `${schedulePath}/slots`
@@ -25,7 +38,10 @@ const one = `${slots}/:slot`
 const slotFields = {
   ...auditorField,
   ...spanFields,
-  personDays: field.integer(1, 400, {label: 'schedule.slot.personDays', help: 'schedule.slot.personDaysHelp'}),
+  personDays: field.integer(1, mostPersonDays, {
+    label: 'schedule.slot.personDays',
+    help: 'schedule.slot.personDaysHelp',
+  }),
   accept: field.custom(
     {kind: 'checkboxes', label: 'schedule.slot.accept', help: 'schedule.slot.acceptHelp'},
     choices(warningKinds),
@@ -33,18 +49,36 @@ const slotFields = {
   reason: field.parsedBy(field.textarea(2000, {label: 'schedule.slot.reason', rows: 2}), optionalText(2000)),
 }
 
-function checkDays({fromDay, toDay, personDays = 0}: Partial<Input<typeof slotFields>>) {
-  if (!fromDay || !toDay) return []
-  if (toDay < fromDay) return checkSpan({fromDay, toDay})
-  const count = lengthOf({fromDay, toDay})
-  return personDays > count ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : []
+const teamFields = {
+  // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
+  what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)),
+  ...slotFields,
+  officialId: field.custom(
+    {kind: 'checkboxes', label: 'schedule.slot.auditor'},
+    anyTicked().refine((ids) => ids.length > 0, 'form.choiceRequired'),
+  ),
+  personDays: field.integer(1, mostPersonDays, {label: 'schedule.slot.personDays', help: 'schedule.slot.teamDaysHelp'}),
 }
 
-/** Each warning has to be ticked, and a reason given. */
+function checkDays({
+  officialId,
+  fromDay,
+  toDay,
+  personDays = 0,
+}: Partial<Input<typeof slotFields> | Input<typeof teamFields>>) {
+  const people = [officialId].flat().length
+  const tooFew = personDays < people ? [problemAt('personDays', 'schedule.problem.fewerThanPeople', {people})] : []
+  if (!fromDay || !toDay) return tooFew
+  if (toDay < fromDay) return [...tooFew, ...checkSpan({fromDay, toDay})]
+  const count = lengthOf({fromDay, toDay})
+  return personDays > count * people ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : tooFew
+}
+
+/** Each kind of warning has to be ticked, and a reason given. */
 function warningWidgets({detail}: FormState, t: Translate) {
-  const options = ((detail.warnings ?? []) as Warning[]).map(({kind, message}) => ({
+  const options = [...Map.groupBy((detail.warnings ?? []) as Warning[], ({kind}) => kind)].map(([kind, warnings]) => ({
     value: kind,
-    label: t(message.key, message.values),
+    label: warnings.map(({message}) => t(message.key, message.values)).join(' · '),
   }))
   return options.length > 0 ? {accept: {options}} : {accept: null, reason: null}
 }
@@ -59,28 +93,27 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       return once(() => readChoices(ctx, deps))
     },
     requireOpen: requireAuditors(deps),
-    async model(offer, {page}, ctx) {
+    view: 'audit/schedule/place',
+    async model(offer, {page, form}, ctx) {
       const t = translatorFor(ctx)
-      const shown = await page()
-      if (shown.refused || (await offer()).placeables.length > 0) return shown
+      const {placeables, found, year} = await offer()
+      const shown = {
+        ...(await page()),
+        find: {action: `${slots}/new`, year, found},
+        hasWarnings: 'accept' in form.fields,
+      }
+      if (shown.refused || placeables.length > 0) return shown
       const items = [{text: t('auditStart.plan.label'), href: plansPath}]
       return {...shown, refused: {tone: 'info', title: t('schedule.problem.nothingToPlace'), text: null, items}}
     },
-    // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
-    fields: {what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)), ...slotFields},
+    fields: teamFields,
     async widgets(offer, t, _, state) {
       const {placeables, auditors} = await offer()
       return {what: {options: placeables}, ...auditorChoice(auditors), ...warningWidgets(state, t)}
     },
-    async values(offer, {query}) {
-      const {placeables, auditors} = await offer()
-      const chosen = placeables.find(
-        ({value}) => value === `engagement.${query.engagement}` || value === `item.${query.item}`,
-      )
-      return {...chosen, what: chosen?.value, ...onlyAuditor(auditors)}
-    },
+    values: async (offer) => (await offer()).values,
     check: checkDays,
-    run: (tx, _, input) => placeSlot(tx, input),
+    run: (tx, _, {officialId, ...input}) => placeTeam(tx, officialId, input),
     redirect: (location) => location,
     flash: 'schedule.said.placed',
     created: true,
@@ -117,7 +150,9 @@ function changeRoutes(router: Routes, deps: Deps): void {
     }),
     values: (slot) => slot,
     check: checkDays,
-    run: (tx, {id}, input, {version}) => moveSlot(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => moveSlot(tx, id, {...input, version}).then(() => input.fromDay),
+    // A bar that was dragged in a month leads back to that month.
+    redirect: (fromDay, _, ctx) => hrefOf(viewOf(queryOf(ctx), fiscalYearOf(fromDay))),
     flash: 'schedule.said.moved',
   })
   form('split', {
@@ -159,9 +194,11 @@ async function readChoices(ctx: Ctx, deps: Deps) {
   const unit = await ownAuditUnit(db, ability, 'lead', 'Engagement')
   const now = fiscalYearOf(clock.today())
   const requested = Number(ctx.query.year)
+  const first = Number.isInteger(requested) && requested > 2400 ? requested : now
   const unopened = []
-  for (const year of new Set([Number.isInteger(requested) && requested > 2400 ? requested : now, now, now + 1]))
+  for (const year of new Set([first, now, now + 1]))
     unopened.push(...(await unopenedItems(db, unit.id, year)).map((row) => ({...row, year})))
   const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, translatorFor(ctx))
-  return {placeables, auditors: await auditorsOf(ctx, deps, unit.id)}
+  const offer = {unitId: unit.id, year: first, placeables, auditors: await auditorsOf(ctx, deps, unit.id)}
+  return {...offer, ...(await teamValues(ctx, deps, offer))}
 }

@@ -20,7 +20,10 @@ const withNames = (db: Reader) =>
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
     .innerJoin('official', 'official.id', 'engagementSlot.officialId')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagementSlot')
+    .select(agencyColumns)
     .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
     .select(['engagement.unitId', 'official.title', 'official.firstName', 'official.surname'])
     .where('engagement.state', '<>', 'cancelled')
@@ -46,7 +49,7 @@ export async function slotsOfYear(db: Reader, ability: Ability, unitId: string, 
     .orderBy('engagementSlot.fromDay')
     .orderBy('engagementSlot.id')
     .execute()
-  return rows.map(named)
+  return rows.map(withAgency).map(named)
 }
 
 export async function visibleSlot(db: Reader, ability: Ability, id: string): Promise<SlotRow | undefined> {
@@ -54,7 +57,7 @@ export async function visibleSlot(db: Reader, ability: Ability, id: string): Pro
     .where('engagementSlot.id', '=', id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
-  return row && named(row)
+  return row && named(withAgency(row))
 }
 
 /** An auditor's own slots, also of engagements that were cancelled. */

@@ -5,6 +5,7 @@ import {problemAt} from '#web/fields'
 import type {EngagementSlotTable} from '../engagement/tables.ts'
 import {
   lengthOf,
+  type Month,
   monthsIn,
   overlap,
   personDaysByMonth,
@@ -17,6 +18,10 @@ import {
 export const schedulePath = '/audit/schedule'
 export const slotPath = (id: string): string => `${schedulePath}/slots/${id}`
 export const scheduleOf = (year: number): string => `${schedulePath}?year=${year}`
+export const placePath = (year: number, what: string): string =>
+  `${schedulePath}/slots/new?year=${year}&${what.replace('.', '=')}`
+
+export const mostPersonDays = 400
 
 /** The warnings. Each has to be ticked, with one reason for all. Words `schedule.warning.<kind>`. */
 export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'] as const
@@ -28,6 +33,7 @@ export type Accepted = {accept: readonly WarningKind[]; reason: string | null}
 
 /** The auditor's other commitments around these days. `slots` does not contain the one that is being moved. */
 export type Around = {
+  name: string
   engagementId: string
   fiscalYear: number
   /** The calendar months (1 to 12) planned for the item. Null outside the plan. */
@@ -38,30 +44,34 @@ export type Around = {
 }
 
 /** Problems that no reason can overrule. */
-export function problemsOf(slot: Placing, {engagementId, fiscalYear, slots}: Around): Problem[] {
+export function problemsOf(slot: Placing, {name, engagementId, fiscalYear, slots}: Around): Problem[] {
   const first = fiscalYearStart(fiscalYear)
   const last = fiscalYearEnd(fiscalYear + 1)
   const same = slots.find((each) => each.engagementId === engagementId && overlap(each, slot))
   return [
     ...(slot.fromDay < first ? [problemAt('fromDay', 'schedule.problem.beforeYear', {day: first})] : []),
     ...(slot.toDay > last ? [problemAt('toDay', 'schedule.problem.afterYear', {day: last})] : []),
-    ...(same ? [problemAt('fromDay', 'schedule.problem.placedAlready', {from: same.fromDay, to: same.toDay})] : []),
+    ...(same
+      ? [problemAt('fromDay', 'schedule.problem.placedAlready', {name, from: same.fromDay, to: same.toDay})]
+      : []),
   ]
 }
 
 /** Warnings that can be accepted with a reason. */
 export function warningsOf(slot: Placing, around: Around): Warning[] {
-  const {engagementId, slots, leaves, calendar, plannedMonths} = around
+  const {name, engagementId, slots, leaves, calendar, plannedMonths} = around
   const away = leaves.filter((leave) => overlap(leave, slot))
   const busy = slots.filter((each) => each.engagementId !== engagementId && overlap(each, slot))
   const working = workingDaysIn(slot, calendar)
   const over = firstMonthOver(slot, around)
   const outside = plannedMonths && !monthsIn(slot).some(({month}) => plannedMonths.includes(month))
   return [
-    ...away.slice(0, 1).map(({fromDay, toDay}) => warning('leave', {from: fromDay, to: toDay})),
-    ...busy.slice(0, 1).map(({title, fromDay, toDay}) => warning('engagement', {title, from: fromDay, to: toDay})),
+    ...away.slice(0, 1).map(({fromDay, toDay}) => warning('leave', {name, from: fromDay, to: toDay})),
+    ...busy
+      .slice(0, 1)
+      .map(({title, fromDay, toDay}) => warning('engagement', {name, title, from: fromDay, to: toDay})),
     ...(slot.personDays > working ? [warning('tooManyDays', {count: working})] : []),
-    ...(over ? [warning('capacity', over)] : []),
+    ...(over ? [warning('capacity', {name, ...over})] : []),
     ...(outside ? [warning('outsideMonths', {month: monthOf(slot.fromDay)})] : []),
   ]
 }
@@ -71,19 +81,35 @@ const warning = (kind: WarningKind, values: Record<string, string | number>): Wa
   message: {key: `schedule.warning.${kind}`, values},
 })
 
+/** An auditor's working days in a month, less his leave and the person-days of his slots. */
+export function daysLeftIn(
+  month: Month,
+  {slots, leaves, calendar}: Pick<Around, 'leaves' | 'calendar'> & {slots: readonly Placing[]},
+): number {
+  const away = leaves.flatMap((leave) => overlap(leave, month) ?? [])
+  const taken = slots
+    .filter((slot) => overlap(slot, month))
+    .reduce((sum, slot) => sum + (personDaysByMonth(slot, calendar).get(month.key) ?? 0), 0)
+  return Math.max(0, workingDaysIn(month, calendar) - workingDaysInAny(away, calendar) - taken)
+}
+
 /** The first month in which the auditor would have more person-days than working days without leave. */
-function firstMonthOver(slot: Placing, {slots, leaves, calendar}: Around) {
-  const own = personDaysByMonth(slot, calendar)
-  const others = slots.map((each) => personDaysByMonth(each, calendar))
+function firstMonthOver(slot: Placing, around: Around) {
+  const own = personDaysByMonth(slot, around.calendar)
   for (const month of monthsIn(slot)) {
-    const away = leaves.flatMap((leave) => overlap(leave, month) ?? [])
-    const taken = others.reduce((sum, shares) => sum + (shares.get(month.key) ?? 0), 0)
-    const left = Math.max(0, workingDaysIn(month, calendar) - workingDaysInAny(away, calendar) - taken)
+    const left = daysLeftIn(month, around)
     const days = own.get(month.key) ?? 0
     if (days > left) return {month: month.month, left, days}
   }
   return null
 }
+
+/** Whether a change only ends a slot earlier. */
+export const isCutShort = (before: Placing, after: Placing): boolean =>
+  after.officialId === before.officialId &&
+  after.fromDay === before.fromDay &&
+  after.toDay < before.toDay &&
+  after.personDays <= before.personDays
 
 /** The two parts of a slot that is split on a day. Together they have the same days and person-days as before. */
 export function splitAt(slot: Span & {personDays: number}, onDay: Day, calendar: Calendar) {

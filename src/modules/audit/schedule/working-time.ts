@@ -6,6 +6,7 @@ import {
   type Day,
   daysBetween,
   fiscalQuarterOf,
+  fiscalYearEnd,
   fiscalYearStart,
   isWorkingDay,
   monthOf,
@@ -22,12 +23,26 @@ export const overlap = (one: Span, other: Span): Span | null => {
 
 export const lengthOf = ({fromDay, toDay}: Span): number => daysBetween(fromDay, toDay) + 1
 
+/** From the first day of any of them to the last. */
+export const hullOf = (spans: readonly Span[]): Span | null =>
+  spans.reduce<Span | null>(
+    (hull, {fromDay, toDay}) => ({
+      fromDay: hull && hull.fromDay < fromDay ? hull.fromDay : fromDay,
+      toDay: hull && hull.toDay > toDay ? hull.toDay : toDay,
+    }),
+    null,
+  )
+
+export const spanOfYear = (year: number): Span => ({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
+
 /** For years without a table of holidays, every weekday counts. */
-export function workingDaysIn({fromDay, toDay}: Span, calendar: Calendar): number {
-  let days = 0
-  for (let day = fromDay; day <= toDay; day = addDays(day, 1)) if (isWorkingDay(day, calendar) !== false) days += 1
+export function workingDaysOf({fromDay, toDay}: Span, calendar: Calendar): Day[] {
+  const days: Day[] = []
+  for (let day = fromDay; day <= toDay; day = addDays(day, 1)) if (isWorkingDay(day, calendar) !== false) days.push(day)
   return days
 }
+
+export const workingDaysIn = (span: Span, calendar: Calendar): number => workingDaysOf(span, calendar).length
 
 /** The working days in any of these periods, each counted once. */
 export function workingDaysInAny(spans: readonly Span[], calendar: Calendar): number {
@@ -61,10 +76,7 @@ export function monthsIn({fromDay, toDay}: Span): Month[] {
 }
 
 /** The twelve months of a fiscal year, from October. */
-export const monthsOfYear = (year: number): Month[] => {
-  const fromDay = fiscalYearStart(year)
-  return monthsIn({fromDay, toDay: addDays(addMonths(fromDay, 12), -1)})
-}
+export const monthsOfYear = (year: number): Month[] => monthsIn(spanOfYear(year))
 
 /**
  * Splits a number into whole parts by weight. The parts add up to it; those with the largest remainders are rounded up.

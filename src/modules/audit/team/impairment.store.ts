@@ -39,9 +39,20 @@ export async function impairmentsInEach(
   officialIds: readonly string[],
   today: Day,
 ): Promise<Impairment[][]> {
+  const records = await impairmentRecords(db, engagements, officialIds, today)
+  return engagements.map((engagement) => findImpairments(records(engagement), engagement, today))
+}
+
+/** The records of each engagement, for those who ask about many days. */
+export async function impairmentRecords(
+  db: Reader,
+  engagements: readonly ImpairmentOf[],
+  officialIds: readonly string[],
+  today: Day,
+): Promise<(engagement: ImpairmentOf) => ImpairmentRecords> {
   const isNeeded = officialIds.length > 0 && engagements.length > 0
   const found = isNeeded ? await foundOf(db, engagements, officialIds, today) : []
-  return engagements.map((engagement) => findImpairments(recordsOf(found, engagement), engagement, today))
+  return (engagement) => recordsOf(found, engagement)
 }
 
 function recordsOf(found: readonly Found[], engagement: ImpairmentOf): ImpairmentRecords {

@@ -1,0 +1,54 @@
+// The days on which auditors can take more work without any warning.
+import {addDays, type Calendar, type Day} from '#thai'
+import {daysLeftIn, type Placing} from './slot.ts'
+import {monthsIn, overlap, type Span, workingDaysIn, workingDaysOf} from './working-time.ts'
+
+export type Diary = {slots: readonly Placing[]; leaves: readonly (Span & {officialId: string})[]; calendar: Calendar}
+
+const diaryOf = ({slots, leaves, calendar}: Diary, officialIds: readonly string[]): Diary => ({
+  slots: slots.filter(({officialId}) => officialIds.includes(officialId)),
+  leaves: leaves.filter(({officialId}) => officialIds.includes(officialId)),
+  calendar,
+})
+
+/** Working days without slot or leave. A month in which he is booked twice on some days has so many fewer. */
+export function freeDays(diary: Diary, officialId: string, span: Span): Day[] {
+  const own = diaryOf(diary, [officialId])
+  return monthsIn(span).flatMap((month) => {
+    const busy = [...own.slots, ...own.leaves].filter((each) => overlap(each, month))
+    const part = overlap(month, span)
+    return (part ? workingDaysOf(part, own.calendar) : [])
+      .filter((day) => !busy.some(({fromDay, toDay}) => fromDay <= day && day <= toDay))
+      .slice(0, daysLeftIn(month, own))
+  })
+}
+
+/** Joins free days into periods. These run over weekends and holidays, unless one of the auditors is busy on them. */
+export function runsOf(diary: Diary, officialIds: readonly string[], days: readonly Day[]): Span[] {
+  const {slots, leaves, calendar} = diaryOf(diary, officialIds)
+  const busy = [...slots, ...leaves]
+  const isBridged = (gap: Span) => workingDaysIn(gap, calendar) === 0 && !busy.some((each) => overlap(each, gap))
+  const runs: Span[] = []
+  for (const day of days) {
+    const last = runs.at(-1)
+    if (last && isBridged({fromDay: addDays(last.toDay, 1), toDay: addDays(day, -1)})) last.toDay = day
+    else runs.push({fromDay: day, toDay: day})
+  }
+  return runs
+}
+
+/** The first so many working days in a row on which all are free. */
+export function firstFreeTogether(
+  diary: Diary,
+  officialIds: readonly string[],
+  count: number,
+  within: Span,
+): Span | null {
+  const free = officialIds.map((id) => new Set(freeDays(diary, id, within)))
+  const shared = workingDaysOf(within, diary.calendar).filter((day) => free.every((days) => days.has(day)))
+  for (const run of runsOf(diary, officialIds, shared)) {
+    const toDay = workingDaysOf(run, diary.calendar)[count - 1]
+    if (toDay) return {fromDay: run.fromDay, toDay}
+  }
+  return null
+}

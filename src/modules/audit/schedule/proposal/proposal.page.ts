@@ -1,0 +1,97 @@
+import {fullName} from '#thai'
+import type {FormModel, PageReader} from '#web'
+import {formatMonths, formatSpan, noticesOf, type ScheduleRead} from '../schedule.page.ts'
+import {type Placing, placePath} from '../slot.ts'
+import {timelineOf} from '../timeline/timeline.page.ts'
+import {type Entry, entryOf, type View} from '../timeline/timeline.ts'
+import {monthsOfYear} from '../working-time.ts'
+import {type Item, type Proposal, personDaysOf, type Reason} from './proposal.ts'
+import type {NamedWork} from './read-situation.ts'
+
+/** The year as it would be, each item with its reasons, and what does not fit. */
+export function proposalPage(
+  read: ScheduleRead,
+  {items, unfit}: Proposal<NamedWork>,
+  form: FormModel,
+  view: View,
+  reader: PageReader,
+) {
+  const {t, lang} = reader
+  const names = new Map([
+    ...read.slots.map(({officialId, name}) => [officialId, name] as const),
+    ...read.auditors.map((row) => [row.id, fullName(row)] as const),
+  ])
+  const titles = new Map([
+    ...read.slots.map(entryOf).map(({what, title}) => [what, title] as const),
+    ...items.map(({work}) => [work.what, work.title] as const),
+  ])
+  const sentenceOf = ({kind, officialId = '', what = '', bar, values}: Reason) =>
+    t(`proposal.reason.${kind}`, {
+      name: names.get(officialId) ?? '',
+      title: titles.get(what) ?? t('engagement.one'),
+      bar: bar ? t(bar.key, bar.values) : '',
+      ...values,
+    })
+  const described = (work: NamedWork, reasons: Reason[]) => ({
+    what: work.what,
+    title: work.title,
+    about: [
+      work.agencyName,
+      t(`proposal.rank.${work.isOrdered ? 'ordered' : (work.level ?? 'none')}`),
+      ...(work.months ? [t('proposal.months', {months: formatMonths(work.months, t)})] : []),
+    ].join(' · '),
+    reasons: [...new Set(reasons.map(sentenceOf))],
+  })
+  const daysOf = (slot: Placing) => `${formatSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
+  return {
+    notices: noticesOf(monthsOfYear(read.year), read.calendar, t),
+    timeline: timelineOf(read, entriesOf(read, items), view, reader),
+    heading: t('proposal.heading', {count: items.length}),
+    items: items.map(({work, cuts, additions, needs, reasons}, at) => ({
+      ...described(work, [...reasons, ...needs.map((what) => ({kind: 'needs', what}))]),
+      tick: form.fields.items?.options[at] ?? null,
+      personDays: personDaysOf(additions),
+      needs,
+      cuts: cuts.map(({slot, remains}) => ({
+        id: slot.id,
+        remains,
+        text: t(remains.length > 0 ? 'proposal.cut' : 'proposal.removed', {
+          name: names.get(slot.officialId) ?? '',
+          before: daysOf(slot),
+          after: remains.map(daysOf).join(', '),
+        }),
+      })),
+      additions: additions.map((slot) => ({...slot, text: `${names.get(slot.officialId)} ${daysOf(slot)}`})),
+    })),
+    unfit: unfit.map(({work, missing, reasons}) => ({
+      ...described(work, reasons),
+      missing,
+      place: placePath(read.year, work.what),
+    })),
+  }
+}
+
+function entriesOf({slots}: ScheduleRead, items: readonly Item<NamedWork>[]): Entry[] {
+  const cutIds = new Set(items.flatMap(({cuts}) => cuts.map(({slot}) => slot.id)))
+  return [
+    ...slots.filter(({id}) => !cutIds.has(id)).map((slot) => ({...entryOf(slot), drag: null})),
+    ...items.flatMap(({work: {what, title, agencyName}, cuts, additions}) => {
+      const href = `#${what}`
+      const as = (kind: Entry['kind']) => (slot: Placing) => ({
+        ...slot,
+        kind,
+        what,
+        title,
+        agencyName,
+        href,
+        workHref: href,
+        drag: null,
+      })
+      return [
+        ...cuts.map(({slot}) => slot).map(as('vacated')),
+        ...cuts.flatMap(({remains}) => remains).map(as('placed')),
+        ...additions.map(as('proposed')),
+      ]
+    }),
+  ]
+}

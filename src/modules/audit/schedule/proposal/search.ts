@@ -1,0 +1,150 @@
+// Finds people and days for one work: it tries every first day, and takes the best.
+import {sum} from '#lib'
+import {type Day, dayNumber, endOfTime, fiscalYearOf, monthOf} from '#thai'
+import {freeDays, runsOf} from '../free-days.ts'
+import {hullOf, lengthOf, overlap, type Span, spanOfYear, workingDaysIn} from '../working-time.ts'
+import {type Booking, personDaysOf, type Reason, type Situation, type Work} from './proposal.ts'
+
+/** What decides between days that would all do. Words `proposal.reason.<aim>`. */
+export type Aim = 'soonest' | 'nearest' | 'early' | 'even'
+
+export type Search = {
+  situation: Situation
+  bookings: readonly Booking[]
+  work: Work
+  aim: Aim
+  personDays: number
+  /** The working days that may be used, in order. */
+  days: readonly Day[]
+  /** The person-days that the works after this one are likely to need. */
+  demandOn(officialId: string, month: number): number
+}
+
+type Auditor = {id: string; free: Set<Day>; spare: Map<number, number>; load: number}
+type Shift = {auditor: Auditor; day: Day}
+
+/** For work that names nobody: one to audit, one to review. */
+const usualTeam = 2
+
+/** Why an auditor gets none of these days of the work. */
+export function exclusionOf(
+  {work, bookings}: Pick<Search, 'work' | 'bookings'>,
+  officialId: string,
+  days: Span,
+): Reason | null {
+  const start = (hullOf([days, ...bookings.filter(({what}) => what === work.what)]) ?? days).fromDay
+  const bar = work.barOf(officialId, start, days.fromDay) ?? work.barOf(officialId, start, days.toDay)
+  if (bar) return {kind: 'barred', officialId, bar}
+  if (work.tied.includes(officialId)) return {kind: 'tied', officialId}
+  const rival = bookings.find((each) => each.officialId === officialId && work.rivals.includes(each.what))
+  return rival ? {kind: 'rival', officialId, what: rival.what} : null
+}
+
+/** As many of the person-days as fit. Others join the team one by one, and only while it cannot do them all. */
+export function findDays(search: Search): Booking[] {
+  const {situation, bookings, work, personDays} = search
+  const auditors = candidatesFor(search)
+  const team = auditors.filter(({id}) => work.team.includes(id))
+  const ranked = [...team, ...auditors.filter((each) => !team.includes(each))]
+  let shifts: Shift[] = []
+  for (let size = Math.min(team.length || usualTeam, ranked.length); size <= ranked.length; size++) {
+    const crew = ranked.slice(0, size)
+    if (size < ranked.length && sum(crew.map(({free}) => free.size)) < personDays) continue
+    shifts = bestShifts(search, crew, auditors)
+    if (shifts.length === personDays) break
+  }
+  return [...Map.groupBy(shifts, ({auditor}) => auditor.id)].flatMap(([officialId, own]) =>
+    runsOf(
+      {...situation, slots: bookings},
+      [officialId],
+      own.map(({day}) => day),
+    ).map((run) => ({
+      id: null,
+      what: work.what,
+      officialId,
+      ...run,
+      personDays: workingDaysIn(run, situation.calendar),
+    })),
+  )
+}
+
+/** Those with the least work first; for what is urgent, those who would be done first. */
+function candidatesFor(search: Search): Auditor[] {
+  const {situation, bookings, days, aim, personDays, demandOn} = search
+  const fromDay = days[0]
+  const toDay = days.at(-1)
+  if (!fromDay || !toDay) return []
+  const allowed = new Set(days)
+  const year = spanOfYear(fiscalYearOf(fromDay))
+  const doneOn = ({free}: Auditor) =>
+    aim === 'soonest' ? ([...free][Math.ceil(personDays / usualTeam) - 1] ?? endOfTime) : ''
+  return situation.auditors
+    .filter((id) => !exclusionOf(search, id, {fromDay: toDay, toDay}))
+    .map((id) => {
+      const free = freeDays({...situation, slots: bookings}, id, {fromDay, toDay}).filter((day) => allowed.has(day))
+      const months = [...Map.groupBy(free, monthOf)]
+      return {
+        id,
+        free: new Set(free),
+        spare: new Map(months.map(([month, own]) => [month, own.length - demandOn(id, month)])),
+        load: personDaysOf(bookings.filter((each) => each.officialId === id && overlap(each, year))),
+      }
+    })
+    .filter(({free}) => free.size > 0)
+    .sort((a, b) => doneOn(a).localeCompare(doneOn(b)) || a.load - b.load)
+}
+
+function bestShifts(search: Search, crew: readonly Auditor[], all: readonly Auditor[]): Shift[] {
+  const {work, personDays} = search
+  const days = search.days.filter((day) => crew.some(({free}) => free.has(day)))
+  const own = search.bookings.filter(({what}) => what === work.what)
+  const start = hullOf(own)?.fromDay ?? endOfTime
+  const costOf = costsFor(search, all)
+  let best = {shifts: [] as Shift[], cost: [Infinity]}
+  for (const [at, fromDay] of days.entries()) {
+    // The look-back counts from the first day of the work, so an earlier start can bar those who are on it already.
+    if (fromDay < start && own.some((each) => work.barOf(each.officialId, fromDay, each.toDay))) continue
+    const rest = {fromDay, toDay: days.at(-1) ?? fromDay}
+    const allowed = crew.filter(({id}) => !exclusionOf({work, bookings: own}, id, rest))
+    const shifts = fill(allowed, days.slice(at), personDays)
+    if (shifts[0]?.day !== fromDay || shifts.length < best.shifts.length) continue
+    const cost = [-shifts.length, ...costOf(shifts, {fromDay, toDay: shifts.at(-1)?.day ?? fromDay})]
+    const difference = cost.map((each, place) => each - (best.cost[place] ?? 0)).find((each) => each !== 0) ?? 0
+    if (difference < 0) best = {shifts, cost}
+  }
+  return best.shifts
+}
+
+function fill(crew: readonly Auditor[], days: readonly Day[], personDays: number): Shift[] {
+  const shifts: Shift[] = []
+  for (const day of days)
+    for (const auditor of crew) {
+      if (auditor.free.has(day)) shifts.push({auditor, day})
+      if (shifts.length === personDays) return shifts
+    }
+  return shifts
+}
+
+/** What speaks against some days, the weightiest first. Among equals the earliest win. */
+function costsFor({situation, work, aim}: Search, all: readonly Auditor[]) {
+  const before = hullOf(situation.slots.filter(({what}) => what === work.what))
+  return (shifts: readonly Shift[], span: Span): number[] => {
+    if (aim === 'soonest') return [dayNumber(span.toDay)]
+    let crowdedOut = 0
+    let room = 0
+    for (const [month, ofMonth] of Map.groupBy(shifts, ({day}) => monthOf(day))) {
+      const average = sum(all.map(({spare}) => spare.get(month) ?? 0)) / all.length
+      for (const [auditor, {length}] of Map.groupBy(ofMonth, (shift) => shift.auditor)) {
+        const spare = Math.max(0, Math.round(auditor.spare.get(month) ?? 0))
+        crowdedOut += Math.max(0, length - spare)
+        room += length * Math.round(spare + average)
+      }
+    }
+    // It is shortest where the whole team works together, without a break.
+    const duration = workingDaysIn(span, situation.calendar)
+    // The agency may have been notified of the first day.
+    if (before)
+      return [Number(span.fromDay < before.fromDay), crowdedOut, lengthOf(hullOf([before, span]) ?? span), duration]
+    return aim === 'early' ? [crowdedOut, duration] : [crowdedOut, duration, -room]
+  }
+}

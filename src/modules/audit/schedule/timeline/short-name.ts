@@ -1,0 +1,43 @@
+// Names short enough to stand in or beside a bar.
+
+const words = new Intl.Segmenter('th', {granularity: 'word'})
+
+/** What nearly every title begins with. */
+const opening = /^(?:(?:งาน)?ตรวจสอบ|การ(?!เงิน|คลัง)|โครงการ|audit of (?:the )?|\s)+/i
+const looseEnd = /(?:(?:และ|ของ|เพื่อ|ผ่าน|\s)(?:การ)?)+$/
+
+/** Thai vowels and tone marks above and below a letter take no room. */
+export const lettersIn = (text: string): number => text.replace(/\p{Mn}/gu, '').length
+
+const wordsOf = (text: string) => [...words.segment(text)].map(({segment}) => segment)
+
+function beginningOf(text: string, most: number): string {
+  let beginning = ''
+  for (const word of wordsOf(text)) {
+    if (lettersIn(beginning + word) > most) break
+    beginning += word
+  }
+  return beginning.replace(looseEnd, '') || [...(wordsOf(text)[0] ?? '')].slice(0, 12).join('')
+}
+
+const subjectOf = (title: string) => title.replace(opening, '') || title
+
+const shortened = (text: string, most: number) => (lettersIn(text) <= most ? text : `${beginningOf(text, most)}…`)
+
+/** By title. Titles that begin alike are told apart by the words at which they part. */
+export function shortNames(titles: readonly string[], most: number): Map<string, string> {
+  const names = new Map<string, string>()
+  for (const [name, alike] of Map.groupBy(new Set(titles), (title) => shortened(subjectOf(title), most))) {
+    const split = alike.map((title) => wordsOf(subjectOf(title)))
+    for (const [at, title] of alike.entries()) {
+      const own = split[at] ?? []
+      const parting = own.findIndex((word, place) => split.some((other) => other[place] !== word))
+      const rest = own.slice(parting).join('').trim()
+      names.set(
+        title,
+        parting < 1 ? name : `${beginningOf(subjectOf(title), most / 2)}…${shortened(rest, most / 2 + 2)}`,
+      )
+    }
+  }
+  return names
+}

@@ -1,0 +1,200 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {problemsOf, read, send} from '../../support/audit-plans.ts'
+import {
+  accepting,
+  placing,
+  proposalYear,
+  relativeAt,
+  scheduleYear,
+  toPlace,
+  yearToSchedule,
+} from '../../support/schedule.ts'
+
+type Days = {officialId: string; fromDay: string; toDay: string; personDays: number}
+
+const listed = (slots: Days[]) =>
+  slots.map((each) => `${each.fromDay} ${each.toDay} ${each.personDays} ${each.officialId}`).sort()
+const stored = async ({db}: Deps) => listed(await db.selectFrom('engagementSlot').selectAll().execute())
+const peopleOf = ({additions}: {additions: Days[]}) => [...new Set(additions.map(({officialId}) => officialId))]
+const ill = (officialId: string, fromDay: string, toDay: string) => ({
+  officialId,
+  kind: 'sick',
+  fromDay,
+  toDay,
+  note: '',
+})
+const leaves = '/audit/schedule/leaves'
+const november = {fromDay: '1/11/2570', toDay: '19/11/2570', personDays: '15'}
+
+test('a proposal stores nothing, and the ticked items are saved as they were shown', async (t) => {
+  const {deps, chief, auditor, governor} = await yearToSchedule(t, {items: 3, auditors: 2})
+  const page = await read(chief, proposalYear)
+  t.regex(page.items[0].about, /ความเสี่ยงสูง · แผนกำหนด พ\.ย\. ธ\.ค\./)
+  const form = accepting(page)
+  for (const {client} of [auditor, governor]) {
+    t.is((await client.get(proposalYear)).status, 403)
+    t.is((await client.post(proposalYear, form)).status, 403)
+    t.like(await read({client}, scheduleYear), {propose: null})
+  }
+  for (const items of [[], ['item.none']]) t.is((await chief.client.post(page.action, {...form, items})).status, 422)
+  t.deepEqual(await stored(deps), [])
+  t.is(await send(t, chief, page.action, {...form, items: form.items.slice(1)}), scheduleYear)
+  t.deepEqual(await stored(deps), listed([...page.items[1].additions, ...page.items[2].additions]))
+  t.deepEqual(accepting(await read(chief, proposalYear)).items, form.items.slice(0, 1))
+  t.false((await read(auditor, scheduleYear)).timeline.isMovable)
+})
+
+test('a stale proposal is refused, and the new one is shown in its place', async (t) => {
+  const {deps, chief, head} = await toPlace(t)
+  const form = accepting(await read(chief, proposalYear))
+  await send(t, chief, leaves, ill(head, '1/11/2570', '2/11/2570'))
+  const refused = await chief.client.post(proposalYear, form)
+  t.is(refused.status, 409)
+  t.true(refused.text.includes(accepting(await read(chief, proposalYear)).fingerprint))
+  t.deepEqual(await stored(deps), [])
+})
+
+test('kin and a declared interest keep auditors from an item that has no engagement yet', async (t) => {
+  const {chief, auditor, agency} = await yearToSchedule(t, {items: 1, auditors: 2})
+  const other = auditor.caller.actor.officialId
+  await send(t, chief, `/audit/auditors/${chief.caller.actor.officialId}/kin`, relativeAt(agency))
+  const [item] = (await read(chief, proposalYear)).items
+  t.deepEqual(peopleOf(item), [other ?? ''])
+  t.regex(item.reasons.join(), /ไม่จัดให้ นายหนึ่ง ใจดี: มีเหตุส่วนบุคคล/)
+  await send(t, auditor, `/integrity/interests/officials/${other}/new`, {
+    party: 'ร้านใจดี',
+    nature: 'contract',
+    heldBy: 'spouse',
+    agencyId: agency,
+  })
+  const {items, unfit} = await read(chief, proposalYear)
+  t.deepEqual(items, [])
+  t.is(unfit[0].missing, 30)
+  t.regex(unfit[0].reasons.join(), /ไม่มีผู้ตรวจสอบที่เป็นอิสระ.*นายสอง ใจดี: อาจมีส่วนได้เสีย/)
+  t.notRegex((await chief.client.get(proposalYear)).text, /ร้านใจดี|สมหญิง/)
+})
+
+test('an audit waits for the end of its auditor’s look-back', async (t) => {
+  const {deps, chief, other, agency} = await toPlace(t)
+  const posting = await deps.db
+    .selectFrom('officialPosting')
+    .selectAll()
+    .where('officialId', '=', other)
+    .executeTakeFirstOrThrow()
+  await deps.db.updateTable('officialPosting').set({unitId: agency}).where('id', '=', posting.id).execute()
+  await deps.db
+    .insertInto('officialPosting')
+    .values({...posting, id: `${posting.id.slice(0, -3)}ZZZ`, validFrom: '2026-11-16'})
+    .execute()
+  const page = await read(chief, proposalYear)
+  t.like(page.items[0].additions, [{fromDay: '2027-11-16'}, {fromDay: '2027-11-16'}])
+  await send(t, chief, page.action, accepting(page))
+})
+
+test('nobody is proposed both to advise an agency and to audit it', async (t) => {
+  const {chief} = await yearToSchedule(t, {items: 2, auditors: 3}, (at, agencyId) => ({
+    agencyId,
+    kind: at ? 'consulting' : 'financial',
+  }))
+  const page = await read(chief, proposalYear)
+  t.false(peopleOf(page.items[1]).some((id) => peopleOf(page.items[0]).includes(id)))
+  await send(t, chief, page.action, accepting(page))
+})
+
+test('after an illness the past stays, and the lost days are made up, also those before it was recorded', async (t) => {
+  const {deps, chief, head, other, place} = await toPlace(t)
+  for (const id of [head, other]) await place(id, november)
+  deps.clock.today = () => '2027-11-10'
+  await send(t, chief, leaves, ill(other, '9/11/2570', '12/11/2570'))
+  t.deepEqual((await read(chief, proposalYear)).items, [], 'nothing moves unasked')
+  const page = await read(chief, (await read(chief, scheduleYear)).mend.href)
+  t.deepEqual(accepting(await read(chief, `${proposalYear}&from=1/10/2570`)), accepting(page))
+  await send(t, chief, page.action, accepting(page))
+  t.deepEqual(
+    await stored(deps),
+    [
+      `2027-11-01 2027-11-09 6 ${other}`,
+      `2027-11-01 2027-11-19 15 ${head}`,
+      `2027-11-15 2027-11-19 5 ${other}`,
+      `2027-11-22 2027-11-23 2 ${head}`,
+      `2027-11-22 2027-11-23 2 ${other}`,
+    ].sort(),
+  )
+  t.is((await read(chief, scheduleYear)).mend, null)
+})
+
+for (const cause of ['is barred', 'has left'])
+  test(`the running slot of somebody who ${cause} ends, and another takes over`, async (t) => {
+    const {deps, chief, auditor, head, other, place, agency} = await toPlace(t)
+    for (const id of [head, other]) await place(id, november)
+    deps.clock.today = () => '2027-11-10'
+    if (cause === 'is barred') await send(t, auditor, `/audit/auditors/${other}/kin`, relativeAt(agency))
+    else await deps.db.updateTable('official').set({unitId: agency}).where('id', '=', other).execute()
+    const page = await read(chief, `${proposalYear}&from=10/11/2570`)
+    const longer = {...november, officialId: other, toDay: '22/11/2570', version: '1'}
+    t.is((await chief.client.post(`/audit/schedule/slots/${page.items[0].cuts[0].id}`, longer)).status, 422)
+    await send(t, chief, page.action, accepting(page))
+    t.deepEqual(await stored(deps), [
+      `2027-11-01 2027-11-09 7 ${other}`,
+      `2027-11-01 2027-11-19 15 ${head}`,
+      `2027-11-22 2027-12-01 8 ${head}`,
+    ])
+  })
+
+test('an ordered audit displaces planned work, and is not accepted without that move', async (t) => {
+  const {deps, chief, head, other, place, special} = await toPlace(t)
+  for (const id of [head, other]) await place(id, november)
+  deps.clock.today = () => '2027-11-01'
+  const ordered = await special('ตรวจสอบกรณีร้องเรียน')
+  const page = await read(chief, (await read(chief, scheduleYear)).mend.href)
+  t.like(page.items[0], {what: ordered, additions: [{fromDay: '2027-11-01', toDay: '2027-11-05'}]})
+  t.regex(page.items[1].reasons[0], /หลีกให้งานตามคำสั่ง “ตรวจสอบกรณีร้องเรียน”/)
+  const alone = await chief.client.post(page.action, {...accepting(page), items: ordered})
+  t.regex(problemsOf(alone.text), /โปรดเลือกทั้งสองงาน/)
+  await send(t, chief, page.action, accepting(page))
+  t.like(await read(chief, scheduleYear), {unplaced: {length: 0}, mend: null})
+})
+
+test('what does not fit says why, and a wrong day stands at its field', async (t) => {
+  const {chief} = await toPlace(t)
+  const from = (day: string) => read(chief, `${proposalYear}&from=${day}&month=x&by=x`)
+  const late = await from('27/12/2570')
+  t.is(late.items[0].personDays + late.unfit[0].missing, 30)
+  t.regex(late.unfit[0].reasons[0], /ไม่เหลือวันว่าง/)
+  t.regex((await from('1/1/2571')).unfit[0].reasons[0], /ไม่เหลือวันทำการ/)
+  for (const day of ['31/2/2571', '1/10/2571'])
+    t.like((await from(day)).anew.form, {fields: {from: {value: day}}, errors: {length: 1}})
+  for (const year of ['2401', '2699', 'x'])
+    t.is((await chief.client.get(`/audit/schedule/proposal?year=${year}`)).status, 200)
+})
+
+test('a team is scheduled in one form, on the first days when all are free', async (t) => {
+  const {deps, chief, head, other, what} = await toPlace(t)
+  await send(t, chief, leaves, ill(head, '2/11/2570', '2/11/2570'))
+  await send(t, chief, leaves, ill(other, '8/11/2570', '9/11/2570'))
+  const find = (query: string) => read(chief, `/audit/schedule/slots/new?find=yes&what=${what}&${query}`)
+  t.like((await find('personDays=9')).form.fields, {fromDay: {value: '10/11/2570'}, toDay: {value: '16/11/2570'}})
+  t.is((await find(`personDays=9&officialId=${head}`)).form.fields.fromDay.value, '3/11/2570')
+  for (const query of [
+    'personDays=x',
+    'fromDay=x',
+    'fromDay=9999-12-31',
+    'officialId=x',
+    `personDays=400&officialId=${head}`,
+  ])
+    t.is((await find(query)).find.found.tone, 'attention')
+  const post = (more: object) =>
+    chief.client.post('/audit/schedule/slots', placing(what, '', {officialId: [head, other], ...more}))
+  t.regex(problemsOf((await post({})).text), /ไม่อยู่.*นายหนึ่ง.*ไม่อยู่.*นายสอง/)
+  t.regex(problemsOf((await post({personDays: '1'})).text), /อย่างน้อย 2 คนวัน/)
+  t.regex(problemsOf((await post({officialId: []})).text), /ผู้ตรวจสอบ/)
+  await post({fromDay: '10/11/2570', toDay: '16/11/2570', personDays: '9'})
+  t.deepEqual(await stored(deps), [`2027-11-10 2027-11-16 4 ${other}`, `2027-11-10 2027-11-16 5 ${head}`])
+  const {timeline} = await read(chief, `${scheduleYear}&by=agency&month=2027-11`)
+  t.like(timeline, {
+    columns: {length: 30},
+    rows: [{name: 'สำนักงานคลังจังหวัดมุกดาหาร', groups: [{bars: [{x: 30, width: 23.33}]}]}],
+  })
+  t.regex(timeline.rows[0].groups[0].bars[0].detail, /9 คนวัน/)
+})

@@ -1,0 +1,173 @@
+import {deepEqual} from 'node:assert/strict'
+import test from 'ava'
+import fc from 'fast-check'
+import {firstFreeTogether} from '#modules/audit/schedule/free-days.ts'
+import type {Situation, Work} from '#modules/audit/schedule/proposal/proposal.ts'
+import {propose} from '#modules/audit/schedule/proposal/proposer.ts'
+import {shortNames} from '#modules/audit/schedule/timeline/short-name.ts'
+import {workingDaysIn} from '#modules/audit/schedule/working-time.ts'
+import {addDays, calendarOf} from '#thai'
+import {faultsOf} from '../../support/proposal-checker.ts'
+
+const holidays = ['2027-10-13', '2027-10-25', '2027-12-06', '2027-12-10', '2027-12-31', '2028-01-03']
+const calendar = calendarOf(
+  holidays.map((day) => ({day, name: 'วันหยุด'})),
+  [2027, 2028],
+)
+const people = ['a', 'b', 'c', 'd']
+const span = {fromDay: '2027-10-01', toDay: '2028-01-31'}
+
+const day = fc.nat(100).map((days) => addDays(span.fromDay, days))
+const officialId = fc.constantFrom(...people)
+const period = fc
+  .tuple(officialId, day, fc.nat(25))
+  .map(([id, fromDay, days]) => ({officialId: id, fromDay, toDay: addDays(fromDay, days)}))
+const anyWork = fc.record({
+  unplaced: fc.integer({min: -3, max: 70}),
+  months: fc.option(fc.subarray([10, 11, 12, 1], {minLength: 1})),
+  times: fc.constantFrom(1, 1, 2, 4),
+  isOrdered: fc.constantFrom(false, false, true),
+  risk: fc.constantFrom(null, 100, 200, 300),
+  team: fc.subarray(people),
+  tied: fc.subarray(people, {maxLength: 1}),
+  bars: fc.array(fc.record({officialId, until: day}), {maxLength: 2}),
+  slots: fc.array(fc.tuple(period, fc.constantFrom(1, 1, 0.6)), {maxLength: 2}),
+})
+
+const anySituation = fc
+  .record({
+    works: fc.array(anyWork, {minLength: 1, maxLength: 7}),
+    auditors: fc.subarray(people, {minLength: 1}),
+    leaves: fc.array(period, {maxLength: 4}),
+    from: day,
+    isAnew: fc.boolean(),
+  })
+  .map(({works, from, ...rest}) => ({
+    ...rest,
+    holidays,
+    calendar,
+    span: {...span, fromDay: from},
+    works: works.map((work, at) => ({
+      ...work,
+      what: `w${at}`,
+      level: work.risk && ({100: 'low', 200: 'medium', 300: 'high'} as const)[work.risk],
+      rivals: at === 2 || at === 3 ? [`w${5 - at}`] : [],
+      barOf: (id: string, start: string) =>
+        work.bars.some((bar) => bar.officialId === id && start <= bar.until) ? {key: 'barred'} : null,
+    })),
+    slots: works
+      .flatMap(({slots}, at) =>
+        slots.map(([days, share], nth) => ({
+          ...days,
+          id: `s${at}.${nth}`,
+          what: `w${at}`,
+          version: 1,
+          personDays: Math.ceil(share * workingDaysIn(days, calendar)),
+        })),
+      )
+      .filter(({personDays}) => personDays > 0),
+  }))
+
+test('whatever the year looks like, an independent checker finds no fault, and the proposal is always the same', (t) => {
+  fc.assert(
+    fc.property(anySituation, (situation) => {
+      const proposal = propose(situation)
+      deepEqual(faultsOf(situation, proposal), [])
+      deepEqual(propose(situation), proposal)
+    }),
+    {numRuns: 200},
+  )
+  t.pass()
+})
+
+const work = (what: string, more: Partial<Work> = {}): Work => ({
+  what,
+  unplaced: 10,
+  months: [10, 11, 12],
+  times: 1,
+  isOrdered: false,
+  risk: 100,
+  level: 'low',
+  team: ['a'],
+  tied: [],
+  rivals: [],
+  barOf: () => null,
+  ...more,
+})
+const high = {risk: 300, level: 'high'} as const
+
+/** Who begins what on which day. */
+const starts = (works: Work[], more: Partial<Situation> = {}) =>
+  propose({works, auditors: people, slots: [], leaves: [], calendar, span, isAnew: false, ...more}).items.flatMap(
+    ({work: {what}, additions}) => additions.map((slot) => `${what} ${slot.officialId} ${slot.fromDay.slice(5)}`),
+  )
+
+test('a high risk gets the first days, and the rest spread over the months', (t) => {
+  t.deepEqual(starts([work('x'), work('y'), work('z', high)]), ['z a 10-01', 'x a 11-01', 'y a 12-01'])
+})
+
+test('work that has a choice leaves a month to work that has none', (t) => {
+  t.deepEqual(starts([work('x', high), work('y', {months: [10], unplaced: 19})]), ['x a 11-01', 'y a 10-01'])
+})
+
+test('work without a team goes to those who have least, and a team is joined only if it has too few days', (t) => {
+  const who = (works: Work[]) => starts(works).map((each) => each.slice(0, 3))
+  t.deepEqual(who([work('x', {team: []}), work('y', {team: []})]), ['x a', 'x b', 'y c', 'y d'])
+  t.deepEqual(who([work('x', {months: [10], unplaced: 20})]), ['x a', 'x b'])
+})
+
+test('what the plan has audited twice is audited in both of its months', (t) => {
+  t.deepEqual(starts([work('x', {months: [10, 12], times: 2})]), ['x a 10-01', 'x a 12-01'])
+})
+
+test('an ordered audit takes free auditors, and else displaces the lowest risk', (t) => {
+  const slots = people.map((id, at) => ({
+    id,
+    what: at < 2 ? 'x' : 'y',
+    officialId: id,
+    fromDay: '2027-10-01',
+    toDay: '2027-10-29',
+    personDays: 19,
+    version: 1,
+  }))
+  const works = [
+    work('x', {...high, unplaced: 0}),
+    work('y', {unplaced: 0, team: ['c', 'd']}),
+    work('z', {isOrdered: true, team: []}),
+  ]
+  t.deepEqual(starts(works, {slots, isAnew: true}), ['z c 10-01', 'z d 10-01', 'y c 11-01', 'y d 11-01'])
+  t.deepEqual(starts(works, {slots: slots.slice(2), isAnew: true}), ['z a 10-01', 'z b 10-01'])
+})
+
+test('the first days when all are free are those that trying every day finds', (t) => {
+  const days = Array.from({length: 123}, (_, at) => addDays(span.fromDay, at)).filter((each) =>
+    workingDaysIn({fromDay: each, toDay: each}, calendar),
+  )
+  fc.assert(
+    fc.property(fc.array(period), fc.subarray(people, {minLength: 1}), fc.nat(15), (leaves, team, more) => {
+      const tried = days
+        .map((fromDay, at) => ({fromDay, toDay: days[at + more]}))
+        .find(
+          ({fromDay, toDay}) =>
+            toDay &&
+            !leaves.some((each) => team.includes(each.officialId) && each.fromDay <= toDay && each.toDay >= fromDay),
+        )
+      deepEqual(firstFreeTogether({slots: [], leaves, calendar}, team, more + 1, span), tried ?? null)
+    }),
+  )
+  t.pass()
+})
+
+test('a short name drops what all titles begin with, ends with a word, and tells like titles apart', (t) => {
+  const titles = [
+    'ตรวจสอบการเงินและบัญชี',
+    'ตรวจสอบการใช้รถราชการและน้ำมันเชื้อเพลิง',
+    'ตรวจสอบพัสดุประจำปีของอำเภอดอนตาล',
+    'ตรวจสอบพัสดุประจำปีของอำเภอหนองสูง',
+    'ตรวจสอบ',
+  ]
+  t.deepEqual(
+    [...shortNames(titles, 16).values()],
+    ['การเงินและบัญชี', 'ใช้รถราชการ…', 'พัสดุประจำ…ดอนตาล', 'พัสดุประจำ…หนองสูง', 'ตรวจสอบ'],
+  )
+})
