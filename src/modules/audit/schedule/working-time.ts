@@ -35,10 +35,24 @@ export const hullOf = (spans: readonly Span[]): Span | null =>
 
 export const spanOfYear = (year: number): Span => ({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
 
+/** A proposal asks for the same months many thousand times. */
+const workingMonths = new WeakMap<Calendar, Map<string, {days: Day[]; next: Day}>>()
+
 /** For years without a table of holidays, every weekday counts. */
+function workingMonth(day: Day, calendar: Calendar) {
+  const month = monthAround(day)
+  const days = Array.from({length: lengthOf(month)}, (_, at) => addDays(month.fromDay, at))
+  return {days: days.filter((each) => isWorkingDay(each, calendar) !== false), next: addDays(month.toDay, 1)}
+}
+
 export function workingDaysOf({fromDay, toDay}: Span, calendar: Calendar): Day[] {
+  const cache = workingMonths.getOrInsertComputed(calendar, () => new Map())
   const days: Day[] = []
-  for (let day = fromDay; day <= toDay; day = addDays(day, 1)) if (isWorkingDay(day, calendar) !== false) days.push(day)
+  for (let first = fromDay; first <= toDay; ) {
+    const month = cache.getOrInsertComputed(first.slice(0, 7), () => workingMonth(first, calendar))
+    for (const day of month.days) if (fromDay <= day && day <= toDay) days.push(day)
+    first = month.next
+  }
   return days
 }
 
