@@ -47,6 +47,7 @@ export const own = [
   'engagement',
   'matrix',
   'schedule',
+  'timeline',
   'quality',
   'assessment',
   'meeting',
