@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
+import {idIn, send} from '../support/audit-plans.ts'
 import {approvedItem} from '../support/engagements.ts'
 import {openTab} from './deeds.ts'
 import {houseFor} from './support.ts'
@@ -9,12 +10,16 @@ const house = houseFor({seed: async () => undefined})
 const today = '15/1/2570'
 const state = (page: Page) => page.locator('.way-current .way-name').innerText()
 
+/** The link to a step by itself: the main button, or beside that of a whole stage. */
+const singleStep = (page: Page, go: string) =>
+  page.locator('main .btn-primary, #gate a', {hasText: new RegExp(`^(เฉพาะขั้นนี้: )?${go}`)})
+
 /** What still stands before the next step, each a way to where it is put right; the step itself is not offered. */
 async function blocked(t: ExecutionContext, page: Page, path: string, reasons: RegExp, go: string): Promise<void> {
   await page.goto(path)
   const gate = page.locator('#gate')
   t.regex((await gate.locator('a').allInnerTexts()).join(' '), reasons)
-  t.is(await page.locator('main .btn-primary', {hasText: go}).count(), 0, go)
+  t.is(await singleStep(page, go).count(), 0, go)
   const way = gate.locator('a').first()
   const href = (await way.getAttribute('href')) ?? ''
   await way.click()
@@ -25,7 +30,7 @@ async function blocked(t: ExecutionContext, page: Page, path: string, reasons: R
 /** The step the engagement's page offers once nothing stands before it. */
 async function take(page: Page, path: string, go: string, typed: Record<string, string>): Promise<void> {
   await page.goto(path)
-  await page.locator('a.btn-primary', {hasText: go}).click()
+  await singleStep(page, go).click()
   await fillIn(page, typed)
 }
 
@@ -69,7 +74,7 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await press(chief, '/audit/engagements')
   const engagement = new URL(chief.url()).pathname
 
-  await blocked(t, chief, engagement, /ขอบเขต.*หัวหน้าคณะ/, 'แจ้งหน่วยรับตรวจ')
+  await blocked(t, auditor, engagement, /ขอบเขต.*หัวหน้าคณะ/, 'แจ้งหน่วยรับตรวจ')
   for (const [who, role] of [
     [people.chief, 'lead'],
     [people.auditor, 'member'],
@@ -83,10 +88,17 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await fillIn(auditor, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
   await follow(auditor, '/objectives/new')
   await fillIn(auditor, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
+  await send(t, office.chief, '/audit/schedule/slots', {
+    what: `engagement.${idIn(engagement)}`,
+    officialId: office.auditors[0] ?? '',
+    fromDay: '8/11/2570',
+    toDay: '10/11/2570',
+    personDays: '3',
+  })
   await take(chief, engagement, 'แจ้งหน่วยรับตรวจ', {onDay: today, letter: 'มห 0017.6/1'})
   t.is(await state(chief), 'แจ้งหน่วยรับตรวจแล้ว')
 
-  await blocked(t, chief, engagement, /ยังไม่มีวิธีการตรวจสอบ/, 'เริ่มปฏิบัติงาน')
+  await blocked(t, governor, engagement, /ยังไม่มีวิธีการตรวจสอบ/, 'เริ่มปฏิบัติงาน')
   await auditor.goto(`${engagement}/programme`)
   await follow(auditor, '/programme/procedures/new')
   const labels = {subject: 'การจัดซื้อจัดจ้าง', purpose: 'ให้เป็นไปตามระเบียบ', what: 'ตรวจสัญญา'}
@@ -180,7 +192,7 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   })
   await head.goto(agencySide)
   await press(head, '/confirmation')
-  await blocked(t, chief, engagement, /ยังไม่ได้ตอบคำชี้แจง/, 'เสนอรายงาน')
+  await blocked(t, governor, engagement, /ยังไม่ได้ตอบคำชี้แจง/, 'เสนอรายงาน')
   await auditor.goto(found)
   await follow(auditor, '/reply')
   await fillIn(auditor, {reply: 'ต้องเรียกคืนทั้ง 9 รายการ'})
@@ -202,10 +214,10 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await follow(auditor, '/report/orders/new')
   await fillIn(auditor, {what: 'ให้เรียกเงินคืน'})
   await chief.goto(engagement)
-  await chief.locator('a.btn-primary', {hasText: 'เสนอรายงาน'}).click()
+  await singleStep(chief, 'เสนอรายงาน').click()
   await follow(chief, '/report/proposal')
   await fillIn(chief, {note: 'โปรดพิจารณา'})
-  await blocked(t, chief, engagement, /ผู้ว่า/, 'ปิดงาน')
+  await blocked(t, governor, engagement, /ผู้ว่า/, 'ปิดงาน')
   await governor.goto('/decisions')
   await governor.locator('tbody tr', {hasText: 'รายงานผลการตรวจสอบ'}).getByRole('link').first().click()
   t.regex(
@@ -216,7 +228,7 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await governor.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
   await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
 
-  await blocked(t, chief, engagement, /ข้อตรวจพบ/, 'ปิดงาน')
+  await blocked(t, governor, engagement, /ข้อตรวจพบ/, 'ปิดงาน')
   await chief.goto(engagement)
   t.is(await state(chief), 'ติดตามผล')
   await auditor.goto(`${engagement}/distribution`)

@@ -56,7 +56,7 @@ export const audit: Module = {
   name: 'audit',
   api: {
     area: 'audit',
-    closed: /^\/audit\/.*\/(programme\/effect|team\/peers)/,
+    closed: /^\/audits?\/.*\/(programme\/effect|team\/(peers|affirmation)|reporting|responses)/,
     lists: async () => (await import('./finding/board/board.described.ts')).lists,
   },
   abilities(define) {

@@ -38,6 +38,11 @@ import {riskCarryRoutes} from './risk/risk-carry.routes.ts'
 import {riskGridRoutes} from './risk/risk-grid.routes.ts'
 import {scheduleRoutes} from './schedule/schedule.routes.ts'
 import {hoursRoutes} from './schedule/work-hours.routes.ts'
+import {closingRoutes} from './stage/closing.routes.ts'
+import {fieldworkRoutes} from './stage/fieldwork.routes.ts'
+import {preparationRoutes} from './stage/preparation.routes.ts'
+import {reportingRoutes} from './stage/reporting.routes.ts'
+import {responsesRoutes} from './stage/responses.routes.ts'
 import {auditorKinRoutes} from './team/auditor-kin.routes.ts'
 import {teamRoutes} from './team/team.routes.ts'
 import {teamSlipRoutes} from './team/team-slip.routes.ts'
@@ -84,6 +89,11 @@ export const routes: DefinePages = (router, deps) => {
   followUpReportRoutes(router, deps)
   followUpRoutes(router, deps)
   auditeeRoutes(router, deps)
+  preparationRoutes(router, deps)
+  fieldworkRoutes(router, deps)
+  responsesRoutes(router, deps)
+  reportingRoutes(router, deps)
+  closingRoutes(router, deps)
   draftRoutes(router, deps)
   editionRoutes(router, deps)
   replyRoutes(router, deps)

@@ -85,6 +85,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   uncheckedIf?: keyof NoInfer<F>
   /** Rules over several fields. A field that is wrong in itself is undefined here. */
   check?(input: Partial<Input<NoInfer<F>>>, record: R, ctx: Ctx): Awaitable<readonly Problem[]>
+  /** What a person is asked once before valid input is saved. */
+  questions?(record: R, input: Input<NoInfer<F>>): Awaitable<readonly Message[]>
   /** What depends on the record. It is read before and after `run`, and what differs is shown before anything is saved. */
   follows?(db: Reader, record: R, t: Translate): Promise<readonly Consequence[]>
   /** Where saving leads, if not back. */

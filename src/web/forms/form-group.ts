@@ -82,7 +82,7 @@ export const formGroup =
       const shownValues = state.values ?? values
       const version = await form.version?.(record)
       const versioned = version === undefined ? {} : {version}
-      const askBack = form.follows || hasUsualDays(fields) ? confirmation(state) : {}
+      const askBack = form.follows || form.questions || hasUsualDays(fields) ? confirmation(state) : {}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
@@ -136,11 +136,13 @@ export const formGroup =
       const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null
       const newlyPast = past.flatMap(([name, day]) => (stored && Reflect.get(stored, name) === day ? [] : day))
       const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today}, t) : []
+      const own = (isAsked && (await form.questions?.(record, input()))) || []
+      const questions = [...far, ...own.map(({key, values}) => t(key, values))]
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
       let result!: Result
       const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, t)
       if ('handle' in form) {
-        requireConfirmed(ctx, far)
+        requireConfirmed(ctx, questions)
         result = await form.handle(record, input(), submission)
       }
       // Refused inside the transaction, so that a form that is sent twice leads to where it led the first time.
@@ -151,7 +153,7 @@ export const formGroup =
               const before = await follows(tx.db)
               result = await withPastDays(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
               // The change is tried out to see what follows from it; a question rolls it back.
-              requireConfirmed(ctx, [...far, ...differences(before, await follows(tx.db), t)])
+              requireConfirmed(ctx, [...questions, ...differences(before, await follows(tx.db), t)])
               return locate()
             })
       if (form.respond) {

@@ -30,6 +30,8 @@ export type FieldDefinition = {
   values?: Readonly<Record<string, string | number>>
   help?: string
   optional?: boolean
+  /** For a field that may stay empty only for now: the message that says when it is needed, in place of 'optional'. */
+  neededWhen?: string
   options?: readonly Option[]
   /** The label of a select's empty choice: `form.choose` by default, null for none. */
   blank?: string | null
@@ -130,6 +132,7 @@ function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: 
     error,
     describedBy: describing.map((part) => `${id}-${part}`).join(' '),
     optional: field.optional ?? false,
+    neededWhen: field.neededWhen ? t(field.neededWhen) : null,
     value: chosen[0] ?? '',
     checked: chosen.length > 0 && chosen[0] !== 'no' && chosen[0] !== '',
     options: shownOptions(field, chosen),

@@ -19,6 +19,7 @@ import {
   noticePath,
   noticesPath,
   percentWithin,
+  responsesPath,
 } from './notice.ts'
 import {mayAnswerAnew} from './response.actions.ts'
 import {currentOf} from './response.ts'
@@ -33,6 +34,8 @@ export type AgencyFindingRead = {
   successor: Successor | null
   /** Whether anybody can confirm in the name of the agency. */
   headed: boolean
+  /** The findings of its audit that await the agency's response. */
+  unanswered: {id: string}[]
 }
 
 /** Steps whose text is meant for the agency. Of the others it learns only that they happened. */
@@ -101,6 +104,10 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
     earlier: responses
       .filter((row) => row.confirmedOn !== null && row.id !== confirmed?.id)
       .map((row) => shownAnswer(row, read, t)),
+    respond:
+      read.unanswered.length > 1 && read.unanswered.some(({id}) => id === finding.id)
+        ? responsesPath(finding.engagementId ?? '')
+        : null,
     answer: answers
       ? {
           href: `${path}/response`,

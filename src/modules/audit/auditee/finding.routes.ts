@@ -11,11 +11,12 @@ import {agencyFiles, isFollowedUp, isUnderWay} from '../finding/follow-up/follow
 import {isHeaded} from './agency-head.store.ts'
 import {confirmCompletion, returnCompletion} from './completion.actions.ts'
 import {agencyFindingPage} from './finding.page.ts'
-import {agencyFindingPath, noticesPath} from './notice.ts'
+import {findingsOfNotice} from './notice.store.ts'
+import {agencyFindingPath, noticesPath, wantsResponse} from './notice.ts'
 import {askExtension, reportProgress} from './progress.actions.ts'
 import {confirmResponse, giveResponse, removeFromResponse, returnResponse} from './response.actions.ts'
 import {checkResponse, filesField, responseFields} from './response.fields.ts'
-import {currentOf} from './response.ts'
+import {currentOf, suggestedRemedy, withoutSuggestion} from './response.ts'
 
 const one = agencyFindingPath(':id')
 
@@ -58,7 +59,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     async values(finding) {
       const {waiting, confirmed} = await responsesTo(finding)
       // A further answer begins with the text of the last.
-      return waiting ?? confirmed
+      return waiting ?? confirmed ?? suggestedRemedy(finding, deps.clock.today())
     },
     suggest: () => ({confirm: true}),
     version: async (finding) => (await responsesTo(finding)).waiting?.version ?? 0,
@@ -66,8 +67,8 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     // a refused form carries the present edition too, so that it can be sent again
     page: (finding) => ({hidden: [{name: 'edition', value: String(editionOf(finding))}]}),
     check: checkResponse,
-    async run(tx, {id}, {files, ...input}, {version}) {
-      const attached = await giveResponse(tx, id, {...input, version}, files)
+    async run(tx, finding, {files, ...input}, {version}) {
+      const attached = await giveResponse(tx, finding.id, {...withoutSuggestion(input, finding), version}, files)
       return attachedFlash(input.confirm ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered', attached)
     },
     flash: (message) => message,
@@ -166,6 +167,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
       finding.edition === null ? [] : (await editionsOf(db, finding.id)).filter(({state}) => state === 'issued'),
     files: new Map([...(await filesOf(agencyFiles, followUps)), ...(await filesOf(answerFiles, responses))]),
     successor: finding.agencyClosedOn === null ? null : await successorOf(db, finding.agencyId),
+    unanswered: (await findingsOfNotice(db, reader.ability, finding.engagementId ?? '')).filter(wantsResponse),
     headed: finding.doneAwaitsHeadOn === null || (await isHeaded(db, finding.agencyId, reader.today)),
   }
   show(ctx, deps, 'audit/auditee/finding', agencyFindingPage(data, reader))

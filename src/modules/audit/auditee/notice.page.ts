@@ -15,6 +15,8 @@ import {
   noticesPath,
   noticeTones,
   percentWithin,
+  responsesPath,
+  wantsResponse,
 } from './notice.ts'
 
 export const noticePageSize = 50
@@ -75,12 +77,14 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
   const last = shown.at(-1)
   const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
   const title = t('auditee.title')
+  const unanswered = findings.find((row) => row.engagementId !== null && wantsResponse(row))?.engagementId
   return {
     title,
     crumbs: [{label: title, href: null}],
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
     requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
     findings: findings.slice(0, mostWaiting).map((row) => findingItem(row, reader)),
+    respond: unanswered ? responsesPath(unanswered) : null,
     more: findings.length > mostWaiting ? t('auditee.moreFindings', {count: mostWaiting}) : null,
     items: shown.map((row) => ({
       id: row.id,
@@ -155,6 +159,7 @@ export function noticePage({notice, requests, findings, orders, since, successor
     requests: requests.map((row) => requestItem(row, reader)),
     findings: findings.map((row) => findingItem(row, reader)),
     since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,
+    respond: findings.some(wantsResponse) ? responsesPath(notice.id) : null,
     orders,
     governorWords: orders[0]?.governorWords ?? null,
   }

@@ -1,10 +1,12 @@
 // An audit as the agency sees it: from the notice onwards, in its own words, and without anything the auditors have not
 // yet told it.
 import type {EngagementTable} from '../engagement/tables.ts'
+import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 
 export const noticesPath = '/audits'
 export const noticePath = (engagementId: string): string => `${noticesPath}/${engagementId}`
+export const responsesPath = (engagementId: string): string => `${noticePath(engagementId)}/responses`
 export const agencyRequestPath = (id: string): string => `${noticesPath}/requests/${id}`
 export const agencyFindingPath = (id: string): string => `${noticesPath}/findings/${id}`
 
@@ -66,6 +68,10 @@ export function agencyFindingState(
   if (doneAwaitsHeadOn !== null) return 'done-to-confirm'
   return doneReportedOn !== null || verifiedOn !== null ? 'being-checked' : 'to-act'
 }
+
+/** Whether a response to it has yet to be written or confirmed. */
+export const wantsResponse = ({state, waitingId}: Pick<FindingTable, 'state'> & {waitingId: string | null}): boolean =>
+  state === 'issued' || (waitingId !== null && isFollowedUp({state}))
 
 export const agencyFindingTones = {
   'to-answer': 'attention',

@@ -11,22 +11,22 @@ export const responseFields = {
   stance: field.radios(['agree', 'in-part', 'disagree'], 'auditee.stance', {label: 'auditee.responseForm.stance'}),
   reasons: field.textarea(8000, {
     label: 'auditee.responseForm.reasons',
-    help: 'auditee.responseForm.reasonsHelp',
+    neededWhen: 'auditee.responseForm.reasonsHelp',
     optional: true,
   }),
   action: field.textarea(8000, {
     label: 'auditee.responseForm.action',
-    help: 'auditee.responseForm.actionHelp',
+    neededWhen: 'auditee.responseForm.actionHelp',
     optional: true,
   }),
   owner: field.text(240, {
     label: 'auditee.responseForm.owner',
-    help: 'auditee.responseForm.actionHelp',
+    neededWhen: 'auditee.responseForm.actionHelp',
     optional: true,
   }),
   actionDueOn: field.date({
     label: 'auditee.responseForm.actionDueOn',
-    help: 'auditee.responseForm.actionHelp',
+    neededWhen: 'auditee.responseForm.actionHelp',
     optional: true,
   }),
   files: filesField('answer.files'),

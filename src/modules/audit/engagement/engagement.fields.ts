@@ -16,11 +16,21 @@ export const specialFields = {
 }
 export type SpecialEngagement = Input<typeof specialFields>
 
-const planPart = (name: string) =>
-  field.textarea(8000, {label: `engagement.plan.${name}`, help: `engagement.plan.${name}Help`, optional: true, rows: 5})
+const planPart = (name: string, extras: {neededWhen?: string} = {}) =>
+  field.textarea(8000, {
+    ...extras,
+    label: `engagement.plan.${name}`,
+    help: `engagement.plan.${name}Help`,
+    optional: true,
+    rows: 5,
+  })
 
 /** The plan for the work itself. */
-export const planFields = {scope: planPart('scope'), criteria: planPart('criteria'), risks: planPart('risks')}
+export const planFields = {
+  scope: planPart('scope', {neededWhen: 'stage.needed.notice'}),
+  criteria: planPart('criteria'),
+  risks: planPart('risks'),
+}
 export type Planned = Versioned<typeof planFields>
 
 /** For consulting: who asked for it, and what was agreed. */

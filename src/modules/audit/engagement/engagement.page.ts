@@ -2,10 +2,10 @@ import {type Action, can, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
 import type {TimelineEvent} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, type Panel} from '#web'
+import {confirmButton, type Panel, type PersonalReader} from '#web'
 import {fromPaperMenu} from '../from-paper/menu.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
+import {nextStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {slipMenu} from './correction.ts'
 import type {EngagementRow} from './engagement.store.ts'
@@ -64,7 +64,7 @@ type EngagementPageData = {
   history: {events: TimelineEvent[]; all: string | null}
 }
 
-export function engagementPage(read: EngagementPageData, reader: PageReader) {
+export function engagementPage(read: EngagementPageData, reader: PersonalReader) {
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
   const path = engagementPath(engagement.id)
@@ -79,6 +79,7 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
       ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
       : []),
   ]
+  const gate = gateOf(engagement, file, (to) => may(byTheTeam.has(to) ? 'work' : 'lead'), today, t)
   const cancel = may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null
   return {
     title: engagement.title,
@@ -90,7 +91,8 @@ export function engagementPage(read: EngagementPageData, reader: PageReader) {
     lead: [nameOf(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(' · '),
     notices: noticesOf(read, t),
     path: stepsOf(engagement, file, lang, t),
-    gate: gateOf(engagement, file, (to) => may(byTheTeam.has(to) ? 'work' : 'lead'), today, t),
+    gate,
+    next: nextStep(file, gate?.go ?? null, reader),
     objectives: objectivesOf(file, path, works, t),
     addObjective: works ? `${path}/objectives/new` : null,
     plan: (['scope', 'criteria', 'risks'] as const).map((part) => ({

@@ -50,24 +50,14 @@ const gates: Partial<Record<EngagementState, Gate>> = {
       ...counted(file.papers.filter(({state}) => state === 'draft').length, file, 'papersUnsigned', '/papers'),
       ...counted(file.papers.filter(({state}) => state === 'prepared').length, file, 'papersUnreviewed', '/papers'),
       ...counted(notes, file, 'notesOpen', '/papers'),
-      ...unless(
-        file.small.meeting.some(({more}) => more === 'opening'),
-        file,
-        'noOpeningMeeting',
-        '/meetings',
-      ),
+      ...unless(hasMeeting(file, 'opening'), file, 'noOpeningMeeting', '/meetings'),
     ]
   },
   response: (file) => [
     // the gaps of the matrix stand in the draft and in the report
     ...unless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
     ...counted(file.findings.filter(isIncomplete).length, file, 'findingsIncomplete', '/findings'),
-    ...unless(
-      file.small.meeting.some(({more}) => more === 'closing'),
-      file,
-      'noClosingMeeting',
-      '/meetings',
-    ),
+    ...unless(hasMeeting(file, 'closing'), file, 'noClosingMeeting', '/meetings'),
   ],
   'final-report': (file, today) => {
     if (isConsulting(file.engagement)) return unless(file.engagement.answer !== null, file, 'noAnswer', '#advice')
@@ -110,14 +100,15 @@ const gates: Partial<Record<EngagementState, Gate>> = {
             'closuresUnverified',
             '/findings',
           ),
-          ...unless(
-            isReportedOnPaper(file.engagement) || file.small.distribution.some(({whoName}) => whoName === 'report'),
-            file,
-            'notDistributed',
-            '/distribution',
-          ),
+          ...unless(isReportSent(file), file, 'notDistributed', '/distribution'),
         ],
 }
+
+export const hasMeeting = ({small}: EngagementFile, kind: 'opening' | 'closing'): boolean =>
+  small.meeting.some(({more}) => more === kind)
+
+export const isReportSent = ({engagement, small}: EngagementFile): boolean =>
+  isReportedOnPaper(engagement) || small.distribution.some(({whoName}) => whoName === 'report')
 
 /** Only an audit that came from paper, and has no findings here, may pass the remaining gates by a scan. */
 export const mayReportFromPaper = ({engagement, signOffs, findings}: EngagementFile): boolean =>

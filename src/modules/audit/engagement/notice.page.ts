@@ -1,9 +1,10 @@
 // The letter that notifies an agency of an audit.
 
 import {type Deps, type Reader, translator} from '#core'
+import type {Message} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, type Named, unarchivedIn} from '#services/documents'
-import {formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
@@ -37,6 +38,13 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
     closing: 'จึงเรียนมาเพื่อโปรดทราบ และขอความอนุเคราะห์จัดเตรียมเอกสารและผู้ประสานงานต่อไป',
     signer: postOf('governor', names),
   }
+}
+
+/** The letter stays as it went out, so one without audit days, or with days that have passed, is asked back. */
+export function noticeQuestions(slots: readonly {fromDay: Day | null}[], onDay: Day): Message[] {
+  const [day] = slots.flatMap(({fromDay}) => fromDay ?? []).sort()
+  if (!day) return [{key: 'stage.question.noDays'}]
+  return day < onDay ? [{key: 'stage.question.pastDays', values: {day}}] : []
 }
 
 export const noticeLetter: DocumentTemplate = {

@@ -9,7 +9,8 @@ import {approveWhereFree} from '../programme/programme-review.actions.ts'
 import {engagementCrumbs, engagementOf, loadEngagement} from './engagement.routes.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {engagementsPath} from './engagement.ts'
-import {noticeLetter} from './notice.page.ts'
+import {noticeLetter, noticeQuestions} from './notice.page.ts'
+import {readEngagementFile} from './read-engagement.ts'
 import {
   cancelEngagement,
   closeEngagement,
@@ -22,6 +23,10 @@ import {
 const one = `${engagementsPath}/:id`
 
 const answer = 'comptroller-general/finding-responded'
+const law = (deps: Deps) => deadlines(deps, deps.db, {answer}, {days: {rule: answer, name: 'days'}})
+
+/** The last day for a response to a draft that goes out today. */
+export const usualResponseDay = async (deps: Deps) => (await law(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
 
 const dayOf = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
 const letter = field.text(120, {label: 'engagement.form.letter'})
@@ -33,12 +38,13 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     above: engagementCrumbs,
   })
   const today = () => deps.clock.today()
-  const law = () => deadlines(deps, deps.db, {answer}, {days: {rule: answer, name: 'days'}})
   const step = {values: () => ({onDay: today()}), version: (row: EngagementRow) => row.version}
   form('notice', {
     path: `${one}/notice`,
     ...step,
     fields: {onDay: dayOf('notice'), letter},
+    questions: async (row, {onDay}) =>
+      noticeQuestions((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
     async run(tx, {id}, input, {version}) {
       await issueNotice(tx, deps, id, {...input, version})
       // a programme that was signed before the notice takes effect with it
@@ -69,8 +75,8 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         help: 'engagement.form.draftReport.dueHelp',
       }),
     },
-    widgets: async () => ({responseDueOn: {values: {days: (await law()).number('days', today())}}}),
-    values: async () => ({onDay: today(), responseDueOn: (await law()).dueOn('answer', {issuedOn: today()})}),
+    widgets: async () => ({responseDueOn: {values: {days: (await law(deps)).number('days', today())}}}),
+    values: async () => ({onDay: today(), responseDueOn: await usualResponseDay(deps)}),
     run: (tx, {id}, input, {version}) => issueDraft(tx, deps, id, {...input, version}),
     flash: 'engagement.said.draftIssued',
   })

@@ -104,6 +104,8 @@ export type EngagementMemberTable = Recorded & {
   engagementId: string
   officialId: string
   role: 'lead' | 'member'
+  /** When he affirmed that nothing impairs him. */
+  affirmedOn: string | null
   fromDay: string
   toDay: string | null
   reason: string | null

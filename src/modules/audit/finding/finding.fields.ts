@@ -18,6 +18,8 @@ export const wordOptions = (values: readonly string[], current?: string | null):
 
 export const amountField = () => field.money({zero: true}, {optional: true, width: 'medium'})
 
+const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
+
 /** Only title, severity and agency are required. The page shows what is still missing. */
 export const findingFields = {
   title: titleField,
@@ -25,10 +27,10 @@ export const findingFields = {
   seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
   agencyId: field.reference({label: 'audit.agency'}),
   ...each(longParts, (part) =>
-    field.textarea(8000, {help: `finding.form.${part}Help`, optional: true, rows: part === 'conditionFound' ? 6 : 4}),
+    field.textarea(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
   ),
-  owner: field.text(240, {help: 'finding.form.ownerHelp', optional: true}),
-  dueOn: field.date({optional: true}),
+  owner: field.text(240, {help: 'finding.form.ownerHelp', ...forDraft}),
+  dueOn: field.date(forDraft),
   ...each(moneyParts, amountField),
   papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, anyTicked()),
 }

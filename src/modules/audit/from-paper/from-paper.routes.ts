@@ -6,6 +6,7 @@ import {receiving, sendExample, tableUpload} from '#services/imports'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
 import {checkResponse} from '../auditee/response.fields.ts'
+import {suggestedRemedy, withoutSuggestion} from '../auditee/response.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
@@ -115,8 +116,10 @@ function letterRoutes(router: Routes, deps: Deps): void {
     ...common,
     path: `${findingPath(':id')}/answer-letter`,
     fields: answerFields,
+    suggest: (finding) => suggestedRemedy(finding),
     check: checkResponse,
-    run: (tx, {id}, input, {version}) => recordAnswer(tx, deps, id, {...input, version}),
+    run: (tx, finding, input, {version}) =>
+      recordAnswer(tx, deps, finding.id, {...withoutSuggestion(input, finding), version}),
   })
   form('progress', {
     ...common,

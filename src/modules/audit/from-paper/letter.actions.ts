@@ -1,10 +1,13 @@
 // What an agency says of a finding by letter, and the ways back for what an auditor typed about it.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
+import {filesOfRecord} from '#services/files'
 import {markFromPaper, type PaperAct, paperFields, requiredScans} from '#services/from-paper'
 import {field, type Versioned} from '#web'
+import {isHeaded} from '../auditee/agency-head.store.ts'
 import {responseFields} from '../auditee/response.fields.ts'
 import {currentOf} from '../auditee/response.ts'
+import {answerFiles} from '../finding/answer/answer.ts'
 import {findings} from '../finding/finding.store.ts'
 import {assertFollowedUp, findingToFollow, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {answers, responsesOf, standingSteps} from '../finding/follow-up/follow-up.store.ts'
@@ -31,11 +34,20 @@ async function findingOfLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: s
   return finding
 }
 
+/** Where the agency's head has no account, nobody can confirm what its contact prepared: his letter replaces it. */
+async function dropUnconfirmable(tx: Tx, {id, agencyId, unitId}: FindingTable): Promise<void> {
+  const {waiting} = currentOf(await responsesOf(tx.db, id))
+  if (!waiting) return
+  if (await isHeaded(tx.db, agencyId, tx.today)) throw conflict('auditPaper.problem.answered')
+  if ((await filesOfRecord(tx.db, answerFiles, waiting.id)).length > 0) throw conflict('stage.problem.draftHasFiles')
+  await answers.remove(tx, waiting, 'response-replaced', {unitId})
+}
+
 /** @throws Refusal conflict: it has its answer, or the agency is writing one; invalid at `doneOn` */
 export async function recordAnswer(tx: Tx, deps: Deps, id: string, input: Versioned<typeof answerFields>) {
   const finding = await findingOfLetter(tx, id, input)
-  if (finding.state !== 'issued' || currentOf(await responsesOf(tx.db, id)).waiting)
-    throw conflict('auditPaper.problem.answered')
+  if (finding.state !== 'issued') throw conflict('auditPaper.problem.answered')
+  await dropUnconfirmable(tx, finding)
   const {doneOn, signer, paperNumber: _number, scans: _scans, version: _version, ...answer} = input
   const {unitId, edition} = finding
   const signed = {givenByName: signer, givenOn: doneOn, confirmedByName: signer, confirmedOn: doneOn}

@@ -3,8 +3,10 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden} from '#lib'
 import {slipReason} from '#services/from-paper'
-import {type FormState, field, formGroup, type Routes, translatorFor} from '#web'
+import {type FormState, field, formGroup, type Input, type Routes, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
 import {reviewMethodOf} from '../programme/review-method.ts'
+import {finishFields, finishPaper} from './finish-paper.actions.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {requestedPaperReview} from './paper-review.ts'
 import {paperForms, paperRoute, papersRoute} from './paper-route.ts'
@@ -15,10 +17,14 @@ import {paperFields} from './working-paper.fields.ts'
 import {lastReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
 import {longTexts, nextReference, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
 
+const fields = {...paperFields, ...finishFields}
+
 export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   const paperForm = {
     requireOpen: requireWrites,
-    fields: paperFields,
+    fields,
+    check: (input: Partial<Input<typeof fields>>) =>
+      longTexts.filter((part) => input.sign && input[part] === null).map((part) => problemAt(part, 'form.required')),
     async widgets({engagement}: PaperFile) {
       const procedures = await procedureChoices(deps.db, engagement.id)
       return {
@@ -45,8 +51,13 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     },
     page: (_, t) => ({title: t('paper.new'), lead: t('paper.newLead'), verb: t('paper.create')}),
     model: async (_, {page}) => ({...(await page()), theirs: []}),
-    run: (tx, {engagement}, input, {version}) => openPaper(tx, engagement.id, {...input, version}),
-    redirect: (id, {engagement}) => paperPath({engagementId: engagement.id, id}),
+    async run(tx, {engagement}, {files, sign, ...input}, {version}) {
+      const id = await openPaper(tx, engagement.id, {...input, version})
+      await finishPaper(tx, engagement.id, id, {files, sign})
+      return {id, sign}
+    },
+    flash: ({sign}) => (sign ? 'paper.said.signed' : 'paper.said.opened'),
+    redirect: ({id}, {engagement}) => paperPath({engagementId: engagement.id, id}),
     created: true,
   })
   fileForm('removed', {
@@ -72,7 +83,12 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       ...(await page()),
       theirs: theirsOf(paper, state, translatorFor(ctx)),
     }),
-    run: (tx, {engagement, paper}, input, {version}) => editPaper(tx, engagement.id, paper.id, {...input, version}),
+    async run(tx, {engagement, paper}, {files, sign, ...input}, {version}) {
+      await editPaper(tx, engagement.id, paper.id, {...input, version})
+      await finishPaper(tx, engagement.id, paper.id, {files, sign})
+      return sign
+    },
+    flash: (isSigned) => (isSigned ? 'paper.said.signed' : 'paper.said.saved'),
   })
   form('addendum', {
     path: `${paperRoute}/addendum`,

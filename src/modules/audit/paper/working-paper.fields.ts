@@ -3,7 +3,7 @@ import {field, type Versioned} from '#web'
 import {reference} from './working-paper.ts'
 
 const longText = (part: string, max: number, rows: number) =>
-  field.textarea(max, {label: `paper.${part}`, help: true, optional: true, rows})
+  field.textarea(max, {label: `paper.${part}`, help: true, optional: true, neededWhen: 'stage.needed.signature', rows})
 
 export const paperFields = {
   reference: field.custom(
@@ -11,7 +11,12 @@ export const paperFields = {
     reference,
   ),
   title: field.text(240, {label: 'paper.titleField'}),
-  procedureId: field.reference({label: 'paper.procedure', optional: true, blank: 'paper.noProcedure'}),
+  procedureId: field.reference({
+    label: 'paper.procedure',
+    optional: true,
+    neededWhen: 'stage.needed.procedure',
+    blank: 'paper.noProcedure',
+  }),
   purpose: longText('purpose', 8000, 3),
   source: longText('source', 8000, 3),
   workDone: longText('workDone', 40_000, 10),

@@ -14,7 +14,12 @@ export type TemplateInput = Versioned<typeof templateFields>
 
 export const procedureFields = {
   ...textFields('programme.field.populationHelp'),
-  officialId: field.reference({help: 'programme.field.officialHelp', optional: true, blank: 'programme.field.nobody'}),
+  officialId: field.reference({
+    help: 'programme.field.officialHelp',
+    optional: true,
+    neededWhen: 'stage.needed.programme',
+    blank: 'programme.field.nobody',
+  }),
   dueOn: field.date({optional: true}),
 }
 export type ProcedureInput = Versioned<typeof procedureFields>

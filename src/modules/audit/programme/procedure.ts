@@ -2,6 +2,7 @@
 import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {WorkingPaperInFile} from '../engagement/engagement-file.store.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 
 export const programmePath = (engagementId: string): string => `${engagementPath(engagementId)}/programme`
@@ -17,6 +18,10 @@ export const labelsOf = ({subject, purpose, what, population, sample}: Procedure
   population,
   sample,
 })
+
+/** A programme begins with the subject and the objective of its engagement. */
+export const firstProcedure = ({engagement, small, procedures}: EngagementFile) =>
+  procedures.length === 0 ? {subject: engagement.title, purpose: small.objective[0]?.words} : {}
 
 /** Procedures count as the same if subject and work are the same. */
 export const sameProcedure = (one: ProcedureTexts, other: ProcedureTexts): boolean =>

@@ -4,15 +4,17 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {cleanText} from '#thai'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
-import {choice} from '#web/fields'
+import {choice, problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {hasReached} from '../engagement/engagement.ts'
+import {engagementPath, hasReached} from '../engagement/engagement.ts'
 import {teamOf} from '../engagement/read-engagement.ts'
+import {requirePerson, signTick} from '../stage/sign-tick.ts'
+import {affirmIndependence, independenceTick, unaffirmedMember} from '../team/independence.actions.ts'
 import {mostOffered, takingOptions, takingPage} from './library.page.ts'
 import {periodLeft} from './period.store.ts'
 import * as act from './procedure.actions.ts'
 import {procedureFields} from './procedure.fields.ts'
-import {programmePath} from './procedure.ts'
+import {firstProcedure, programmePath} from './procedure.ts'
 import {saveToLibrary, takeFromLibrary} from './procedure-template.actions.ts'
 import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
@@ -66,6 +68,9 @@ export function programmeFormRoutes(router: Routes, deps: Deps): void {
     const people = before && !team.some(({who}) => who === before.who) ? [...team, before] : team
     return {officialId: {options: memberOptions(people)}}
   }
+  const affirmation = async ({engagement}: FileRead, {state}: Ctx) => ({
+    affirm: (await unaffirmedMember(deps.db, engagement, state.caller.actor, deps.clock.today())) && {},
+  })
   const form = formGroup(router, deps, {
     messages: 'programme',
     load: workedOn,
@@ -75,11 +80,20 @@ export function programmeFormRoutes(router: Routes, deps: Deps): void {
     path: `${base}/procedures/new`,
     postTo: `${base}/procedures`,
     requireOpen,
-    fields: procedureFields,
-    widgets: (read) => assignees(read),
+    fields: {...procedureFields, affirm: independenceTick, sign: signTick('programme')},
+    widgets: async (read, _, ctx) => ({...assignees(read), ...(await affirmation(read, ctx))}),
+    suggest: ({file}, {state}) => ({...firstProcedure(file), officialId: state.caller.actor.officialId}),
     version: () => 0,
-    run: (tx, {engagement}, input, {version}) => act.addProcedure(tx, engagement.id, {...input, version}),
-    flash: 'programme.said.added',
+    check: ({sign, officialId}) => (sign && officialId === null ? [problemAt('officialId', 'form.required')] : []),
+    async run(tx, {engagement: {id}}, {affirm, sign, ...input}, {version}) {
+      if (sign) requirePerson(tx)
+      if (affirm) await affirmIndependence(tx, id)
+      await act.addProcedure(tx, id, {...input, version})
+      if (sign) await submitProgramme(tx, id)
+      return sign
+    },
+    redirect: (isSigned, {engagement: {id}}) => (isSigned ? engagementPath(id) : programmePath(id)),
+    flash: (isSigned) => (isSigned ? 'programme.said.submitted' : 'programme.said.added'),
   })
   form('edit', {
     path: `${one}/edit`,
@@ -130,11 +144,18 @@ export function programmeFormRoutes(router: Routes, deps: Deps): void {
     fields: {
       checks: field.checkboxes(checklist, 'programme.check'),
       note: field.textarea(2000, {optional: true}),
+      affirm: independenceTick,
       content,
     },
-    widgets: ({reviewWay}) => (reviewWay() === 'second-look' ? {} : {checks: null}),
+    widgets: async (read, _, ctx) => ({
+      checks: read.reviewWay() === 'second-look' ? {} : null,
+      ...(await affirmation(read, ctx)),
+    }),
     page: (read, t) => ({lead: reviewLead(read, t), hidden: [{name: 'content', value: fingerprint(read.file)}]}),
-    run: (tx, {engagement}, input) => reviewProgramme(tx, engagement.id, input),
+    async run(tx, {engagement}, {affirm, ...input}) {
+      if (affirm) await affirmIndependence(tx, engagement.id)
+      await reviewProgramme(tx, engagement.id, input)
+    },
     flash: 'programme.said.approved',
   })
   form('return', {

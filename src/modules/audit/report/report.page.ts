@@ -97,6 +97,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
         ? read.blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
         : [],
     since: read.since.length > 0 ? {tone: 'info', title: t('answer.sinceReport'), text: null, items: read.since} : null,
+    whole: edits && !proposes && engagement.state === 'response' ? `${engagementPath(engagement.id)}/reporting` : null,
     write: edits ? `${path}/edit` : null,
     addOrder: edits && report ? `${path}/orders/new` : null,
     propose: proposes ? `${path}/proposal` : null,

@@ -1,12 +1,27 @@
 // The report of an engagement: how it discloses the review of the work.
+
+import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
+import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
 import type {EngagementReportTable} from '../tables.ts'
 
 export const reportMatter = 'engagement-report'
 
 export const reportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
+
+/**
+ * An order from a finding's recommendation, in Thai like the report. The agency knows best who will do it; the day is
+ * the finding's, by which it is followed up, unless that has passed.
+ */
+export function draftedOrder(finding: FindingTable, response: FindingResponseTable | null, today: Day) {
+  return {
+    agencyId: finding.agencyId,
+    what: `${finding.recommendation}\n(ผู้รับผิดชอบ: ${response?.owner ?? finding.owner})`,
+    byWhen: [finding.dueOn, response?.actionDueOn].find((day) => day && day >= today) ?? null,
+  }
+}
 
 /** The latest review of each thing that was signed. */
 const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {

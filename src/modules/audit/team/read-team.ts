@@ -8,7 +8,7 @@ import {isOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
 import {impairmentsOf} from './impairment.store.ts'
 import type {Impairment} from './impairment.ts'
-import {preparersOf} from './team.store.ts'
+import {membersOf, preparersOf} from './team.store.ts'
 
 export type TeamRead = {
   engagement: EngagementRow
@@ -19,6 +19,8 @@ export type TeamRead = {
   impairments: Impairment[]
   /** The official behind each account that prepared papers. */
   preparers: Map<string, string | null>
+  /** By official, the day on which he affirmed his independence. */
+  affirmed: Map<string, Day>
 }
 
 export async function readTeam(db: Reader, ability: Ability, engagement: EngagementRow, today: Day): Promise<TeamRead> {
@@ -32,6 +34,9 @@ export async function readTeam(db: Reader, ability: Ability, engagement: Engagem
     auditors,
     impairments: await impairmentsOf(db, engagement, ids, today),
     preparers: await preparersOf(db, id),
+    affirmed: new Map(
+      (await membersOf(db, id)).flatMap((it) => (it.affirmedOn ? [[it.officialId, it.affirmedOn]] : [])),
+    ),
   }
 }
 

@@ -13,7 +13,12 @@ import {type LeftOpen, leftOpenBy, type TeamRead} from './read-team.ts'
 import {isOn, isOnFrom, teamPath} from './team.ts'
 
 /** The team, its members' impairments, and the reviewers from outside. */
-export function teamPage(read: TeamRead, tied: ReadonlySet<string>, ownId: string | null, reader: PageReader) {
+export function teamPage(
+  read: TeamRead & {mayAffirm: boolean},
+  tied: ReadonlySet<string>,
+  ownId: string | null,
+  reader: PageReader,
+) {
   const {engagement, file, auditors, impairments} = read
   const {ability, t} = reader
   const path = teamPath(engagement.id)
@@ -49,6 +54,13 @@ export function teamPage(read: TeamRead, tied: ReadonlySet<string>, ownId: strin
         ...(tied.has(auditor.id) ? [privateTieRow(t)] : []),
       ],
     })),
+    affirm:
+      declares && read.mayAffirm
+        ? confirmButton(
+            {action: `${path}/affirmation`, label: t('stage.independence.label'), what: t('stage.independence.text')},
+            t,
+          )
+        : null,
     declare: declares ? `${path}/impairments/new` : null,
     peers: [...file.small.peer].reverse().map((peer) => peerRow(peer, heads ? path : null, reader)),
     namePeer: leads ? `${path}/peers/new` : null,
@@ -97,6 +109,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
         {label: t('team.state.left'), tone: 'neutral'},
       ][at],
       reason: text,
+      affirmedOn: read.affirmed.get(who ?? '') ?? null,
       leftOpen: left.length > 0 ? t('team.leftOpen', {what: left.join(' · ')}) : null,
       lead:
         leads && at === 0 && more !== 'lead'

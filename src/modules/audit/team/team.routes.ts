@@ -15,6 +15,7 @@ import {declareImpairment, discloseImpairment, endImpairment} from './impairment
 import {disclosureSheet} from './impairment.page.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
+import {affirmIndependence, unaffirmedMember} from './independence.actions.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
 import {assignMember, changeLead, endPeer, namePeer, removeMember, withdrawPeer} from './team.actions.ts'
 import {disclosureFields, memberFields, peerFields} from './team.fields.ts'
@@ -72,6 +73,12 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {id, member}, input, {version}) => removeMember(tx, id, member.id, {...input, version}),
     flash: 'team.said.removed',
+  })
+  form('affirmation', {
+    postTo: `${team}/affirmation`,
+    load: loadEngagement(deps, 'work'),
+    run: (tx, {id}) => affirmIndependence(tx, id),
+    flash: 'stage.independence.said',
   })
   form('declaration', {
     path: `${team}/impairments/new`,
@@ -163,7 +170,7 @@ async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment
 }
 
 /** Shows what bars each auditor before anybody chooses him. */
-async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
+export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
   const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
   const auditors = all.filter(({unitId}) => unitId === engagement.unitId)
   const ids = auditors.map(({id}) => id)
@@ -174,6 +181,7 @@ async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t
     return {
       value: auditor.id,
       label: fullName(auditor),
+      isBarred: barred !== undefined,
       ...(tied.has(auditor.id) && {help: t('interest.tied.declare')}),
       ...(barred && {help: t('team.problem.barred', {why: barred.message.key, ...barred.message.values})}),
     }
@@ -191,7 +199,8 @@ async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
     engagement,
     data.auditors.filter(({id}) => leads || id === ownId),
   )
-  show(ctx, deps, 'audit/engagement/team', teamPage(data, tied, ownId, reader))
+  const mayAffirm = (await unaffirmedMember(deps.db, engagement, reader.actor, reader.today)) !== null
+  show(ctx, deps, 'audit/engagement/team', teamPage({...data, mayAffirm}, tied, ownId, reader))
 }
 
 async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {

@@ -7,7 +7,7 @@ export const members = withEvents('engagementMember', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
-  as: {role: 'teamRole'},
+  as: {role: 'teamRole', affirmedOn: 'day'},
   // told by name, and as the event's reason
   unlogged: ['officialId', 'reason'],
 })

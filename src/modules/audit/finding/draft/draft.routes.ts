@@ -53,6 +53,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     ...findingForm,
     widgets: ({id, agencyId}, _, ctx) => choicesFor(ctx, deps, {engagementId: id, agencyId}),
     values: ({agencyId}) => ({agencyId, papers: []}),
+    suggest: ({criteria}) => ({criteria}),
     version: () => 0,
     page: (engagement, t) => ({...placeIn(engagement, t), back: findingsOfPath(engagement.id)}),
     run: (tx, {id}, input, {version}) => addFinding(tx, id, {...input, version}),

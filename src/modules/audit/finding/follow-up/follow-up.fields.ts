@@ -21,6 +21,7 @@ export const extensionFields = {
   newDueOn: field.date({
     label: 'followUp.form.extension.newDueOn',
     help: 'followUp.form.extension.newDueOnHelp',
+    neededWhen: 'stage.needed.extension',
     optional: true,
   }),
   words: followUpTextField('extension'),

@@ -1,0 +1,175 @@
+// Three days, one agency, two findings, two auditors. Everybody follows the main buttons, and every POST is counted.
+import test, {type ExecutionContext} from 'ava'
+import type {Page} from 'playwright-core'
+import {checkAll} from '#modules/compliance'
+import type {Staff} from '../support/audit-office.ts'
+import {approvedItem} from '../support/engagements.ts'
+import {samples} from '../support/files.ts'
+import {axe, tooWide} from './checks.ts'
+import {desk, phone} from './soundness.ts'
+import {houseFor} from './support.ts'
+import {press, put} from './typing.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+const scan = {name: 'หลักฐาน.pdf', mimeType: 'application/pdf', buffer: Buffer.from(samples.pdf)}
+const findings = [
+  {title: 'เบิกค่าเดินทางโดยไม่มีใบสำคัญ', recommendation: 'ให้เรียกใบสำคัญให้ครบ', owner: 'หัวหน้ากลุ่มงานบัญชี'},
+  {title: 'ทะเบียนพัสดุไม่เป็นปัจจุบัน', recommendation: 'ให้ลงทะเบียนพัสดุให้ครบ', owner: 'หัวหน้าเจ้าหน้าที่พัสดุ'},
+]
+const found = {
+  severity: 'สูง',
+  conditionFound: 'พบ 12 รายการ',
+  cause: 'ไม่ทราบระเบียบ',
+  effect: 'ตรวจสอบไม่ได้',
+  dueOn: '30/12/2570',
+}
+
+const mainButton = (page: Page) => page.locator('main a.btn-primary').first()
+
+async function pressMain(page: Page, from?: string): Promise<Page> {
+  if (from) await page.goto(from)
+  await Promise.all([page.waitForNavigation(), mainButton(page).click()])
+  return page
+}
+
+/** A name that ends in a dash stands for that field in every row. */
+async function send(page: Page, typed: Record<string, string>, file?: typeof scan): Promise<void> {
+  const form = page.locator('main form.form')
+  const names = await form.locator('[name]').evaluateAll((all) => all.map((each) => each.getAttribute('name') ?? ''))
+  for (const [key, value] of Object.entries(typed))
+    for (const name of key.endsWith('-') ? new Set(names.filter((each) => each.startsWith(key))) : [key])
+      await put(page, form.locator(`[name="${name}"]`), value)
+  if (file) for (const input of await form.locator('input[type=file]').all()) await input.setInputFiles(file)
+  await Promise.all([page.waitForNavigation(), form.locator('button[type=submit]').first().click()])
+  const errors = await page.locator('.form-errors').allInnerTexts()
+  if (errors.length > 0) throw new Error(`${page.url()}: ${errors}`)
+}
+
+const seen = new Set<string>()
+
+/** Checks each kind of page once, on a phone. */
+async function sound(t: ExecutionContext, page: Page): Promise<Page> {
+  const kind = await page.locator('h1').innerText()
+  if (seen.has(kind)) return page
+  seen.add(kind)
+  await page.setViewportSize(phone.viewport)
+  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [], kind)
+  await page.setViewportSize(desk.viewport)
+  return page
+}
+
+/** From the item of the plan to the draft report. */
+async function untilTheDraft(t: ExecutionContext) {
+  const office = await approvedItem(t)
+  const {deps} = office
+  const posts: string[] = []
+  const on = (day: string) => Object.assign(deps.clock, {today: () => day})
+  async function pageOf({cookie, client}: Staff) {
+    const page = await house().holding(cookie, {baseURL: client.url})
+    page.on('request', (request) => request.method() === 'POST' && posts.push(request.url()))
+    return page
+  }
+  const chief = await pageOf(office.chief)
+  const auditor = await pageOf(office.auditor)
+  on('2027-11-01')
+  await chief.goto('/audit/engagements')
+  await press(chief, '/planned/')
+  const path = (await sound(t, chief)).url()
+  const next = async (page: Page) => sound(t, await pressMain(page, path))
+
+  const days = {fromDay: '8/11/2570', toDay: '10/11/2570'}
+  await send(await next(chief), {...days, scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', letter: 'มห 0017.6/1'})
+  await chief.goto(`${path}/notice/print`)
+  t.regex(await chief.locator('main').innerText(), /ระหว่างวันที่ 8 พฤศจิกายน.*ถึงวันที่ 10 พฤศจิกายน(?=.*หนึ่ง)(?=.*สอง)/s)
+  await send(await next(auditor), {what: 'ตรวจสัญญาและใบสำคัญ', affirm: 'yes', sign: 'yes'})
+  await send(await pressMain(await pressMain(chief, path)), {affirm: 'yes'})
+  await chief.goto(`${path}/team`)
+  t.is(await (await sound(t, chief)).getByText('รับรองความเป็นอิสระเมื่อ').count(), 2)
+
+  on('2027-11-08')
+  await send(await next(chief), {minutes: 'ชี้แจงขอบเขต'})
+  const paper = {source: 'ทะเบียนคุม', workDone: 'ตรวจ 25 ฉบับ', result: 'ไม่ครบ 12 ฉบับ', conclusion: 'ควรปรับปรุง'}
+  await send(await next(auditor), {...paper, sign: 'yes'}, scan)
+  for (const finding of findings) await send(await next(auditor), {...finding, ...found, papers: 'A-1'})
+  on('2027-11-10')
+  await send(await pressMain(await pressMain(chief, path)), {})
+  await send(await next(chief), {minutes: 'แจ้งผลการตรวจสอบ', letter: 'มห 0017.6/2'})
+  on('2027-11-17')
+  return {office, posts, on, pageOf, chief, path, next}
+}
+
+const response = {'stance-': 'agree', 'action-': 'จะแก้ไขตามข้อเสนอแนะ'}
+const report = {'conclusion-': 'ส่วนใหญ่ถูกต้อง', summary: 'พบข้อบกพร่องสองเรื่อง'}
+const verdicts = {'outcome-': 'verified', 'words-': 'ตรวจหลักฐานแล้ว ครบถ้วน'}
+
+async function assertClosed(t: ExecutionContext, {office: {deps}}: Awaited<ReturnType<typeof untilTheDraft>>) {
+  const {db} = deps
+  const records = [
+    ...(await db.selectFrom('engagement').select(['id', 'state']).execute()),
+    ...(await db.selectFrom('finding').select(['id', 'state']).execute()),
+  ]
+  t.deepEqual(
+    records.map(({state}) => state),
+    ['closed', 'closed', 'closed'],
+  )
+  t.like(await db.selectFrom('engagementReport').select('state').execute(), [{state: 'ordered'}])
+  t.deepEqual(
+    await db.selectFrom('reportOrder').select(['what', 'byWhen']).orderBy('position').execute(),
+    findings.map(({recommendation, owner}) => ({
+      what: `${recommendation}\n(ผู้รับผิดชอบ: ${owner})`,
+      byWhen: '2027-12-30',
+    })),
+  )
+  await checkAll(deps)
+  const results = await db
+    .selectFrom('ruleResult')
+    .select(['ruleId', 'outcome'])
+    .where(
+      'subjectId',
+      'in',
+      records.map(({id}) => id),
+    )
+    .execute()
+  t.true(results.some(({outcome}) => outcome === 'met'))
+  t.deepEqual(
+    results.filter(({outcome}) => outcome !== 'met' && outcome !== 'not-applicable'),
+    [],
+  )
+}
+
+test.serial(
+  'the small audit takes 16 forms, with a contact who prepares and remedies that come weeks later',
+  async (t) => {
+    const audit = await untilTheDraft(t)
+    const {office, pageOf, chief, next} = audit
+    const contact = await pageOf(await office.staff('auditee-contact', 'ผู้ประสานงาน', {unitId: office.agency}))
+    const head = await pageOf(await office.staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: office.agency}))
+    await send(await sound(t, await pressMain(contact, '/audits')), response)
+    await send(await pressMain(head, '/audits'), {})
+    await send(await next(chief), report)
+    const governor = await pageOf(office.governor)
+    await governor.goto(chief.url())
+    await send(governor, {outcome: 'order'})
+    await send(await next(chief), {letter: 'มห 0017.6/3'})
+    audit.on('2027-12-20')
+    await send(await next(chief), verdicts, scan)
+    await assertClosed(t, audit)
+    t.is(audit.posts.length, 16)
+  },
+)
+
+test.serial('it takes 15 when the governor and the agency’s head sign on paper and have no account', async (t) => {
+  const audit = await untilTheDraft(t)
+  const {office, chief, next} = audit
+  await office.deps.db.deleteFrom('roleGrant').where('role', '=', 'governor').execute()
+  await send(await next(chief), {...response, doneOn: '16/11/2570', signer: 'นางคลัง จังหวัด'}, scan)
+  await send(await next(chief), report)
+  await pressMain(await pressMain(chief, audit.path))
+  await send(chief, {signedOn: '17/11/2570', outcome: 'order', signerName: 'นายปกครอง เมืองมุก'}, scan)
+  await send(await next(chief), {letter: 'มห 0017.6/3'})
+  audit.on('2027-12-20')
+  await send(await next(chief), verdicts, scan)
+  await assertClosed(t, audit)
+  t.is(audit.posts.length, 15)
+})

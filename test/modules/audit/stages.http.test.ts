@@ -1,0 +1,309 @@
+import test, {type ExecutionContext} from 'ava'
+import type {EngagementState} from '#modules/audit/tables.ts'
+import type {FormModel} from '#web'
+import type {Staff} from '../../support/audit-office.ts'
+import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
+import {engagementOffice, fill, stages, stateOf, today} from '../../support/engagement-walk.ts'
+import {samples} from '../../support/files.ts'
+import {meeting, procedure} from '../../support/programmes.ts'
+import {programOf} from '../../support/tokens.ts'
+import {written} from '../../support/working-papers.ts'
+
+type Typed = Record<string, string | string[]>
+
+/** An engagement that came this far by the single forms. */
+async function officeAt(t: ExecutionContext, state: EngagementState) {
+  const office = await engagementOffice(t)
+  for (const {come} of stages.slice(0, stages.findIndex((each) => each.state === state) + 1)) await come(t, office)
+  const ofFinding = (typed: Typed) =>
+    Object.fromEntries(Object.entries(typed).map(([name, value]) => [`${name}-${office.made.finding}`, value]))
+  return {...office, ...office.people, ofFinding, responses: `/audits/${idIn(office.engagement)}/responses`}
+}
+
+/** A form as it is shown now, to be sent with what is typed over it. */
+async function open(who: Staff, path: string) {
+  const {form, action}: {form: FormModel; action: string} = await read(who, path)
+  const values = form.list.map(({name, kind, value, options}) => [
+    name,
+    kind === 'checkboxes' ? options.filter(({selected}) => selected).map((each) => each.value) : value,
+  ])
+  const shown: Typed = {...Object.fromEntries(values), version: String(form.version)}
+  return {
+    shown,
+    post: (typed: Typed = {}) => who.client.post(action, {...shown, ...typed}),
+    upload: (typed: Typed, field: string) =>
+      who.client.upload(action, {...shown, ...typed}, {field, name: 'ก.pdf', bytes: samples.pdf}),
+  }
+}
+
+const wrongFields = ({text}: {text: string}) =>
+  [...text.matchAll(/<li><a href="#f-([a-zA-Z]+)/g)].map(([, name]) => name)
+const idOf = ({caller}: Staff) => caller.actor.officialId ?? ''
+const prepared = {fromDay: '8/11/2570', toDay: '10/11/2570', scope: 'ปี 2570', letter: 'มห 1'}
+const interest = {what: 'ญาติเป็นผู้รับจ้าง', declaredOn: today}
+
+test('a preparation names all that the notice lacks at once, and saves nothing', async (t) => {
+  const {chief, auditor, engagement, deps} = await officeAt(t, 'planned')
+  const form = await open(chief, `${engagement}/preparation`)
+  const empty = await form.post({team: [], onDay: '16/1/2570'})
+  t.deepEqual(wrongFields(empty), ['leadId', 'fromDay', 'toDay', 'scope', 'letter', 'onDay'])
+  for (const toDay of ['7/11/2570', '10/11/2572'])
+    t.deepEqual(wrongFields(await form.post({...prepared, toDay})), ['toDay'])
+  t.deepEqual(wrongFields(await form.post({...prepared, team: 'x', leadId: 'x'})), ['team'])
+  t.deepEqual(wrongFields(await form.post({...prepared, fromDay: '1/2/2570', toDay: '3/2/2570'})), [
+    'fromDay',
+    'accept',
+  ])
+  t.is((await auditor.client.post(`${engagement}/preparation`, {...form.shown, ...prepared})).status, 403)
+  t.deepEqual(await deps.db.selectFrom('engagementMember').selectAll().execute(), [])
+})
+
+test('the plan’s auditors are the team, apart from one who is barred', async (t) => {
+  const {chief, auditor, engagement, auditors} = await officeAt(t, 'planned')
+  t.deepEqual((await open(chief, `${engagement}/preparation`)).shown.team, auditors)
+  await send(t, auditor, `${engagement}/team/impairments`, interest)
+  const form = await open(chief, `${engagement}/preparation`)
+  t.deepEqual(form.shown.team, [idOf(chief)])
+  t.deepEqual(wrongFields(await form.post({...prepared, team: auditors})), ['team'])
+})
+
+test('the schedule’s warnings are answered for each auditor, and an answer survives other errors', async (t) => {
+  const {chief, engagement, auditors, deps} = await officeAt(t, 'planned')
+  const form = await open(chief, `${engagement}/preparation`)
+  const accept = auditors.map((id) => `${id}.outsideMonths`)
+  const october = {...prepared, fromDay: '4/10/2570', toDay: '6/10/2570', accept, reason: 'หน่วยรับตรวจขอเลื่อน'}
+  for (const [name, value] of [
+    ['accept', accept.slice(1)],
+    ['reason', ''],
+    ['letter', ''],
+  ] as [string, string[]][]) {
+    const refused = await form.post({...october, [name]: value})
+    t.deepEqual(wrongFields(refused), [name])
+    t.true(accept.every((each) => refused.text.includes(each)))
+  }
+  t.is((await form.post(october)).status, 303)
+  const slot = {personDays: 3, reason: october.reason}
+  t.deepEqual(await deps.db.selectFrom('engagementSlot').select(['personDays', 'reason']).execute(), [slot, slot])
+})
+
+test('a preparation is saved without the notice, which later goes out with the same days and another lead', async (t) => {
+  const office = await officeAt(t, 'planned')
+  const {chief, auditor, engagement, deps} = office
+  const first = await open(chief, `${engagement}/preparation`)
+  t.is((await first.post({...prepared, leadId: idOf(chief), notify: '', letter: ''})).status, 303)
+  t.is((await first.post(prepared)).status, 409)
+  t.is((await stateOf(office)).state, 'planned')
+  await (await open(chief, `${engagement}/preparation`)).post({letter: 'มห 1', leadId: idOf(auditor)})
+  t.is((await stateOf(office)).state, 'notified')
+  t.is((await deps.db.selectFrom('engagementSlot').select('id').execute()).length, 2)
+  t.regex((await read(chief, `${engagement}/notice/print`)).team[0], /สอง.*หัวหน้าคณะ/)
+})
+
+test('a notice without audit days, or with days that have passed, is asked back once', async (t) => {
+  const {chief, engagement, deps} = await officeAt(t, 'planned')
+  await (await open(chief, `${engagement}/preparation`)).post({scope: 'ปี 2570', notify: ''})
+  deps.clock.today = () => '2027-11-09'
+  const late = await (await open(chief, `${engagement}/preparation`)).post({...prepared, confirmed: 'none'})
+  t.regex(late.text, /อยู่ก่อนวันที่ของหนังสือ/)
+  const form = await open(chief, `${engagement}/notice`)
+  const {text} = await form.post({letter: 'มห 1', confirmed: 'none'})
+  t.regex(text, /ยังไม่มีวันเข้าตรวจ/)
+  const [, confirmed = ''] = /name="confirmed" value="(\w+)"/.exec(text) ?? []
+  t.is((await form.post({letter: 'มห 1', confirmed})).status, 303)
+})
+
+test('a member affirms his independence once, and not against his own declaration', async (t) => {
+  const {chief, auditor, engagement} = await officeAt(t, 'notified')
+  const {action} = (await read(chief, `${engagement}/team`)).affirm
+  await send(t, chief, action)
+  await send(t, auditor, `${engagement}/team/impairments`, interest)
+  for (const who of [chief, auditor]) t.is((await who.client.post(action)).status, 409)
+  t.like((await read(chief, `${engagement}/team`)).members, [{affirmedOn: '2027-01-15'}, {affirmedOn: null}])
+})
+
+test('only a person signs with a tick, only what is complete, and he cannot review it', async (t) => {
+  const {auditor, engagement} = await officeAt(t, 'fieldwork')
+  const program = await programOf(auditor.client)
+  const paper = {...written, reference: 'A-1', sign: 'yes'}
+  const procedures = `${engagement}/programme/procedures`
+  t.is((await program.post(`${engagement}/papers`, paper)).status, 403)
+  for (const tick of ['sign', 'affirm'])
+    t.is((await program.post(procedures, procedure({officialId: idOf(auditor), [tick]: 'yes'}))).status, 403)
+  t.deepEqual(wrongFields(await auditor.client.post(procedures, procedure({sign: 'yes'}))), ['officialId'])
+  t.deepEqual(wrongFields(await auditor.client.post(`${engagement}/papers`, {...paper, source: '', result: ''})), [
+    'source',
+    'result',
+  ])
+  const path = await send(t, auditor, `${engagement}/papers`, paper)
+  t.is(
+    (await auditor.client.post(`${path}/review`, {version: String((await read(auditor, path)).version)})).status,
+    403,
+  )
+})
+
+test('a field that a later step needs is not called optional', async (t) => {
+  const {auditor, engagement} = await officeAt(t, 'fieldwork')
+  const needed = {
+    plan: ['scope'],
+    'programme/procedures/new': ['officialId'],
+    'papers/new': ['procedureId', 'purpose', 'source', 'workDone', 'result', 'conclusion'],
+    'findings/new': ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation', 'owner', 'dueOn'],
+  }
+  for (const [path, names] of Object.entries(needed)) {
+    const {text} = await auditor.client.get(`${engagement}/${path}`)
+    for (const name of names)
+      t.regex(text, new RegExp(`for="f-${name}">[^<]*<span class="field-optional">\\(ต้อง`), name)
+  }
+})
+
+test('ending fieldwork with the draft passes both gates, or saves nothing', async (t) => {
+  const office = await officeAt(t, 'fieldwork')
+  const {chief, engagement, agency, deps} = office
+  const path = `${engagement}/wrap-up`
+  const typed = {minutes: 'แจ้งผล', letter: 'มห 2'}
+  t.is((await chief.client.get(path)).status, 409)
+  const [{id}] = (await read(chief, `${engagement}/programme`)).items
+  await fill(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
+  await send(t, chief, `${engagement}/meetings`, meeting())
+  await send(t, chief, `${engagement}/findings`, {title: 'ยังไม่ครบ', severity: 'สูง', agencyId: agency})
+  const form = await open(chief, path)
+  t.deepEqual(wrongFields(await form.post({heldOn: '16/1/2570'})), ['heldOn', 'minutes', 'letter'])
+  t.deepEqual(wrongFields(await form.post({...typed, endedOn: '1/1/2570', responseDueOn: '1/1/2570'})), [
+    'endedOn',
+    'responseDueOn',
+  ])
+  t.regex(problemsOf((await form.post(typed)).text), /องค์ประกอบยังไม่ครบ/)
+  t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)
+  await send(t, chief, `${engagement}/meetings`, meeting({kind: 'closing'}))
+  t.is((await form.post({...typed, issue: ''})).status, 409, 'the minutes were written meanwhile')
+  await (await open(chief, path)).post({issue: ''})
+  t.is((await stateOf(office)).state, 'draft-report')
+})
+
+test('only the agency’s head confirms the one response, as he read it and in its writer’s name', async (t) => {
+  const {contact, head, auditor, staff, id, responses, ofFinding, deps} = await officeAt(t, 'response')
+  const stranger = await staff('unit-head', 'หน่วยอื่น', {unitId: id('สำนักงานจังหวัดมุกดาหาร')})
+  for (const who of [auditor, stranger]) t.is((await who.client.get(responses)).status, 404)
+  const form = await open(contact, responses)
+  const agreed = ofFinding({stance: 'agree', action: 'เรียกคืน\r\nภายในกำหนด'})
+  t.deepEqual(wrongFields(await form.post(ofFinding({stance: 'in-part', actionDueOn: '1/1/2570'}))), [
+    'reasons',
+    'action',
+    'actionDueOn',
+  ])
+  t.is((await form.post({...agreed, confirm: 'yes'})).status, 403)
+  const stale = await open(head, responses)
+  await form.post(agreed)
+  t.is((await form.post({...(await open(contact, responses)).shown, confirm: 'yes'})).status, 403)
+  t.is((await stale.post(agreed)).status, 409)
+  await (await open(head, responses)).post(agreed)
+  t.like(await deps.db.selectFrom('findingResponse').selectAll().execute(), [
+    {givenByName: 'ผู้ประสานงาน', confirmedByName: 'หัวหน้าหน่วยรับตรวจ', owner: 'หัวหน้ากลุ่มงานบัญชี', actionDueOn: '2027-03-31'},
+  ])
+  t.is((await head.client.get(responses)).status, 409)
+})
+
+test('a letter replaces what the contact prepared only if no head can confirm that, and it has no files', async (t) => {
+  const {contact, auditor, engagement, responses, ofFinding, deps, made} = await officeAt(t, 'response')
+  await (await open(contact, responses)).upload(ofFinding({stance: 'agree', action: 'เรียกคืน'}), `files-${made.finding}`)
+  const form = await open(auditor, `${engagement}/response-letter`)
+  t.deepEqual(wrongFields(await form.post()), ['doneOn', 'signer', 'scans', 'stance'])
+  const record = () =>
+    form.upload({doneOn: today, signer: 'คลังจังหวัด', ...ofFinding({stance: 'disagree', reasons: 'มีครบ'})}, 'scans')
+  const headed = await record()
+  t.is(headed.status, 409)
+  t.notRegex(headed.text, /นำไฟล์ออกก่อน/)
+  await deps.db.deleteFrom('roleGrant').where('role', '=', 'unit-head').execute()
+  t.regex((await contact.client.get(responses)).text, /ยังไม่มีบัญชีผู้ใช้/)
+  t.regex((await record()).text, /นำไฟล์ออกก่อน/)
+  await send(t, contact, (await read(contact, `/audits/findings/${made.finding}`)).removals[0].action)
+  t.is((await record()).status, 303)
+  t.deepEqual(await deps.db.selectFrom('findingResponse').select(['stance', 'owner', 'actionDueOn']).execute(), [
+    {stance: 'disagree', owner: null, actionDueOn: null},
+  ])
+  t.is((await auditor.client.get(`/audit/findings/${made.finding}`)).status, 200)
+})
+
+test('the report goes up only from the head, after the agency was heard and its objection has a reply', async (t) => {
+  const office = await officeAt(t, 'response')
+  const {chief, auditor, head, engagement, responses, ofFinding, deps} = office
+  const path = `${engagement}/reporting`
+  const orders = () => deps.db.selectFrom('reportOrder').selectAll().execute()
+  const early = await open(chief, path)
+  const blank = Object.keys(early.shown).filter((name) => /^(conclusion|summary)/.test(name))
+  const texts = Object.fromEntries(blank.map((name) => [name, 'ควรปรับปรุง']))
+  t.deepEqual(wrongFields(await early.post(ofFinding({byWhen: '1/1/2570'}))), [
+    'byWhen',
+    'conclusion',
+    'conclusion',
+    'conclusion',
+    'summary',
+  ])
+  t.is((await early.post({...texts, propose: 'yes'})).status, 409)
+  await (await open(head, responses)).post(ofFinding({stance: 'disagree', reasons: 'มีครบ'}))
+  t.is((await early.post(texts)).status, 409, 'he has not seen the response')
+  const reply = ofFinding({reply: 'ยืนยันข้อตรวจพบ'})
+  const draft = await open(auditor, path)
+  t.is((await draft.post({...texts, ...reply, propose: 'yes'})).status, 403)
+  t.is((await (await programOf(chief.client)).post(path)).status, 403)
+  await draft.post(texts)
+  const [order] = await orders()
+  t.like(order, {what: 'ให้เรียกใบสำคัญและเรียกเงินคืน\n(ผู้รับผิดชอบ: หัวหน้ากลุ่มงานบัญชี)', byWhen: '2027-03-31'})
+  await (await open(auditor, path)).post({[`what-${order?.id}`]: 'ให้เรียกคืน'})
+  t.deepEqual(
+    (await orders()).map(({what}) => what),
+    ['ให้เรียกคืน'],
+  )
+  const form = await open(chief, path)
+  t.deepEqual(wrongFields(await form.post()), ['reply'])
+  await form.post({...reply, [`what-${order?.id}`]: ''})
+  t.is((await stateOf(office)).state, 'final-report')
+  t.deepEqual(await orders(), [])
+})
+
+test('the closing page closes nothing without evidence, and the engagement only for its head', async (t) => {
+  const office = await officeAt(t, 'follow-up')
+  const {chief, auditor, engagement, ofFinding, made} = office
+  const path = `${engagement}/closing`
+  const files = `files-${made.finding}`
+  const done = {letter: 'มห 4', ...ofFinding({outcome: 'verified', words: 'ครบ'})}
+  const form = await open(chief, path)
+  t.deepEqual(wrongFields(await form.post(ofFinding({outcome: 'verified'}))), ['letter', 'words', 'files'])
+  t.deepEqual(wrongFields(await form.post({...done, ...ofFinding({outcome: 'later'})})), ['outcome'])
+  t.deepEqual(wrongFields(await form.upload({...done, sentOn: '1/1/2570', onDay: '1/1/2570'}, files)), [
+    'sentOn',
+    'onDay',
+  ])
+  t.is((await (await open(auditor, path)).upload({...done, close: 'yes'}, files)).status, 403)
+  t.is((await form.post({...done, ...ofFinding({outcome: 'not-verified'})})).status, 303)
+  t.is((await form.upload(done, files)).status, 409)
+  t.is((await stateOf(office)).state, 'follow-up')
+  const again = await open(chief, path)
+  t.is((await again.post()).status, 422)
+  await again.upload(done, files)
+  t.is((await stateOf(office)).state, 'closed')
+})
+
+test('a finding that was verified earlier is closed without a second verification', async (t) => {
+  const {chief, auditor, engagement, ofFinding, made, deps} = await officeAt(t, 'follow-up')
+  await (await open(auditor, `/audit/findings/${made.finding}/verification`)).upload(
+    {outcome: 'verified', words: 'ครบ'},
+    'files',
+  )
+  await (await open(chief, `${engagement}/closing`)).post({letter: 'มห 4', ...ofFinding({words: 'ยุติ'})})
+  t.deepEqual(await deps.db.selectFrom('followUp').select('kind').orderBy('id').execute(), [
+    {kind: 'verified'},
+    {kind: 'closed'},
+  ])
+  t.is((await read(chief, engagement)).gate, null)
+})
+
+test('an audit outside the plan gets its objective on the same page', async (t) => {
+  const {chief, agency} = await officeAt(t, 'planned')
+  const special = {title: 'ตรวจเงินสด', agencyId: agency, kind: 'compliance', specialReason: 'ผู้ว่าสั่ง', personDays: '2'}
+  const engagement = await send(t, chief, '/audit/engagements', special)
+  const form = await open(chief, (await read(chief, engagement)).next.main.href)
+  const typed = {...prepared, team: idOf(chief), leadId: idOf(chief)}
+  t.deepEqual(wrongFields(await form.post(typed)), ['objective'])
+  t.is((await form.post({...typed, objective: 'เงินสดครบ'})).status, 303)
+})
