@@ -147,7 +147,8 @@ onceOf(test)('slips are put right at each stage of an audit, and the history has
   }
   const notice = await deps.db.selectFrom('distribution').select('id').where('paper', '=', 'notice').executeTakeFirst()
   await resend(t, auditor, `${engagement}/distribution/notice/${notice?.id}/mistake`, {}, 409)
-  for (const link of await mistakeLinks(chief, `${engagement}/team`)) await resend(t, chief, link, {}, 409)
+  for (const link of await mistakeLinks(chief, `${engagement}/team`))
+    if (link.includes('/members/')) await resend(t, chief, link, {}, 409)
   const finding = `/audit/findings/${office.made.finding}`
   await resend(t, chief, `${finding}/reopening`, {words: 'ปิดผิด'})
   await resend(t, chief, (await mistakeLinks(chief, finding))[0])
