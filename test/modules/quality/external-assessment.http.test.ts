@@ -28,6 +28,8 @@ test('an assessment from outside is drafted, answered and concluded, and goes to
     version: '2',
   })
   t.is(early.status, 409, 'the unit was not heard')
+  const preparing = /^เตรียมรับการประเมิน/
+  t.true((await awaits(chief)).some((label) => preparing.test(label)))
   await send(t, assessor, `${assessment}/draft`, {version: '2'})
   t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
   const answer = `${assessment}/practices/${first}/answer`
@@ -41,8 +43,6 @@ test('an assessment from outside is drafted, answered and concluded, and goes to
   t.regex((await read(assessor, assessment)).remarks.items[0].text, /เผยแพร่แล้วเมื่อเดือนตุลาคม/)
   await practice(t, assessor, assessment, first, {score: '3'})
   t.regex((await read(assessor, `${assessment}/practices/${first}`)).draft, /2/)
-  const preparing = /^เตรียมรับการประเมิน/
-  t.true((await awaits(chief)).some((label) => preparing.test(label)))
   await conclude(t, assessor, assessment)
   t.false(
     (await awaits(chief)).some((label) => preparing.test(label)),

@@ -70,6 +70,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
       steps &&
       stepRows(
         steps.filter(({doneOn}) => doneOn !== null || awaitsSteps(row)),
+        ofUnit,
         may('prepare') ? (step) => taskOf(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
         reader,
       ),

@@ -5,13 +5,15 @@ import type {Lang} from '#thai'
 
 /**
  * `monthsBefore`: how many months before the assessment is due the step has to be done. `documents`: what has to be
- * ready. `work`: the page on which the step is worked at, 'self-assessment' or 'readiness'.
+ * ready. `work`: the page on which the step is worked at, 'self-assessment' or 'readiness'. `leadsTo`: the state of
+ * the assessment in which this step and all before it lie behind.
  */
 type KindStep = {
   monthsBefore: number
   name: Record<Lang, string>
   documents: Record<Lang, string[]>
   work?: string
+  leadsTo?: string
 }
 
 /**

@@ -1,6 +1,7 @@
 import {cachedQuery, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
-import {eventOptions} from '../assessment/assessment.store.ts'
+import {assessmentsOf, eventOptions} from '../assessment/assessment.store.ts'
+import {isStepDone} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
 export const steps = withEvents('cycleStep', {
@@ -42,8 +43,12 @@ const openSteps = cachedQuery((db: Reader, {unitIds, by}: {unitIds: readonly str
 )
 
 /** Open steps of these units that are due by a day, as long as their assessment still needs them. */
-export const stepsDue = async (db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> =>
-  unitIds.length === 0 ? [] : openSteps(db, {unitIds, by})
+export async function stepsDue(db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> {
+  const unticked = unitIds.length === 0 ? [] : await openSteps(db, {unitIds, by})
+  const units = [...new Set(unticked.map(({unitId}) => unitId))]
+  const assessments = await Promise.all(units.map((unitId) => assessmentsOf(db, unitId)))
+  return unticked.filter((step) => !isStepDone(step, assessments[units.indexOf(step.unitId)] ?? []))
+}
 
 export const deleteStepsOf = (db: Writer, assessmentId: string) =>
   db.deleteFrom('cycleStep').where('assessmentId', '=', assessmentId).execute()

@@ -1,10 +1,10 @@
-import {type Day, daysBetween, formatDay} from '#thai'
+import {type Day, daysBetween, formatDay, yearOf} from '#thai'
 import type {PageReader} from '#web'
 import {assessmentPath, isSelf} from '../assessment/assessment.ts'
 import {kindText} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {type Cycle, standingOf} from './cycle.ts'
-import type {StepTask} from './step-work.ts'
+import {isStepDone, type StepTask} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
 type Reader = Pick<PageReader, 'lang' | 'today' | 't'>
@@ -21,7 +21,7 @@ export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader)
   const {lang, today, t} = reader
   const {from, dueOn} = cycle
   const summary = {...state(cycle, rows, reader), steps: nextSteps(steps, reader)}
-  if (from === null || dueOn === null) return {...summary, marks: []}
+  if (from === null || dueOn === null) return {...summary, title: t('cycle.title'), marks: []}
   const mark = (id: string, day: Day, what: string, tone: string, href: string | null = null): Mark => ({
     id,
     day,
@@ -40,7 +40,7 @@ export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader)
     mark('now', today, t('cycle.now'), 'info'),
     mark('due', dueOn, t('cycle.due'), dueOn < today ? 'danger' : 'attention'),
   ].sort((a, b) => (a.day < b.day ? -1 : 1))
-  return {...summary, marks}
+  return {...summary, title: t('cycle.every', {years: yearOf(dueOn) - yearOf(from)}), marks}
 }
 
 /** The next few steps are enough here; the assessment's own page has all of them. */
@@ -86,11 +86,12 @@ const tones = {done: 'good', late: 'attention', soon: 'info', ahead: 'neutral'} 
 /** The steps on an assessment's own page. `taskOf` is null for readers who may not change them. */
 export const stepRows = (
   steps: readonly CycleStepTable[],
+  ofUnit: readonly QualityAssessmentTable[],
   taskOf: ((step: CycleStepTable) => StepTask | null) | null,
   {lang, today, t}: Reader,
 ) =>
   steps.map((step) => {
-    const standing = standingOf(step, today)
+    const standing = isStepDone(step, ofUnit) ? 'done' : standingOf(step, today)
     const task = taskOf?.(step) ?? null
     return {
       id: step.id,

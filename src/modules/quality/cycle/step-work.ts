@@ -1,4 +1,4 @@
-// The pages on which preparation steps are worked at, as far as the program has any.
+// The pages on which preparation steps are worked at, as far as the program has any, and which steps its records show done.
 
 import type {Translate} from '#core'
 import {addMonths, type Day, type Lang} from '#thai'
@@ -20,6 +20,24 @@ type StepTaskValues = {
 /** The unit assesses itself every year, so one concluded longer before the step is due belongs to an earlier year. */
 const monthsThatCount = 12
 
+/** The first that counts, so that next year's does not make the step late. */
+const concludedFor = (dueOn: Day, rows: StepTaskValues['rows']) =>
+  rows.findLast((row) => isSelf(row) && (row.completedOn ?? '') > addMonths(dueOn, -monthsThatCount))
+
+const course = ['answering', 'finalising', 'concluded', 'proposed', 'reported']
+
+/** Whether a step is ticked, or the unit's assessments show that it was done. */
+export function isStepDone({assessmentId, name, dueOn, doneOn}: CycleStepTable, rows: StepTaskValues['rows']): boolean {
+  if (doneOn !== null) return true
+  const assessment = rows.find(({id}) => id === assessmentId)
+  const known = externalKind(assessment?.kind ?? '')?.steps ?? []
+  const at = known.findIndex((step) => Object.values(step.name).includes(name))
+  if (!assessment || at < 0) return false
+  if (known[at]?.work === 'self-assessment' && concludedFor(dueOn, rows)) return true
+  const reached = course.slice(0, course.indexOf(assessment.state) + 1)
+  return known.slice(at).some(({leadsTo = ''}) => reached.includes(leadsTo))
+}
+
 /** Null for steps that the unit added or renamed. */
 export function taskOf(
   {name, dueOn}: Pick<CycleStepTable, 'name' | 'dueOn'>,
@@ -30,11 +48,7 @@ export function taskOf(
   const known = externalKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
   if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityPath, doneOn: null}
   if (known?.work !== 'self-assessment') return null
-  const own = rows.filter(isSelf)
-  const since = addMonths(dueOn, -monthsThatCount)
-  const found =
-    own.find(({completedOn}) => completedOn !== null && completedOn > since) ??
-    own.find(({completedOn}) => completedOn === null)
+  const found = concludedFor(dueOn, rows) ?? rows.find((row) => isSelf(row) && row.completedOn === null)
   if (!found) return {label: t('cycle.work.begin'), href: `${assessmentsPath}/new`, doneOn: null}
   return {label: assessmentName(found, lang, t), href: assessmentPath(found.id), doneOn: found.completedOn}
 }

@@ -129,7 +129,7 @@ export const standardsBehind = (readiness: Readiness, standard: Standard): Stand
   codesBehind(standard).flatMap((code) => readiness.get(code) ?? [])
 
 /** The names of everything that has not been shown, without duplicates. */
-function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
+export function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
   const collected = behind.flatMap(({seen}) => seen.filter(({percent}) => percent !== null && percent < 100))
   const names = new Set(collected.map(({collector}) => t(`readiness.collector.${collector}`)))
   const questions = behind.filter(({asks}) => asks).map(({code}) => asksOf(code, t))

@@ -5,7 +5,8 @@ import {filesForMany} from '#services/files'
 import {addMonths, addYears} from '#thai'
 import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {assessmentsPath} from '../assessment/assessment.ts'
+import {assessmentsPath, isSelf} from '../assessment/assessment.ts'
+import {scoresOfAssessments} from '../assessment/practice-score.store.ts'
 import {cycleCard, readinessCard} from '../cards.ts'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import {stepsDue} from '../cycle/cycle-step.store.ts'
@@ -15,6 +16,7 @@ import {evidenceSubject} from '../evidence/evidence.ts'
 import {quarterEnds} from '../monitoring/quarter.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import {editions, standardPath} from '../standard/standard.ts'
+import {againstSelf} from './against-self.page.ts'
 import {parseQuery} from './params.ts'
 import {readReadiness} from './read-readiness.ts'
 import {readinessPage, standardsBehind} from './readiness.page.ts'
@@ -53,10 +55,13 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
   const cycle = await unitCycle(deps, unit.id)
   const rows = await assessmentsOf(deps.db, unit.id)
   const steps = await stepsDue(deps.db, [unit.id], cycle.dueOn ?? reader.today)
+  const self = rows.find((row) => isSelf(row) && row.completedOn !== null && row.completedOn <= params.day)
+  const scores = await scoresOfAssessments(deps.db, self ? [self.id] : [])
   const page = readinessPage(read, reader)
   show(ctx, deps, 'quality/readiness/index', {
     ...(await sayingGap(page, deps.db, since, reader.t)),
-    cards: [readinessCard(page, reader.t), cycleCard(cycle, rows, reader)],
+    cards: [cycleCard(cycle, rows, reader), readinessCard(page, reader.t)],
+    againstSelf: againstSelf(read, self, scores, reader),
     // the first tile is the readiness, which has a card
     otherTiles: page.tiles.slice(1),
     todo: toDo(params.edition.standards, {...read, today: reader.today}, reader.t),

@@ -1,0 +1,41 @@
+import test from 'ava'
+import {textOf} from '../../support/answers.ts'
+import {conclude, score} from '../../support/assessments.ts'
+import {auditOffice} from '../../support/audit-office.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {past} from '../../support/findings.ts'
+import {external, externals} from '../../support/quality.ts'
+
+const page = '/audit/quality'
+type Step = {name: string; badge: {tone: string}}
+
+test('the page begins with the deadline, and sets readiness against the concluded self-assessment', async (t) => {
+  const {deps, chief, unit} = await auditOffice(t)
+  await past(deps, (db) => db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute())
+  t.regex(await textOf(chief, page), /^[^%]*ทุก 5 ปี[^%]*ภายใน 30 กันยายน/)
+  const own = await send(t, chief, `${page}/assessments`, {year: '2570'})
+  await score(t, chief, own, '4')
+  t.regex((await read(chief, page)).againstSelf.result, /^ยังไม่มี/)
+  await conclude(t, chief, own)
+  const {againstSelf} = await read(chief, page)
+  t.like(againstSelf, {result: '80% · ดีมาก', href: own, gaps: [{ready: '0%', scored: '80%'}]})
+  t.regex(againstSelf.gaps[0].why, /ยังขาด: ./)
+  t.deepEqual((await read(chief, `${page}?on=14/1/2570`)).againstSelf.gaps, [])
+})
+
+test('a step that the records show done is not overdue, although nobody ticked it', async (t) => {
+  const {deps, chief, governor} = await auditOffice(t)
+  const path = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2570'}))
+  const open = async (): Promise<string[]> =>
+    (await read(governor, path)).steps.flatMap(({name, badge}: Step) => (badge.tone === 'good' ? [] : name))
+  const step = 'ประเมินตนเองตามแบบของผู้ประเมิน'
+  const isAsked = async () => [(await open()).includes(step), (await textOf(chief, page)).includes(step)]
+  const own = await send(t, chief, `${page}/assessments`, {year: '2570'})
+  await score(t, chief, own, '4')
+  t.deepEqual(await isAsked(), [true, true])
+  await conclude(t, chief, own)
+  t.deepEqual(await isAsked(), [false, false])
+  t.is((await open()).length, 8)
+  await past(deps, (db) => db.updateTable('qualityAssessment').set({state: 'concluded'}).execute())
+  t.is((await open()).length, 1, 'only the certificate comes after the result')
+})
