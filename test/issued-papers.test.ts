@@ -13,6 +13,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   invitation: ['secretary', (id) => `/meetings/${id}/invitation`],
   'audit-notice': ['chief-auditor', (id) => `/audit/engagements/${id}/notice/print`],
   'draft-report': ['chief-auditor', (id) => `/audit/engagements/${id}/report/draft-letter`],
+  'report-letter': ['chief-auditor', (id) => `/audit/engagements/${id}/report/letter`],
   'engagement-report': ['chief-auditor', (id) => `/audit/engagements/${id}/report/print`],
   'finding-edition': ['chief-auditor', (id) => `/audit/findings/editions/${id}/print`],
   'serious-finding': ['chief-auditor', (id) => `/audit/findings/${id}/urgent-report/print`],

@@ -530,6 +530,7 @@ export const addresses: Record<string, May> = {
   'GET /audit/engagements/:id/report': seesAuditors,
   'GET /audit/engagements/:id/report/print': seesAuditors,
   'GET /audit/engagements/:id/report/draft-letter': seesAuditors,
+  'GET /audit/engagements/:id/report/letter': seesAuditors,
   'GET /audit/engagements/:id/report/edit': audits,
   'POST /audit/engagements/:id/report/edit': audits,
   'GET /audit/engagements/:id/report/orders/new': audits,

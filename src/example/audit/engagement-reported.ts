@@ -46,8 +46,8 @@ export function reported(scenario: Telling): void {
   put(proposedAt + 5, 'governor', (tx, deps) =>
     sign(tx, deps, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
   )
-  put(proposedAt + 9, 'auditor', (tx) =>
-    distribute(tx, ids.engagement, 'report', {
+  put(proposedAt + 9, 'auditor', (tx, deps) =>
+    distribute(tx, deps, ids.engagement, 'report', {
       recipients: ['ผู้ว่าราชการจังหวัดมุกดาหาร', story.agency],
       others: null,
       letter: `${scenario.letter}.2`,

@@ -11,6 +11,17 @@ export const cleanText = (text: string): string => (isClean(text) ? text : clean
 export const cleanLines = (text: string): string =>
   isClean(text) ? text : text.split(lineBreak).map(cleanText).join('\n').trim()
 
+/** The same with its tabs, which part the cells of a pasted table, also where the first or last cell is empty. */
+export function cleanProse(text: string): string {
+  const lines = text.split(lineBreak).map((line) => withPlainBullet(line.split('\t').map(cleanText).join('\t')))
+  const hasWords = (line: string) => line.trim() !== ''
+  return lines.slice(lines.findIndex(hasWords), lines.findLastIndex(hasWords) + 1).join('\n')
+}
+
+/** Word's bullets are letters of symbol fonts, which other fonts show as boxes; that of its second level is an o. */
+const withPlainBullet = (line: string): string =>
+  line.replace(/^(\t*)[\uf000-\uf0ff](?=\s)/, '$1•').replace(/^(\t*)o(?=\t[^\t]+$)/, '$1-')
+
 /** Whether two values differ at most in what cleaning removes. Earlier versions cleaned less before they stored. */
 export const sameText = (a: unknown, b: unknown): boolean =>
   a === b || (typeof a === 'string' && typeof b === 'string' && cleanLines(a) === cleanLines(b))

@@ -2,7 +2,7 @@
 
 export {bahtText} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
-export {cleanLines, cleanText, isClean, sameText} from './clean-text.ts'
+export {cleanLines, cleanProse, cleanText, isClean, sameText} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'
 export {
   addDays,
@@ -52,3 +52,4 @@ export {bareName, isCalled} from './same-name.ts'
 export {searchText, writingsOf} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
 export {readTitle, splitTitle, titles} from './title.ts'
+export {type ListBlock, typedBlocks} from './typed-blocks.ts'

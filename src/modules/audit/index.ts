@@ -75,6 +75,7 @@ export const audit: Module = {
     (await import('./finding/urgent/urgent.paper.ts')).urgentLetter,
     (await import('./finding/edition/edition.letter.ts')).editionLetter,
     (await import('./report/draft-letter.page.ts')).draftReportLetter,
+    (await import('./report/covering-letter.paper.ts')).coveringLetter,
     (await import('./report/report.paper.ts')).reportSheet,
     (await import('./annual-report/annual-report.paper.ts')).annualReportSheet,
   ],

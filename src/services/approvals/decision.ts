@@ -1,7 +1,7 @@
 // Deciding: opinions in order, then a decision. A request can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
 import type {Module} from '#core'
-import type {ApprovalKind, ApprovalRequest, DocumentBody, RequestedAct} from './paper.ts'
+import type {ApprovalKind, ApprovalRequest, DocumentBlock, DocumentBody, RequestedAct} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
@@ -50,13 +50,22 @@ export const hashOf = ({title, amount, document}: Frozen): string =>
     .digest('hex')
 
 /**
- * Whether two requests differ at most in spaces before Thai words. Those carry no meaning, and versions of the program
- * set them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
+ * Whether two requests differ at most in layout and in spaces before Thai words. Those carry no meaning, and versions of
+ * the program set them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
  */
 export const readsTheSame = (one: Frozen, other: Frozen): boolean => unspaced(one) === unspaced(other)
 
 const unspaced = ({title, amount, document}: Frozen): string =>
-  JSON.stringify([title, amount, document]).replace(/ (?=[ก-ฮเ-ไ])/g, '')
+  JSON.stringify([title, amount, {...document, blocks: document.blocks.map(wordsOf).join(' ')}]).replace(
+    / (?=[ก-ฮเ-ไ])/g,
+    '',
+  )
+
+function wordsOf(block: DocumentBlock): string {
+  if (block.kind === 'list') return block.items.map(({marker, text}) => `${marker} ${text}`).join(' ')
+  if (block.kind === 'labelled') return `${block.label} ${block.text}`.trim()
+  return block.kind === 'text' ? block.text : JSON.stringify(block)
+}
 
 export const contentOf = ({content}: Pick<DecisionTable, 'content'>): DocumentBody =>
   JSON.parse(content) as DocumentBody

@@ -28,6 +28,7 @@ export {
   type Ended,
   figure,
   heading,
+  labelled,
   lines,
   nameFreezer,
   type RouteTemplate,

@@ -1,7 +1,7 @@
 // An approval request: what a module provides for it, and the document format that all requests share.
 import type {Caller, Deps, Office, Reader, Translate, Tx} from '#core'
 import type {DocumentTemplate, Note, Sheet} from '#services/documents'
-import type {Day} from '#thai'
+import {type Day, type ListBlock, typedBlocks} from '#thai'
 
 export type DocumentCell = {text: string; number: boolean}
 
@@ -9,6 +9,8 @@ export type DocumentCell = {text: string; number: boolean}
 export type DocumentBlock =
   | {kind: 'heading'; text: string}
   | {kind: 'text'; text: string}
+  | {kind: 'labelled'; label: string; text: string}
+  | ListBlock
   | {kind: 'facts'; rows: {label: string; value: string}[]}
   | {kind: 'table'; head: DocumentCell[]; rows: DocumentCell[][]}
 
@@ -132,6 +134,15 @@ export const lines = (typed: string | null): DocumentBlock[] =>
     .split(/\n+/)
     .filter(Boolean)
     .map((line) => text(line.trim()))
+
+/** A typed text that begins with its label in bold; nothing for an empty text. */
+export function labelled(label: string, typed: string | null): DocumentBlock[] {
+  const [first, ...rest] = typedBlocks(typed)
+  if (!first) return []
+  return first.kind === 'text'
+    ? [{kind: 'labelled', label, text: first.text}, ...rest]
+    : [{kind: 'labelled', label, text: ''}, first, ...rest]
+}
 
 export const cell = (text: string): DocumentCell => ({text, number: false})
 export const figure = (text: string): DocumentCell => ({text, number: true})

@@ -2,13 +2,18 @@
 // `form.*`.
 import {z} from 'zod'
 import type {Message} from '#lib'
-import {arabicDigits, cleanLines, plainNumber, readBaht, readThaiDate} from '#thai'
+import {arabicDigits, cleanLines, cleanProse, plainNumber, readBaht, readThaiDate} from '#thai'
 
 /** What was typed, cleaned. A missing field counts as an empty one. */
-const typed = z
-  .string('form.unreadable')
-  .nullish()
-  .transform((text) => cleanLines(text ?? ''))
+const cleanedBy = (clean: (text: string) => string) =>
+  z
+    .string('form.unreadable')
+    .nullish()
+    .transform((text) => clean(text ?? ''))
+
+const typed = cleanedBy(cleanLines)
+
+export const withTabs = cleanedBy(cleanProse)
 
 const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
   context.addIssue({code: 'custom', message: key, params: values})
@@ -16,11 +21,12 @@ const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
 }
 
 /** Text that must be there, at most `max` characters. */
-export const requiredText = (max: number) => typed.pipe(z.string().min(1, 'form.required').max(max, 'form.tooLong'))
+export const requiredText = (max: number, input = typed) =>
+  input.pipe(z.string().min(1, 'form.required').max(max, 'form.tooLong'))
 
 /** Text or null, at most `max` characters. */
-export const optionalText = (max: number) =>
-  typed.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
+export const optionalText = (max: number, input = typed) =>
+  input.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
 
 /** A number that is a name, such as that of a post. */
 export const numberText = (max: number) => requiredText(max).transform(plainNumber)

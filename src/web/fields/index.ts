@@ -18,6 +18,7 @@ export {
   thaiDate,
   ticked,
   wholeNumber,
+  withTabs,
   words,
 } from './fields.ts'
 export {zodProblems} from './zod-problems.ts'

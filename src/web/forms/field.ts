@@ -52,6 +52,15 @@ export const text = <const E extends Extras>(max: number, extras?: E) =>
 export const textarea = <const E extends Extras>(max: number, extras?: E) =>
   either({kind: 'textarea', max}, parse.requiredText(max), parse.optionalText(max), extras)
 
+/** A textarea that keeps pasted tables. Show it by `partials/paper/typed`, and on paper by `typedBlocks`. */
+export const prose = <const E extends Extras>(max: number, extras?: E) =>
+  either(
+    {kind: 'textarea', max},
+    parse.requiredText(max, parse.withTabs),
+    parse.optionalText(max, parse.withTabs),
+    extras,
+  )
+
 /** Typed in any form that Thai officials write; its value is `YYYY-MM-DD`. */
 export const date = <const E extends Extras>(extras?: E) =>
   either({kind: 'date'}, parse.thaiDate(), parse.optionalThaiDate(), extras)

@@ -2,8 +2,9 @@
 // name is reported.
 import type {HelperOptions} from 'handlebars'
 import {termsInEnglish, translator} from '#core'
-import {formatBaht, formatDay, formatInstant, formatNumber, type Lang} from '#thai'
+import {formatBaht, formatDay, formatInstant, formatNumber, type Lang, typedBlocks} from '#thai'
 import {assetUrl} from './assets.ts'
+import {runtime} from './handlebars.ts'
 import {yearChoice} from './year-choice.ts'
 
 /** @throws Error naming the tag that was given undefined */
@@ -57,6 +58,10 @@ export function viewLabels(lang: Lang) {
     instant: one<string>('instant', (iso) => formatInstant(iso, lang)),
     baht: one<number>('baht', (satang) => formatBaht(satang)),
     number: one<number>('number', formatNumber),
+    typedBlocks: (text: string | null | undefined) => typedBlocks(present(text, 'typedBlocks')),
+    /** For places of a paper that would run the lines of a text together. */
+    withBreaks: (text: string | null | undefined) =>
+      new runtime.SafeString(runtime.escapeExpression(present(text, 'withBreaks') ?? '').replaceAll('\n', '<br>')),
     /** Written into English templates by `englishView`, not by hand. */
     inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */

@@ -35,6 +35,7 @@ const kinds = [
   '/audit/engagements/:id/plan/print',
   '/audit/engagements/:id/programme/print',
   '/audit/engagements/:id/report/draft-letter',
+  '/audit/engagements/:id/report/letter',
   '/audit/engagements/:id/report/print',
   '/audit/findings/:id/print',
   '/audit/findings/:id/urgent-report/print',

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {decisionPath, stepsOf} from '#services/approvals'
+import {type DocumentBlock, decisionPath, labelled, lines, stepsOf} from '#services/approvals'
 import {currentStep, outcomesOf, readsTheSame} from '#services/approvals/decision.ts'
 import {entitled} from '#services/approvals/entitled.ts'
 import {serve} from '../../support/app.ts'
@@ -38,4 +38,11 @@ test('a paper reads the same with a space less before a word, but not with other
   t.false(readsTheSame(proposed, paper('นิติกร ชำนาญการพิเศษ เลขที่ 1 57')))
   t.false(readsTheSame(proposed, paper('นิติกร ชำนาญการ เลขที่ 157')))
   t.false(readsTheSame(proposed, {...proposed, amount: 100}))
+})
+
+test('a paper that was proposed as plain lines reads the same with labels and lists', (t) => {
+  const paper = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
+  const proposed = paper(lines('เดิม 1.ขาด 5\n2. เกิน'))
+  t.true(readsTheSame(proposed, paper(labelled('เดิม', '1.ขาด 5\n2. เกิน'))))
+  t.false(readsTheSame(proposed, paper(labelled('เดิม', '1.ขาด 5\n3. เกิน'))))
 })

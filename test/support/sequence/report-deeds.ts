@@ -41,6 +41,12 @@ export const reportDeeds = {
       recallRequest(tx, deps, one(decisions, pick).id, {reason: text, version: one(decisions, pick).version}),
   distribute:
     ({id, today}) =>
-    (tx) =>
-      distribute(tx, id, 'report', {recipients: [text], others: null, letter: text, sentOn: today, way: 'letter'}),
+    (tx, deps) =>
+      distribute(tx, deps, id, 'report', {
+        recipients: [text],
+        others: null,
+        letter: text,
+        sentOn: today,
+        way: 'letter',
+      }),
 } satisfies Record<string, Deed>

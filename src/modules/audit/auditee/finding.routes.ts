@@ -117,7 +117,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireUnderWay,
     fields: {
       percent: field.integer(0, 100, {label: 'auditee.progressForm.percent', help: 'auditee.progressForm.percentHelp'}),
-      words: field.textarea(8000, {label: 'auditee.progressForm.words'}),
+      words: field.prose(8000, {label: 'auditee.progressForm.words'}),
       files: filesField('auditee.progressForm.files'),
     },
     values: ({percent}) => ({percent}),

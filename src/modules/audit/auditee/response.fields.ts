@@ -9,12 +9,12 @@ export const filesField = (label: string) =>
 
 export const responseFields = {
   stance: field.radios(['agree', 'in-part', 'disagree'], 'auditee.stance', {label: 'auditee.responseForm.stance'}),
-  reasons: field.textarea(8000, {
+  reasons: field.prose(8000, {
     label: 'auditee.responseForm.reasons',
     help: 'auditee.responseForm.reasonsHelp',
     optional: true,
   }),
-  action: field.textarea(8000, {
+  action: field.prose(8000, {
     label: 'auditee.responseForm.action',
     help: 'auditee.responseForm.actionHelp',
     optional: true,

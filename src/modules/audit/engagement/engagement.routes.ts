@@ -61,7 +61,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   form('conclusion', {
     path: `${one}/conclusion`,
     ...ofEngagement,
-    fields: {conclusion: field.textarea(8000, {label: 'engagement.conclusion', rows: 5})},
+    fields: {conclusion: field.prose(8000, {label: 'engagement.conclusion', rows: 5})},
     run: (tx, {id}, input, {version}) => concludeEngagement(tx, id, {...input, version}),
   })
   form('agreement', {
@@ -74,7 +74,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     path: `${one}/answer`,
     ...ofEngagement,
     // programs may send more than the page lets one type
-    fields: {answer: field.textarea(20_000, {label: 'engagement.advice.answer', max: 8000, rows: 10})},
+    fields: {answer: field.prose(20_000, {label: 'engagement.advice.answer', max: 8000, rows: 10})},
     run: (tx, {id}, input, {version}) => giveAdvice(tx, id, {...input, version}),
   })
 

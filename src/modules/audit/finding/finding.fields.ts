@@ -25,7 +25,7 @@ export const findingFields = {
   seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
   agencyId: field.reference({label: 'audit.agency'}),
   ...each(longParts, (part) =>
-    field.textarea(8000, {help: `finding.form.${part}Help`, optional: true, rows: part === 'conditionFound' ? 6 : 4}),
+    field.prose(8000, {help: `finding.form.${part}Help`, optional: true, rows: part === 'conditionFound' ? 6 : 4}),
   ),
   owner: field.text(240, {help: 'finding.form.ownerHelp', optional: true}),
   dueOn: field.date({optional: true}),

@@ -1,6 +1,6 @@
 import {translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, text} from '#services/approvals'
-import {formatBaht, formatDay} from '#thai'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
+import {formatBaht, formatDay, typedBlocks} from '#thai'
 import type {FindingRow} from './finding.store.ts'
 import {longParts, moneyParts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
@@ -15,21 +15,20 @@ export function moneyBlocks(row: FindingRow): DocumentBlock[] {
   const rows = moneyParts.flatMap((part) =>
     row[part] === null ? [] : [[cell(named(part)), figure(formatBaht(row[part]))]],
   )
-  return rows.length === 0 ? [] : [{kind: 'table', head: [cell('รายการ'), figure('จำนวนเงิน (บาท)')], rows}]
+  return rows.length === 0 ? [] : [{kind: 'table', head: [cell('จำนวนเงินที่เกี่ยวข้อง'), figure('บาท')], rows}]
 }
 
 /** The five parts of a finding, without those that are still empty. */
 export const partBlocks = (row: FindingRow): DocumentBlock[] =>
-  longParts.flatMap((part) =>
-    (row[part] ?? '') === '' ? [] : [text(`${named(part)} ${(row[part] ?? '').replaceAll('\n', ' ')}`)],
-  )
+  longParts.flatMap((part) => labelled(named(part), row[part]))
 
 /** One finding within a report. */
 export const findingBlocks = (row: FindingRow): DocumentBlock[] => [
   heading(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
   ...partBlocks(row),
   ...moneyBlocks(row),
-  text(`หน่วยรับตรวจ ${row.agencyName} ผู้รับผิดชอบ ${row.owner ?? '-'} กำหนดแล้วเสร็จ ${longDay(row.dueOn)}`),
+  ...labelled('ผู้รับผิดชอบ', `${row.owner ?? '-'} (${row.agencyName})`),
+  ...labelled('กำหนดแล้วเสร็จ', longDay(row.dueOn)),
 ]
 
 /** The sheet of one finding, for the file. */
@@ -53,11 +52,8 @@ export const findingSheet = (
         {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},
       ],
     },
-    ...longParts.flatMap((part) => [
-      heading(named(part)),
-      ...(row[part] ?? '-').split(/\n+/).map((line) => text(line)),
-    ]),
-    ...(moneyBlocks(row).length > 0 ? [heading('จำนวนเงินที่เกี่ยวข้อง'), ...moneyBlocks(row)] : []),
+    ...longParts.flatMap((part) => [heading(named(part)), ...typedBlocks(row[part] ?? '-')]),
+    ...moneyBlocks(row),
     ...heard,
   ],
   closing: '',

@@ -46,7 +46,7 @@ export const exampleFinding = async (db: Reader, today: Day) => ({
 
 const {source: _source, files: _files, ...parts} = otherFindingFields
 const day = field.date({optional: true})
-const words = field.textarea(8000, {optional: true})
+const words = field.prose(8000, {optional: true})
 const findingRow = rowSchema({...parts, respondedOn: day, followedOn: day, words}, (row) => checkDays(row))
 
 /** @throws Refusal forbidden */

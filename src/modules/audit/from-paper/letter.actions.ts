@@ -17,7 +17,7 @@ export const answerFields = {...letter, stance, reasons, action, owner, actionDu
 export const progressFields = {
   ...letter,
   percent: field.integer(0, 100, {label: 'auditee.progressForm.percent'}),
-  words: field.textarea(8000, {label: 'auditee.progressForm.words'}),
+  words: field.prose(8000, {label: 'auditee.progressForm.words'}),
 }
 
 /** A letter comes after the finding, its amendments and the agency's earlier words. */

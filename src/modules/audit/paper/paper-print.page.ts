@@ -3,7 +3,7 @@
 
 import {translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, shownBlocks, shownDocument, text} from '#services/approvals'
-import {formatDay} from '#thai'
+import {formatDay, typedBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {shownAddenda} from './addendum.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
@@ -26,7 +26,7 @@ export function paperPrint(read: PaperRead, unitName: string, annex: readonly Do
   const {engagement, paper} = read
   const addenda = shownAddenda(paper, t).flatMap((each) => [
     heading(t('auditSlip.addendum.one')),
-    text(each.text),
+    ...typedBlocks(each.text),
     text(each.origin),
   ])
   return {
@@ -65,7 +65,7 @@ function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRe
   const results = resultsIn(paper).map(({title}, at) => text(t('analysis.paper.table', {number: at + 1, name: title})))
   const parts = longTexts.flatMap((part) => [
     heading(t(`paper.${part}`)),
-    text(paper[part] ?? '-'),
+    ...typedBlocks(paper[part] ?? '-'),
     ...(part === 'source' && sample ? [heading(t('paper.sample.one')), ...sampleBlocks(sample)] : []),
   ])
   return [

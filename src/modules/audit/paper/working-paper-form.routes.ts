@@ -81,7 +81,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'lead', 'Engagement', file.engagement)) throw forbidden()
       return file
     },
-    fields: {text: field.textarea(4000, {label: 'auditSlip.addendum.text'}), reason: slipReason},
+    fields: {text: field.prose(4000, {label: 'auditSlip.addendum.text'}), reason: slipReason},
     version: ({paper}) => paper.version,
     page: (_, t) => ({
       title: t('auditSlip.addendum.title'),

@@ -3,7 +3,7 @@ import {field, type Versioned} from '#web'
 import {reference} from './working-paper.ts'
 
 const longText = (part: string, max: number, rows: number) =>
-  field.textarea(max, {label: `paper.${part}`, help: true, optional: true, rows})
+  field.prose(max, {label: `paper.${part}`, help: true, optional: true, rows})
 
 export const paperFields = {
   reference: field.custom(

@@ -1,8 +1,10 @@
-import type {Tx} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
+import {archiveIssued} from '#services/documents'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {requireTeam} from '../team/team.ts'
+import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
 import {distributions, distributionsOf} from './distribution.store.ts'
 import {allRecipients, type IssuedDocumentKind, issuedSince, sentWithStep} from './distribution.ts'
 import type {NewDistribution} from './report.fields.ts'
@@ -16,6 +18,7 @@ const longest = 240
  */
 export async function distribute(
   tx: Tx,
+  deps: Deps,
   id: string,
   documentKind: IssuedDocumentKind,
   input: NewDistribution,
@@ -45,6 +48,7 @@ export async function distribute(
     problems.push({field: 'sentOn', message: {key: 'distribution.problem.beforeIssue', values: {day: since}}})
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, way} = input
+  const before = await sendingToAgency(tx.db, id)
   await distributions.insertAll(
     tx,
     recipients.map((recipient) => ({engagementId: id, paper: documentKind, recipient, letter, sentOn, way})),
@@ -52,14 +56,29 @@ export async function distribute(
   engagements.tell(tx, engagement, 'distributed', {
     after: {issuedPaper: documentKind, recipients, sentOn, sendingWay: way, letter},
   })
+  await archiveLetter(tx, deps, id, before?.id)
 }
 
 /** @throws Refusal not-found, forbidden; conflict: a step of the engagement made it */
-export async function withdrawDistribution(tx: Tx, id: string, entryId: string, reason: string): Promise<void> {
+export async function withdrawDistribution(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  entryId: string,
+  reason: string,
+): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
   await requireTeam(tx, engagement)
   const entry = await distributions.locked(tx, entryId, null, {engagementId: id})
   if (sentWithStep(await distributionsOf(tx.db, id), entry.paper)?.id === entryId)
     throw conflict('auditSlip.problem.ofStep')
+  const before = await sendingToAgency(tx.db, id)
   await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: engagement.unitId, reason})
+  await archiveLetter(tx, deps, id, before?.id)
+}
+
+/** Archives the covering letter if another entry than before gives it its number. Copies to others leave it as it is. */
+async function archiveLetter(tx: Tx, deps: Deps, id: string, entryBefore: string | undefined): Promise<void> {
+  const entry = await sendingToAgency(tx.db, id)
+  if (entry && entry.id !== entryBefore) await archiveIssued(tx, deps, coveringLetter, id, {on: entry.sentOn})
 }

@@ -1,11 +1,12 @@
 // The letters of an audit by mail. What the server took enters the distribution list.
-import {can, canSome, translator} from '#core'
+import {can, canSome, type Reader, translator} from '#core'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
 import {issuedEnclosure, lastEdition} from '#services/documents'
 import {noticesPath} from '../auditee/notice.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {isMember} from '../team/team.store.ts'
+import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
 import {distributions, distributionsOf} from './distribution.store.ts'
 import {issuedSince} from './distribution.ts'
 import {reportMatter} from './report.ts'
@@ -18,6 +19,12 @@ const archivedDocuments = [
   ['draft-report', 'draft-report'],
   ['report', reportMatter],
 ] as const
+
+/** The covering letter goes along once it has its number. */
+const numberedLetter = async (db: Reader, id: string) =>
+  (await sendingToAgency(db, id)) && (await lastEdition(db, coveringLetter.name, id)) > 0
+    ? [await issuedEnclosure(db, coveringLetter.name, id)]
+    : []
 
 export const auditMail: Dispatching = {
   async papers(deps, {ability, actor}, id) {
@@ -38,7 +45,7 @@ export const auditMail: Dispatching = {
         recipients: () => holdersOver(deps, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
         contentFor: async () => ({
           subject: `${label} ${row.agencyName}`,
-          enclosures: [await issuedEnclosure(db, kind, id)],
+          enclosures: [...(name === 'report' ? await numberedLetter(db, id) : []), await issuedEnclosure(db, kind, id)],
           href: noticesPath,
         }),
       }

@@ -45,7 +45,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       entries: ({engagement}) => distributionsOf(deps.db, engagement.id),
       describe: ({recipient, letter}) => `${recipient} · ${letter}`,
     }),
-    run: (tx, {engagement, entry}, {reason}) => withdrawDistribution(tx, engagement.id, entry.id, reason),
+    run: (tx, {engagement, entry}, {reason}) => withdrawDistribution(tx, deps, engagement.id, entry.id, reason),
   })
   form('record', {
     path: `${one}/:paper/new`,
@@ -64,7 +64,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
       lead: engagement.title,
     }),
-    run: (tx, {engagement, paper}, input) => distribute(tx, engagement.id, paper, input),
+    run: (tx, {engagement, paper}, input) => distribute(tx, deps, engagement.id, paper, input),
     flash: 'distribution.said.recorded',
   })
 }

@@ -1,8 +1,9 @@
 // The text of the report, built from the records of the engagement. Always in Thai.
 
 import {type Reader, translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
-import {formatBaht, formatDay} from '#thai'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
+import {formatBaht, typedBlocks} from '#thai'
+import {engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -10,36 +11,47 @@ import {answerBlocks, answeredBy, answerFacts} from '../finding/answer/answer.pa
 import {answersIn} from '../finding/answer/answer.store.ts'
 import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
 import {amendedBlocks, withdrawnBlocks} from '../finding/edition/edition.text.ts'
-import {findingBlocks} from '../finding/finding.paper.ts'
+import {findingBlocks, longDay} from '../finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
 import {moneyParts} from '../finding/finding.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {type OrderRow, ordersOf} from './report.store.ts'
+import {sampleBlocks} from './report-samples.ts'
 
 const t = translator('th')
-const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
 type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
 
 /** The report with all its parts, as it is now. */
 export async function reportDocument(db: Reader, file: EngagementFile, report: Report): Promise<DocumentBody> {
   const {engagement} = file
-  if (isConsulting(engagement)) return adviceDocument(engagement, report)
+  const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
+  if (isConsulting(engagement)) return adviceDocument(file, agency, report)
   const findings = await findingsOf(db, engagement.id)
   const orders = await ordersOf(db, report.id)
   const payload = await answeredBy(db, await answersIn(db, engagement.id))
   const editions = await editionsIssuedIn(db, engagement.id)
   const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
   return {
-    opening: `ได้ตรวจสอบเรื่อง “${engagement.title}” แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้`,
+    opening: `ได้ตรวจสอบเรื่อง “${engagement.title}” ของ${agency} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้`,
     blocks: [
       heading('บทสรุปผู้บริหาร'),
-      ...lines(report.summary),
-      {kind: 'facts', rows: [...factsOf(engagement, report, findings), ...answerFacts(findings, payload, time.final)]},
-      ...(engagement.scope ? [heading('ขอบเขต'), ...lines(engagement.scope)] : []),
+      ...typedBlocks(report.summary),
+      {
+        kind: 'facts',
+        rows: [
+          {label: 'หน่วยรับตรวจ', value: agency},
+          {label: 'คณะผู้ตรวจสอบ', value: teamNames(file)},
+          ...factsOf(engagement, report, findings),
+          ...answerFacts(findings, payload, time.final),
+        ],
+      },
+      ...overviewBlocks(findings),
+      ...(engagement.scope ? [heading('ขอบเขต'), ...typedBlocks(engagement.scope)] : []),
+      ...(await sampleBlocks(db, engagement.id)),
       ...objectiveBlocks(file),
-      ...(engagement.conclusion ? [heading('สรุปผลโดยรวม'), ...lines(engagement.conclusion)] : []),
+      ...(engagement.conclusion ? [heading('สรุปผลโดยรวม'), ...typedBlocks(engagement.conclusion)] : []),
       ...findings.flatMap((row) => [
         ...findingBlocks(row),
         ...amendedBlocks(editions, row.id),
@@ -48,30 +60,53 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
       ...totalBlocks(findings),
       ...withdrawnBlocks(editions),
       ...gapBlocks(file),
-      ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...lines(report.disclosure)] : []),
-      ...orderBlocks(orders),
+      ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...typedBlocks(report.disclosure)] : []),
+      ...(orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...orderBlocks(orders)] : []),
     ],
     closing: orders.length > 0 ? 'จึงเรียนมาเพื่อโปรดทราบ และพิจารณาสั่งการตามที่เสนอ' : 'จึงเรียนมาเพื่อโปรดทราบ',
   }
 }
 
-const adviceDocument = (engagement: EngagementTable, {summary}: Report): DocumentBody => ({
+const adviceDocument = ({engagement, small}: EngagementFile, agency: string, {summary}: Report): DocumentBody => ({
   opening: `ตามที่${engagement.askedBy ?? 'หน่วยรับบริการ'}ขอรับคำปรึกษาเรื่อง “${engagement.title}”${engagement.askedOn ? ` เมื่อวันที่ ${longDay(engagement.askedOn)}` : ''} ขอรายงานผลดังนี้`,
   blocks: [
-    ...(engagement.scope ? [heading('ขอบเขตที่ตกลง'), ...lines(engagement.scope)] : []),
+    {
+      kind: 'facts',
+      rows: [
+        {label: 'หน่วยรับบริการ', value: agency},
+        {label: 'ผู้ให้คำปรึกษา', value: teamNames({engagement, small})},
+      ],
+    },
+    ...(engagement.scope ? [heading('ขอบเขตที่ตกลง'), ...typedBlocks(engagement.scope)] : []),
     heading('สรุป'),
-    ...lines(summary),
+    ...typedBlocks(summary),
     heading('คำปรึกษา'),
-    ...lines(engagement.answer),
+    ...typedBlocks(engagement.answer),
   ],
   closing: 'จึงเรียนมาเพื่อโปรดทราบ',
 })
+
+/** The lead first. Whoever left the team before the work began did none of it. */
+function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>): string {
+  const members = small.member.filter(
+    ({fromDay, toDay}) => toDay === null || (toDay >= (fromDay ?? '') && toDay >= (engagement.startedOn ?? '')),
+  )
+  const lead = members.findLast(({more, toDay}) => more === 'lead' && toDay === null)
+  const others = new Set(members.filter(({who}) => who !== lead?.who).map(({whoName}) => whoName))
+  return [...(lead ? [`${lead.whoName} (หัวหน้าคณะ)`] : []), ...others].join('\n') || 'ไม่ได้บันทึก'
+}
+
+/** Tells beside the summary what the further pages are about. */
+function overviewBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
+  const rows = findings.map(({number, title, severity}) => [figure(String(number)), cell(title), cell(severity)])
+  return rows.length === 0 ? [] : [{kind: 'table', head: [figure('ที่'), cell('ข้อตรวจพบ'), cell('ระดับ')], rows}]
+}
 
 const factsOf = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
   {label: 'ประเภทการตรวจสอบ', value: t(`audit.kind.${engagement.kind}`)},
   {label: 'ปฏิบัติงาน', value: `${longDay(engagement.startedOn)} ถึง ${longDay(engagement.fieldworkEndedOn)}`},
   {label: 'แจ้งร่างรายงานเมื่อ', value: longDay(engagement.draftIssuedOn)},
-  {label: 'ผลการประเมินโดยรวม', value: report.rating ?? '-'},
+  ...(report.rating ? [{label: 'ผลการประเมินโดยรวม', value: report.rating}] : []),
   {label: 'ข้อตรวจพบ', value: `${findings.length} ข้อ`},
 ]
 
@@ -91,28 +126,23 @@ const moneyHeads = {
 } as const
 
 function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
-  const sums = moneyParts.map((part) => findings.reduce((sum, row) => sum + (row[part] ?? 0), 0))
+  // an amount that nobody recorded must not read as none
+  const parts = moneyParts.filter((part) => findings.some((row) => row[part] !== null))
+  const sums = parts.map((part) => findings.reduce((sum, row) => sum + (row[part] ?? 0), 0))
   if (sums.every((sum) => sum === 0)) return []
   return [
     heading('จำนวนเงินรวมทุกข้อตรวจพบ (บาท)'),
     {
       kind: 'table',
-      head: moneyParts.map((part) => figure(moneyHeads[part])),
+      head: parts.map((part) => figure(moneyHeads[part])),
       rows: [sums.map((sum) => figure(formatBaht(sum)))],
     },
   ]
 }
 
-function orderBlocks(orders: readonly OrderRow[]): DocumentBlock[] {
-  if (orders.length === 0) return []
-  const rows = orders.map(({agencyName, what, byWhen}, at) => [
-    figure(String(at + 1)),
-    cell(agencyName),
-    cell(what),
-    cell(longDay(byWhen)),
+export const orderBlocks = (orders: readonly OrderRow[]): DocumentBlock[] =>
+  orders.flatMap(({agencyName, what, byWhen}, at) => [
+    {kind: 'labelled', label: `ข้อ ${at + 1} ${agencyName}`, text: ''},
+    ...typedBlocks(what),
+    ...labelled('ภายในวันที่', byWhen && longDay(byWhen)),
   ])
-  return [
-    heading('ข้อเสนอเพื่อสั่งการ'),
-    {kind: 'table', head: [figure('ที่'), cell('หน่วยงาน'), cell('ให้ดำเนินการ'), cell('ภายใน')], rows},
-  ]
-}

@@ -5,14 +5,14 @@ import {anyTicked, optionalText} from '#web/fields'
 import {channels} from './distribution.ts'
 
 export const reportFields = {
-  summary: field.textarea(12_000, {label: 'report.summary', help: 'report.summaryHelp', rows: 12}),
+  summary: field.prose(12_000, {label: 'report.summary', help: 'report.summaryHelp', rows: 12}),
   rating: field.custom({kind: 'select', label: 'report.rating', optional: true}, optionalText(60)),
 }
 export type ReportText = Versioned<typeof reportFields>
 
 export const orderFields = {
   agencyId: field.reference({label: 'audit.agency'}),
-  what: field.textarea(4000, {label: 'report.order.what'}),
+  what: field.prose(4000, {label: 'report.order.what'}),
   byWhen: field.date({label: 'report.order.byWhen', optional: true}),
 }
 export type ReportOrder = Input<typeof orderFields>

@@ -8,7 +8,7 @@ import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {findingsOfPath, findingsPath} from '../finding/finding.ts'
+import {findingsOfPath, findingsPath, longParts} from '../finding/finding.ts'
 import {findingsOfEngagement} from '../finding/finding-list.page.ts'
 import {gapsShown} from '../matrix/matrix-panels.page.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
@@ -70,6 +70,14 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       read,
       reader,
     ),
+    findingTexts: file.findings
+      .filter(({state}) => state !== 'withdrawn')
+      .map((row) => ({
+        name: t('finding.numbered', {number: row.number, title: row.title}),
+        parts: longParts
+          .filter((part) => row[part])
+          .map((part) => ({label: t(`finding.field.${part}`), text: row[part]})),
+      })),
     gaps: gapsShown(file, t),
     allFindings: findingsOfPath(engagement.id),
     governorWords: report?.governorWords ?? null,
@@ -103,6 +111,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     revise: report && isDecided(report) && may('propose') ? `${path}/revision` : null,
     dropRevision: draft && reports.some(isDecided) && may('propose') ? `${path}/revision/removal` : null,
     print: report ? `${path}/print` : null,
+    coveringLetter: reports.some(isDecided) ? `${path}/letter` : null,
     letter: engagement.draftIssuedOn === null ? null : `${path}/draft-letter`,
     editions: reports.map((each) => ({
       label: t('report.editionNumber', {number: each.edition}),

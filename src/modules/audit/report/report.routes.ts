@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {contentOf, decisionsOf} from '#services/approvals'
-import {showDocument, showIssued} from '#services/documents'
+import {lastEdition, type Note, showDocument, showIssued} from '#services/documents'
 import {type Ctx, panelsOf, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
@@ -13,13 +13,15 @@ import {severitiesOn} from '../finding/severity.ts'
 import {memoToGovernor} from '../memorandum.ts'
 import {approvalRefs} from '../paper-refs.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
+import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
+import {distributionPath} from './distribution.ts'
 import {draftReportLetter} from './draft-letter.page.ts'
 import {paperReportPage, reportPage} from './report.page.ts'
 import {reportSheet} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {isDecided, reportPath} from './report.ts'
 import {reportFormRoutes} from './report-form.routes.ts'
-import {sinceReport} from './report-since.page.ts'
+import {editionsSince, sinceReport} from './report-since.page.ts'
 
 const one = `${engagementsPath}/:id/report`
 
@@ -27,6 +29,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showReport(ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   router.get(`${one}/draft-letter`, (ctx) => showLetter(ctx, deps))
+  router.get(`${one}/letter`, (ctx) => showCoveringLetter(ctx, deps))
   reportFormRoutes(router, deps)
 }
 
@@ -77,4 +80,14 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {id} = await inspectedEngagement(ctx, deps)
   const since = (await editionsIssuedIn(deps.db, id)).map((each) => editionNote(each, translatorFor(ctx)))
   await showIssued(ctx, deps, draftReportLetter, id, {since})
+}
+
+async function showCoveringLetter(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id} = await inspectedEngagement(ctx, deps)
+  const t = translatorFor(ctx)
+  const since: Note[] = await editionsSince(deps.db, id, t)
+  const drafting = !(await sendingToAgency(deps.db, id))
+  if (drafting || (await lastEdition(deps.db, coveringLetter.name, id)) === 0)
+    since.push({text: t(drafting ? 'coveringLetter.unsent' : 'coveringLetter.notArchived'), href: distributionPath(id)})
+  await showIssued(ctx, deps, coveringLetter, id, {drafting, since})
 }

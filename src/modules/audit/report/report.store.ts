@@ -1,5 +1,6 @@
 import {type Reader, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../agency.store.ts'
+import {sampleKinds} from '../analysis/analysis.ts'
 import type {EngagementReportTable, ReportOrderTable} from '../tables.ts'
 
 export const reports = withEvents('engagementReport', {
@@ -28,6 +29,25 @@ export const reportsOf = (db: Reader, engagementId: string): Promise<EngagementR
     .selectAll()
     .where('engagementId', '=', engagementId)
     .orderBy('edition', 'desc')
+    .execute()
+
+export const paperSamplesOf = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('workingPaper')
+    .select(['reference', 'title', 'sample', 'ledgerResults'])
+    .where('engagementId', '=', engagementId)
+    .orderBy('referenceKey')
+    .execute()
+
+export const ledgerSamplesOf = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('ledgerResult')
+    .innerJoin('ledger', 'ledger.id', 'ledgerResult.ledgerId')
+    .select(['ledgerResult.id', 'ledgerResult.kind', 'ledgerResult.rowCount as size'])
+    .select(['ledger.title', 'ledger.rowCount as count'])
+    .where('ledger.engagementId', '=', engagementId)
+    .where('ledgerResult.kind', 'in', sampleKinds)
+    .orderBy('ledgerResult.id')
     .execute()
 
 export type OrderRow = ReportOrderTable & {agencyName: string}

@@ -47,7 +47,7 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
       return paragraphOf(node, place)
     case 'ul':
     case 'ol':
-      return listOf(node)
+      return hasClass(node, 'paper-list') ? typedListOf(node) : listOf(node)
     case 'dl':
       return factsOf(node, place)
     case 'table':
@@ -170,6 +170,7 @@ function bodyText(node: DocumentElement, manner: Manner): Block[] {
       alignment: AlignmentType.THAI_DISTRIBUTE,
       indent: {firstLine: at === 0 ? firstLine : 0},
       spacing: {after: at === lines.length - 1 ? gap : 0},
+      ...(hasClass(node, 'paper-label') && {keepNext: true, spacing: {after: 0}}),
     }),
   )
 }
@@ -202,5 +203,21 @@ function listOf(list: DocumentElement): Block[] {
   return elementsIn(list).flatMap((item, at) => {
     const numbering = {reference: list.tag, level: 0, restart: at === 0, custom: true}
     return paragraphs(item, {size: sizes.text}, {numbering})
+  })
+}
+
+/** Its items bring their markers, which Word must not count anew. */
+function typedListOf(list: DocumentElement): Block[] {
+  const step = cm(0.8)
+  return elementsIn(list).map((item, at, {length}) => {
+    const depth = Number(item.classes[0]?.replace('depth-', ''))
+    const hanging = Math.max(step, Math.round((textWidth(textOf(item.children[0] ?? '')) + 0.5) * letterOf(sizes.text)))
+    const left = firstLine + depth * step + hanging
+    return rowOf({
+      children: apart(item.children, {size: sizes.text}),
+      indent: {left, hanging},
+      tabStops: [leftAt(left)],
+      spacing: {after: at === length - 1 ? gap : 0},
+    })
   })
 }

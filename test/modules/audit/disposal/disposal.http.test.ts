@@ -105,7 +105,7 @@ test('an audit goes with all that was written in it, also what was deleted by ha
   }
   const sent = {recipients: [], others: word, letter: 'ก', sentOn: runOut, way: 'letter'} as never
   await t.throwsAsync(
-    transact(deps, chief.caller, (tx) => distribute(tx, idIn(engagement), 'follow-up-report', sent)),
+    transact(deps, chief.caller, (tx) => distribute(tx, deps, idIn(engagement), 'follow-up-report', sent)),
     {message: /distribution.problem.over/},
   )
   t.deepEqual((await everyRow(deps)).get('event'), before)

@@ -1,7 +1,8 @@
 // What the agency said to a finding and what the auditors replied, as the governor reads it. Always in Thai.
 import {type Reader, translator} from '#core'
-import {type DocumentBlock, heading, lines, text} from '#services/approvals'
+import {type DocumentBlock, heading, labelled, text} from '#services/approvals'
 import {filesOfRecords} from '#services/files'
+import {typedBlocks} from '#thai'
 import {longDay} from '../finding.paper.ts'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
 import {answerFiles, editionOf} from './answer.ts'
@@ -51,22 +52,17 @@ export function answerBlocks(finding: FindingTable, payload: Answered | undefine
 
 const stanceOf = ({answer}: Answered) => t(`auditee.stance.${answer.stance}`)
 
-const labelled = (label: string, typed: string | null) => (typed === null ? [] : lines(`${label} ${typed}`))
-
 function responseBlocks({number, engagementId}: FindingTable, {answer, files}: Answered): DocumentBlock[] {
   const {owner, actionDueOn, reply} = answer
   const which = engagementId === null ? '' : `ข้อที่ ${number}`
-  const plan = [
-    ...(owner === null ? [] : [`ผู้รับผิดชอบ ${owner}`]),
-    ...(actionDueOn === null ? [] : [`หน่วยรับตรวจกำหนดแล้วเสร็จ ${longDay(actionDueOn)}`]),
-  ]
   return [
     ...labelled('เหตุผล', answer.reasons),
     ...labelled('สิ่งที่จะดำเนินการ', answer.action),
-    ...lines(plan.join(' ')),
+    ...labelled('ผู้รับผิดชอบ', owner),
+    ...labelled('หน่วยรับตรวจกำหนดแล้วเสร็จ', actionDueOn && longDay(actionDueOn)),
     ...labelled('เอกสารประกอบคำชี้แจง', files.join(', ') || null),
     text(`ยืนยันคำชี้แจงโดย ${answer.confirmedByName} เมื่อวันที่ ${longDay(answer.confirmedOn)}`),
-    ...(reply === null ? [] : [heading(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...lines(reply)]),
+    ...(reply === null ? [] : [heading(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...typedBlocks(reply)]),
   ]
 }
 

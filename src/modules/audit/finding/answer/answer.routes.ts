@@ -19,7 +19,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
       return {...finding, latest: (await responsesOf(deps.db, finding.id)).findLast(isConfirmed)}
     },
     fields: {
-      reply: field.textarea(8000, {label: 'answer.reply', help: 'answer.replyHelp', rows: 8}),
+      reply: field.prose(8000, {label: 'answer.reply', help: 'answer.replyHelp', rows: 8}),
       answer: field.hidden(optionalText(26)),
     },
     values: ({latest}) => latest,

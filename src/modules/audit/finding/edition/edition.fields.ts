@@ -4,14 +4,14 @@ import {amountField, severityField, titleField} from '../finding.fields.ts'
 import {each, longParts} from '../finding.ts'
 import {amounts} from './edition.ts'
 
-export const reasonField = field.textarea(4000, {label: 'edition.reason', help: 'edition.form.reasonHelp'})
+export const reasonField = field.prose(4000, {label: 'edition.reason', help: 'edition.form.reasonHelp'})
 
 /** An issued finding stays complete. */
 export const amendmentFields = {
   reason: reasonField,
   title: titleField,
   severity: severityField,
-  ...each(longParts, () => field.textarea(8000)),
+  ...each(longParts, () => field.prose(8000)),
   owner: field.text(240),
   dueOn: field.date(),
   ...each(amounts, amountField),

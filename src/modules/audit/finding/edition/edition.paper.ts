@@ -1,5 +1,5 @@
 // The paper that asks the governor to amend or withdraw a finding on which he has decided.
-import {type ApprovalKind, type DocumentBlock, heading, lines, nameFreezer} from '#services/approvals'
+import {type ApprovalKind, type DocumentBlock, heading, labelled, nameFreezer, text} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {ordersGiven} from '../../auditee/notice.store.ts'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
@@ -17,8 +17,8 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
   return [
     heading('ข้อสั่งการที่ให้ไว้แก่หน่วยรับตรวจ'),
-    ...orders.flatMap(({what}, at) => lines(`${at + 1}. ${what}`)),
-    ...lines(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
+    ...orders.flatMap(({what}, at) => labelled(`${at + 1}.`, what)),
+    text(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
   ]
 }
 
@@ -46,8 +46,8 @@ export const editionApproval: ApprovalKind = {
         opening: `ตามที่ได้รายงาน${about} ของ${say(agencyId, agencyName)} ซึ่งได้พิจารณาแล้วเมื่อวันที่ ${longDay(decidedOn)} นั้น ขอ${act} ดังนี้`,
         blocks: [
           heading('ข้อตรวจพบตามที่แจ้งไว้'),
-          ...lines(`สภาพที่พบ ${conditionFound}`),
-          ...lines(`ข้อเสนอแนะ ${recommendation}`),
+          ...labelled('สภาพที่พบ', conditionFound),
+          ...labelled('ข้อเสนอแนะ', recommendation),
           ...editionBlocks(edition),
           ...orderBlocks(orders, edition),
         ],

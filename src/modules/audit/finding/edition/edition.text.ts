@@ -1,8 +1,8 @@
 // An edition in words: on pages, and in Thai on papers.
 
 import {type Translate, translator} from '#core'
-import {type DocumentBlock, heading, lines, text} from '#services/approvals'
-import {formatBaht, formatDay, type Lang} from '#thai'
+import {type DocumentBlock, heading, labelled, text} from '#services/approvals'
+import {formatBaht, formatDay, type Lang, typedBlocks} from '#thai'
 import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
@@ -36,11 +36,11 @@ export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Trans
 /** The reason and all that changes. */
 export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
   heading('เหตุผล'),
-  ...lines(edition.reason),
+  ...typedBlocks(edition.reason),
   ...describeChanges(edition, 'th').flatMap(({label, before, after}) => [
     heading(label),
-    ...lines(`เดิม ${before}`),
-    ...lines(`แก้ไขเป็น ${after}`),
+    ...labelled('เดิม', before),
+    ...labelled('แก้ไขเป็น', after),
   ]),
 ]
 
@@ -59,7 +59,7 @@ export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: strin
     .flatMap((each) => {
       const parts = describeChanges(each, 'th').map(({label}) => label)
       const what = `แก้ไขเพิ่มเติมเป็นฉบับที่ ${each.edition} เมื่อวันที่ ${longDay(each.endedOn)} (${parts.join(', ')})`
-      return [...lines(`${what} เหตุผล ${each.reason}`), ...disclosed(each)]
+      return [text(what), ...labelled('เหตุผล', each.reason), ...disclosed(each)]
     })
 
 /** A withdrawn finding keeps its number, and the governor is told why it is missing. */
@@ -67,7 +67,8 @@ export function withdrawnBlocks(issued: readonly IssuedEdition[]): DocumentBlock
   const blocks = issued
     .filter(({kind}) => kind === 'withdrawal')
     .flatMap((each) => [
-      ...lines(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${longDay(each.endedOn)} เหตุผล ${each.reason}`),
+      text(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${longDay(each.endedOn)}`),
+      ...labelled('เหตุผล', each.reason),
       ...disclosed(each),
     ])
   return blocks.length === 0 ? [] : [heading('ข้อตรวจพบที่ถอนภายหลังส่งร่างรายงาน'), ...blocks]

@@ -1,13 +1,13 @@
 // รายงานผลการติดตาม: a memorandum to the governor on the follow-up of findings. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading} from '#services/approvals'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {standingBadge} from '../board/board.page.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import {whoseFinding} from '../others/others.paper.ts'
 import {replyStanding} from '../others/others.ts'
-import {mostReported, type ReportedFinding} from './follow-up-report.store.ts'
+import {mostReported, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
 
 const t = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
@@ -21,7 +21,11 @@ const aboutOf = (of: Of): string =>
 export const followUpReportTitle = (of: Of): string => `รายงานผลการติดตามข้อตรวจพบ ${aboutOf(of)}`
 
 /** The counts, the findings by agency with their progress, and the amounts. */
-export function followUpReport(all: readonly ReportedFinding[], of: Of): DocumentBody {
+export function followUpReport(
+  all: readonly ReportedFinding[],
+  withdrawn: readonly WithdrawnFinding[],
+  of: Of,
+): DocumentBody {
   const rows = all.slice(0, mostReported)
   const open = rows.filter(isFollowedUp)
   const late = open.filter(({dueOn}) => dueOn !== null && dueOn < of.day)
@@ -33,7 +37,7 @@ export function followUpReport(all: readonly ReportedFinding[], of: Of): Documen
     opening: `${of.unitName}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ ${aboutOf(of)} ข้อมูล ณ วันที่ ${long(of.day)} มีสาระสำคัญดังนี้`,
     blocks: [
       heading('สรุปผลการติดตาม'),
-      ...(of.gap ? [{kind: 'text' as const, text: t('engagement.gap')}] : []),
+      ...(of.gap ? [text(t('engagement.gap'))] : []),
       {
         kind: 'facts',
         rows: [
@@ -45,49 +49,54 @@ export function followUpReport(all: readonly ReportedFinding[], of: Of): Documen
           count('อยู่ระหว่างติดตาม', open.length),
           count('ในจำนวนนี้เกินกำหนด', late.length),
           count('หน่วยรับตรวจยังไม่ได้ชี้แจง', open.filter(({state}) => state === 'issued').length),
+          ...(withdrawn.length > 0 ? [count('ถอนแล้ว ไม่นับรวมข้างต้น', withdrawn.length)] : []),
           ...(sum('toReturn') > 0 ? [money('เงินที่ต้องเรียกคืน', sum('toReturn'))] : []),
           ...(sum('toReturn') + sum('recovered') > 0 ? [money('เรียกคืนได้แล้ว', sum('returned') + sum('recovered'))] : []),
           ...(sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
         ],
       },
-      ...tablesOf(rows, of.day),
-      ...(all.length > mostReported
-        ? [{kind: 'text' as const, text: `รายงานนี้แสดง ${mostReported} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`}]
-        : []),
+      ...[...Map.groupBy(rows, ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
+        heading(agency),
+        ...progressBlocks(own, of),
+      ]),
+      ...(all.length > mostReported ? [text(`รายงานนี้แสดง ${mostReported} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
+      ...withdrawnBlocks(withdrawn),
     ],
     closing:
       late.length > 0 ? 'จึงเรียนมาเพื่อโปรดทราบ และโปรดสั่งการหน่วยรับตรวจที่เกินกำหนดให้เร่งดำเนินการต่อไป' : 'จึงเรียนมาเพื่อโปรดทราบ',
   }
 }
 
-function tablesOf(rows: readonly ReportedFinding[], today: Day): DocumentBlock[] {
-  const byAgency = Map.groupBy(rows, ({agencyName}) => agencyName)
-  return [...byAgency].flatMap(([agency, own]): DocumentBlock[] => [
-    heading(agency),
-    {
-      kind: 'table',
-      head: [
-        figure('ที่'),
-        cell('ข้อตรวจพบ'),
-        cell('ข้อเสนอแนะ'),
-        cell('กำหนด'),
-        cell('สถานะ'),
-        figure('ร้อยละ'),
-        cell('ผลการติดตามล่าสุด'),
-      ],
-      rows: own.map((row, at) => [
-        figure(String(at + 1)),
-        cell(row.engagementId === null ? `${row.title} (${whoseFinding(row)})` : row.title),
-        cell(row.recommendation ?? '-'),
-        cell(
-          isFollowedUp(row) && row.dueOn !== null && row.dueOn < today
-            ? `${short(row.dueOn)} (เกินกำหนด)`
-            : short(row.dueOn),
-        ),
-        cell(standingBadge(row, t).label),
-        figure(row.percent === null ? '-' : String(row.percent)),
-        cell([row.lastWords, replyStanding(row, undefined, today, t)?.label].filter(Boolean).join(' ') || '-'),
-      ]),
-    },
+/** A table to take in at a glance. The long texts follow it, because a column is too narrow for their lists and tables. */
+function progressBlocks(findings: readonly ReportedFinding[], of: Of): DocumentBlock[] {
+  // within one engagement a finding is known by the number that it has in the report
+  const numberOf = (row: ReportedFinding, at: number) => String('engagement' in of ? row.number : at + 1)
+  const rows = findings.map((row, at) => [
+    figure(numberOf(row, at)),
+    cell(row.engagementId === null ? `${row.title} (${whoseFinding(row)})` : row.title),
+    cell(
+      isFollowedUp(row) && row.dueOn !== null && row.dueOn < of.day
+        ? `${short(row.dueOn)} (เกินกำหนด)`
+        : short(row.dueOn),
+    ),
+    cell(standingBadge(row, t).label),
+    figure(row.percent === null ? '-' : String(row.percent)),
   ])
+  return [
+    {kind: 'table', head: [figure('ที่'), cell('ข้อตรวจพบ'), cell('กำหนด'), cell('สถานะ'), figure('ร้อยละ')], rows},
+    ...findings.flatMap((row, at) => [
+      heading(`${numberOf(row, at)}. ${row.title}`),
+      ...labelled('ข้อเสนอแนะ', row.recommendation),
+      ...labelled('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
+      ...labelled('หนังสือตอบ', replyStanding(row, undefined, of.day, t)?.label ?? null),
+    ]),
+  ]
+}
+
+function withdrawnBlocks(withdrawn: readonly WithdrawnFinding[]): DocumentBlock[] {
+  const blocks = withdrawn.flatMap(({number, title, agencyName, endedOn, reason}) => [
+    text(`ข้อตรวจพบที่ ${number} ${title} (${agencyName}) ถอนเมื่อวันที่ ${short(endedOn)}`),
+    ...labelled('เหตุผล', reason),
+  ])
+  return blocks.length === 0 ? [] : [heading('ข้อตรวจพบที่ถอนแล้ว ไม่ต้องติดตามต่อ'), ...blocks]
 }

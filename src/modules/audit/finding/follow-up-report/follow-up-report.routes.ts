@@ -14,7 +14,7 @@ import {ownAuditUnit} from '../../own-unit.ts'
 import {unitsInspected} from '../board/board.store.ts'
 import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
-import {findingsReported} from './follow-up-report.store.ts'
+import {findingsReported, findingsWithdrawn} from './follow-up-report.store.ts'
 
 const periodFields = {from: field.date(), to: field.date()}
 
@@ -49,9 +49,10 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   // its findings are not tied to it, so the sheet would say that it had none
   if (isReportedOnPaper(row)) throw notFound()
   const found = await findingsReported(deps.db, {engagementId: id})
+  const withdrawn = await findingsWithdrawn(deps.db, {engagementId: id})
   const sheet = await sheetOf(deps, row.unitId, (unitName) => {
     const of = {unitName, day: deps.clock.today(), engagement: row.title}
-    return {title: followUpReportTitle(of), document: followUpReport(found, of)}
+    return {title: followUpReportTitle(of), document: followUpReport(found, withdrawn, of)}
   })
   await showDocument(ctx, deps, 'audit/print', {...sheet, back: engagementPath(id)})
 }
@@ -76,10 +77,11 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const {period, problems} = isSubmitted ? readPeriod(input) : {period: undefined, problems: []}
   if (period) {
     const found = await findingsReported(deps.db, {unitId, ...period})
+    const withdrawn = await findingsWithdrawn(deps.db, {unitId, ...period})
     const gap = await hasGap(deps.db, {unitId, from: period.from})
     const sheet = await sheetOf(deps, unitId, (unitName) => {
       const of = {unitName, day: today, gap, ...period}
-      return {title: followUpReportTitle(of), document: followUpReport(found, of)}
+      return {title: followUpReportTitle(of), document: followUpReport(found, withdrawn, of)}
     })
     return showDocument(ctx, deps, 'audit/print', {...sheet, back: findingsPath})
   }

@@ -9,13 +9,15 @@ import {openStates} from '../follow-up/follow-up.ts'
 /** The most findings a report lists. It says so if there are more. */
 export const mostReported = 500
 
+type Scope = {engagementId: string} | {unitId: string; from: Day; to: Day}
+
 export type ReportedFinding = Awaited<ReturnType<typeof findingsReported>>[number]
 
 /**
  * The issued findings of an engagement, or those of a unit that were open at any time in a period, ordered by agency.
  * Each has the text of its latest follow-up, without what the head of an agency told his own people.
  */
-export async function findingsReported(db: Reader, of: {engagementId: string} | {unitId: string; from: Day; to: Day}) {
+export async function findingsReported(db: Reader, of: Scope) {
   let query = db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
@@ -50,4 +52,27 @@ export async function findingsReported(db: Reader, of: {engagementId: string} | 
     .limit(sql.lit(mostReported + 1))
     .execute()
   return rows.map(withAgency)
+}
+
+export type WithdrawnFinding = Awaited<ReturnType<typeof findingsWithdrawn>>[number]
+
+/** Those that were open in the same scope and have been withdrawn. A draft that nobody was sent is not among them. */
+export async function findingsWithdrawn(db: Reader, of: Scope) {
+  const all = db
+    .selectFrom('findingEdition')
+    .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select(['finding.number', 'finding.title', 'findingEdition.endedOn', 'findingEdition.reason'])
+    .select(agencyColumns)
+    .where('findingEdition.kind', '=', 'withdrawal')
+    .where('findingEdition.state', '=', 'issued')
+  const query =
+    'engagementId' in of
+      ? all.where('finding.engagementId', '=', of.engagementId)
+      : all
+          .where('finding.unitId', '=', of.unitId)
+          .where('finding.issuedOn', '<=', of.to)
+          .where('findingEdition.endedOn', '>=', of.from)
+  return (await query.orderBy('finding.id').execute()).map(withAgency)
 }

@@ -2,8 +2,7 @@
 import {acceptedFiles} from '#lib/file-kinds'
 import {field, type Versioned} from '#web'
 
-export const followUpTextField = (form: string, max = 4000) =>
-  field.textarea(max, {label: `followUp.form.${form}.words`})
+export const followUpTextField = (form: string, max = 4000) => field.prose(max, {label: `followUp.form.${form}.words`})
 
 const onDay = field.actDay({label: 'followUp.form.onDay'})
 

@@ -1,7 +1,8 @@
 // A finding of another body on paper. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {type DocumentBlock, type DocumentBody, heading, text} from '#services/approvals'
+import {type DocumentBlock, type DocumentBody, heading} from '#services/approvals'
+import {typedBlocks} from '#thai'
 import {longDay, moneyBlocks} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
 import {longParts} from '../finding.ts'
@@ -29,15 +30,14 @@ export function otherFindingSheet(
       .map(({letter, sentOn}): [string, string] => ['หนังสือตอบ', `ที่ ${letter} ลงวันที่ ${longDay(sentOn)}`]),
     ['กำหนดตอบหนังสือ', row.replyDueOn && longDay(row.replyDueOn)],
   ]
-  const money = moneyBlocks(row)
   return {
     opening: `${whoseFinding(row)} ลงวันที่ ${longDay(row.issuedOn)}`,
     blocks: [
       {kind: 'facts', rows: facts.flatMap(([label, value]) => (value ? [{label, value}] : []))},
       ...longParts.flatMap((part) =>
-        row[part] ? [heading(t(`finding.field.${part}`)), ...row[part].split(/\n+/).map((line) => text(line))] : [],
+        row[part] ? [heading(t(`finding.field.${part}`)), ...typedBlocks(row[part])] : [],
       ),
-      ...(money.length > 0 ? [heading('จำนวนเงินที่เกี่ยวข้อง'), ...money] : []),
+      ...moneyBlocks(row),
       ...heard,
     ],
     closing: '',

@@ -96,7 +96,7 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
     [chief, '/audit/findings'],
     [chief, `${path}/follow-up/print`],
   ] as const) {
-    const text = await textOf(who, list)
+    const [text = ''] = (await textOf(who, list)).split('ข้อตรวจพบที่ถอนแล้ว ไม่ต้องติดตามต่อ')
     t.deepEqual([text.includes('เรื่องที่ผิด'), text.includes('เรื่องที่คงไว้')], [false, true], list)
   }
   t.deepEqual(await findingRuleSubject.facts(deps, {ids: [id]}, null), [])

@@ -1,0 +1,25 @@
+import test from 'ava'
+import {hearing} from '../support/answers.ts'
+import {problemsOf} from './soundness.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+test.serial('a table pasted into a finding is a table on its page, also after the form was saved again', async (t) => {
+  const {auditor, add} = await hearing(t)
+  const finding = auditor.client.url + (await add())
+  const page = await house().holding(auditor.cookie)
+  for (const [name, typed] of Object.entries({
+    conditionFound: '\t2568\t2569\nค่าที่พัก\t1,200\t\n',
+    cause: '๑. หนึ่ง\n๒. สอง',
+  })) {
+    await page.goto(`${finding}/edit`)
+    await page.locator(`[name="${name}"]`).fill(typed)
+    await page.locator('main form button[type="submit"]').click()
+    await page.locator('#parts').waitFor()
+    await page.waitForLoadState()
+  }
+  t.deepEqual(await page.locator('#parts tr > *').allTextContents(), ['', '2568', '2569', 'ค่าที่พัก', '1,200', ''])
+  t.is(await page.locator('#parts li').count(), 2)
+  t.deepEqual(await problemsOf(page, 'th'), [])
+})

@@ -1,0 +1,135 @@
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {auditMail} from '#modules/audit/report/distribution.mail.ts'
+import {hearing, textOf} from '../../support/answers.ts'
+import {ordered, read, send, takenNote} from '../../support/audit-plans.ts'
+import {paperOf, past} from '../../support/findings.ts'
+import {answer} from '../../support/follow-up.ts'
+import {ledgerOf} from '../../support/ledgers.ts'
+import {documentOf} from '../../support/word.ts'
+
+const pasted = (word: string) => `พบดังนี้\r\n๑.\t${word}\r\nฎีกา\tบาท\r\n<${word}>\t1,200.00\r\n`
+const laidOut = (word: string) =>
+  new RegExp(`<span>๑\\.</span> <span>${word}</span>.*?>&lt;${word}&gt;</td><td[^>]*class="number"`, 's')
+
+test('lists and tables of a finding and its answer stand on every page and paper, and in Word', async (t) => {
+  const office = await hearing(t)
+  const {auditor, contact, governor, report, address} = office
+  const id = await office.issued({recommendation: pasted('เสนอ')})
+  await office.answers(id, answer({action: pasted('ตอบ')}))
+  const shows = async (who: typeof auditor, path: string, ...words: string[]) => {
+    for (const word of words) t.regex((await who.client.get(path)).text, laidOut(word), path)
+  }
+  await shows(contact, `/audits/findings/${id}`, 'เสนอ', 'ตอบ')
+  for (const path of [`/audit/findings/${id}`, `/audit/findings/${id}/print`, `${report}/print`])
+    await shows(auditor, path, 'เสนอ', 'ตอบ')
+  for (const path of [report, `${report}/draft-letter`, `${address}/follow-up/print`])
+    await shows(auditor, path, 'เสนอ')
+  const file = await fetch(`${auditor.client.url}${report}/print?as=word`, {headers: {cookie: auditor.cookie}})
+  t.regex(
+    await documentOf(await file.bytes()),
+    /<w:b\/>(?:(?!<w:r>).)*>ข้อเสนอแนะ<.*?w:hanging.*?<w:tbl>.*?&lt;เสนอ&gt;/,
+  )
+  const edition = await office.amends(id, {cause: pasted('แก้')})
+  await office.issues(edition)
+  for (const path of [edition, `${edition}/print`]) await shows(governor, path, 'เสนอ', 'แก้')
+})
+
+test('a working paper and an urgent report keep them too', async (t) => {
+  const {auditor, address, add} = await hearing(t)
+  const paper = await send(t, auditor, `${address}/papers`, {reference: 'A-1', title: 'ฎีกา', result: pasted('พบ')})
+  const finding = await add({severity: 'ร้ายแรง', seriousNotedOn: '15/1/2570', conditionFound: pasted('พบ')})
+  for (const path of [paper, `${paper}/print`, `${finding}/urgent-report/print`])
+    t.regex((await auditor.client.get(path)).text, laidOut('พบ'), path)
+})
+
+test('the report names agency, team and the samples that working papers hold', async (t) => {
+  const {deps, auditor, report, engagement, unit} = await hearing(t)
+  const ledger = await ledgerOf(deps, await engagement(), 'payments', [{}, {}, {}])
+  const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ'}
+  const drawn = (['monetary', 'strata'] as const).map((kind) => ({
+    id: newId(),
+    ledgerId: ledger.id,
+    unitId: unit,
+    kind,
+    parameters: '{}',
+    rowCount: 2,
+    ...recorded,
+  }))
+  await past(deps, (db) => db.insertInto('ledgerResult').values(drawn).execute())
+  const sample = JSON.stringify({method: 'random', count: 1240, size: 60})
+  await paperOf(deps, await engagement(), 'A-1', {sample, ledgerResults: JSON.stringify(drawn.slice(1))})
+  const text = await textOf(auditor, `${report}/print`)
+  t.regex(text, /หน่วยรับตรวจ สำนักงานคลัง\S+ คณะผู้ตรวจสอบ \S*หนึ่ง \S+ \(หัวหน้าคณะ\) \S*สอง/)
+  t.regex(text, /\(A-1\) สุ่มอย่างง่าย 1,240 60 [^(]+\(A-1\) สุ่มแบบแบ่งชั้น 3 2 ผลตาม/)
+})
+
+async function decided(t: ExecutionContext, outcome: Record<string, string>) {
+  const office = await hearing(t)
+  const {auditor, report, address} = office
+  const letter = `${report}/letter`
+  await office.answers(await office.issued())
+  const agencyId = office.id('สำนักงานที่ดินจังหวัดมุกดาหาร')
+  await send(t, auditor, `${report}/orders`, {agencyId, what: 'ให้เรียกเงินคืน', byWhen: '31/3/2570'})
+  const decision = await office.sendsUp()
+  t.is((await auditor.client.get(letter)).status, 404)
+  await send(t, office.governor, `${decision}/signature`, outcome)
+  const sends = (number: string, others = 'สำนักงานคลังจังหวัดมุกดาหาร') =>
+    send(t, auditor, `${address}/distribution/report`, {others, letter: number, sentOn: '15/1/2570', way: 'letter'})
+  return {...office, letter, sends}
+}
+
+test('the covering letter has the orders, and stays as it went to the agency', async (t) => {
+  const {auditor, stranger, report, letter, sends, bring} = await decided(t, {...ordered, words: 'ให้เร่งรัด'})
+  t.is((await read(auditor, report)).coveringLetter, letter)
+  t.is((await stranger.client.get(letter)).status, 404)
+  t.regex(await textOf(auditor, letter), /เรียน \S*คลัง\S+, \S*ที่ดิน.*สิ่งที่ส่งมาด้วย.*ให้เรียกเงินคืน.*31 มีนาคม.*ให้เร่งรัด/)
+  await sends('มห 1', 'กรมบัญชีกลาง')
+  t.like(await read(auditor, letter), {letter: null, date: null})
+  await sends('มห 2')
+  await bring({title: 'ชื่อใหม่'})
+  await sends('มห 3', 'สตง.')
+  t.like(await read(auditor, letter), {letter: 'มห 2', title: 'แจ้งผลการตรวจสอบ เรื่อง ตรวจสอบการเบิกจ่าย'})
+})
+
+test('a mistyped number of the letter is put right in the distribution list; an amended report needs a new one', async (t) => {
+  const {auditor, chief, governor, address, report, letter, sends, sendsUp} = await decided(t, ordered)
+  await sends('มห 2')
+  await sends('มห 20')
+  await send(t, auditor, (await read(auditor, `${address}/distribution`)).papers[2].rows[0].mistake, {
+    reason: 'พิมพ์เลขผิด',
+  })
+  await send(t, chief, `${report}/revision`, {reason: 'แก้บทสรุป'})
+  t.is((await read(auditor, letter)).letter, 'มห 20')
+  await send(t, governor, `${await sendsUp()}/signature`, ordered)
+  t.like(await read(auditor, letter), {letter: null, enclosed: 'รายงานผลการตรวจสอบ ฉบับที่ 2 จำนวน 1 ชุด'})
+})
+
+test('the letter is mailed with the report once it has its number', async (t) => {
+  const {deps, auditor, engagementId, sends} = await decided(t, ordered)
+  async function enclosed() {
+    const report = (await auditMail.papers(deps, auditor.caller, engagementId)).find(({name}) => name === 'report')
+    return (await report?.contentFor(null))?.enclosures?.length
+  }
+  t.is(await enclosed(), 1)
+  await sends('มห 2')
+  t.is(await enclosed(), 2)
+})
+
+test('orders that the governor did not give are not in the letter', async (t) => {
+  const {auditor, letter} = await decided(t, takenNote)
+  t.notRegex(await textOf(auditor, letter), /สั่งการ|ให้เรียกเงินคืน|ที่ดิน/)
+})
+
+test('the follow-up report mentions a withdrawn finding with its reason, and does not count it', async (t) => {
+  const office = await hearing(t)
+  const [first = ''] = await office.several('ค่าเช่าบ้าน', 'เงินยืม')
+  const own = `${office.address}/follow-up/print`
+  const period = (from: string) => `/audit/findings/report?from=${from}&to=31/1/2570`
+  const edition = await office.withdraws(first)
+  t.notRegex(await textOf(office.chief, own), /ถอน/)
+  await office.issues(edition)
+  for (const path of [own, period('15/1/2570')])
+    t.regex(await textOf(office.chief, path), /ทั้งหมด 1 ข้อ.*ข้อตรวจพบที่ 1 ค่าเช่าบ้าน.*ถอนเมื่อวันที่ 15.*ได้รับยกเว้นแล้ว/)
+  t.notRegex(await textOf(office.chief, period('16/1/2570')), /ถอน/)
+})
