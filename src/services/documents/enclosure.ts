@@ -15,6 +15,12 @@ export const isSecret = ({main}: Enclosure): boolean => isMarked(main)
 export const lastEdition = async (db: Reader, kind: string, id: string): Promise<number> =>
   (await editionsOf(db, kind, id)).at(-1)?.edition ?? 0
 
+/** The view model of that edition; null while there is none. */
+export async function lastModel<Model>(db: Reader, kind: string, id: string): Promise<Model | null> {
+  const edition = await lastEdition(db, kind, id)
+  return edition === 0 ? null : JSON.parse((await editionOf(db, kind, id, edition)).model)
+}
+
 type Reading = {may?: (what: string) => boolean; fill?: Fill}
 
 /** The last edition of an issued document. Withheld passages appear only where `may` or `fill` provides for them. */

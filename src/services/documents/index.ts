@@ -5,7 +5,7 @@ import {lazy} from '#lib'
 
 export {qrPicture} from '#lib'
 export {textWidth} from './column-widths.ts'
-export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition} from './enclosure.ts'
+export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition, lastModel} from './enclosure.ts'
 export {unarchivedIn} from './issued.store.ts'
 export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
 export {readSheet, write} from './sheet-html.ts'

@@ -1,7 +1,7 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
 import type {Deps, Reader} from '#core'
 import {decisionsOf, labelled, memo, officeNames, postOf, text} from '#services/approvals'
-import type {DocumentTemplate} from '#services/documents'
+import {type DocumentTemplate, lastModel} from '#services/documents'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
@@ -16,13 +16,15 @@ export async function sendingToAgency(db: Reader, id: string) {
   const engagement = await engagementById(db, id)
   const decisionId = (await reportsOf(db, id)).find(isDecided)?.decisionId
   if (!engagement || !decisionId) return undefined
+  // the agency may have been renamed since
+  const archived = await lastModel<{sentTo: string}>(db, coveringLetter.name, id)
   // ids ascend with time, so a lower one belongs to an earlier edition; mail enters '-' for want of a number
   return (await distributionsOf(db, id)).find(
     (entry) =>
       entry.paper === 'report' &&
       entry.id > decisionId &&
       entry.letter !== '-' &&
-      entry.recipient.includes(engagement.agencyName),
+      (entry.recipient === archived?.sentTo || entry.recipient.includes(engagement.agencyName)),
   )
 }
 
@@ -60,7 +62,8 @@ export const coveringLetter: DocumentTemplate = {
       },
     })
     const enclosed = `รายงานผลการ${work}${report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''} จำนวน 1 ชุด`
-    const model = {...sheet, date: sending ? sheet.date : null, enclosed, signer, back: reportPath(id)}
+    const sentTo = sending?.recipient ?? null
+    const model = {...sheet, date: sending ? sheet.date : null, sentTo, enclosed, signer, back: reportPath(id)}
     return {model, named: await partiesOf(deps, db, engagement)}
   },
   // reports that were sent before there was this letter went with one that the office wrote itself
