@@ -129,7 +129,7 @@ test('the letters of an audit reach the agency, and the distribution list holds 
   smtp.mode = 'up'
   t.deepEqual(
     (await smtp.deliver()).map((each) => wordFiles(each).length),
-    [1, 1, 1],
+    [1, 1, 2],
   )
 })
 
