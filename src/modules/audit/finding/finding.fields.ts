@@ -27,7 +27,7 @@ export const findingFields = {
   seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
   agencyId: field.reference({label: 'audit.agency'}),
   ...each(longParts, (part) =>
-    field.textarea(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
+    field.prose(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
   ),
   owner: field.text(240, {help: 'finding.form.ownerHelp', ...forDraft}),
   dueOn: field.date(forDraft),

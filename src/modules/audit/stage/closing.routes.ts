@@ -38,7 +38,7 @@ import {
 
 const verdictFields = {
   outcome: field.radios(['later', 'verified', 'not-verified'], 'stage.outcome', {label: 'stage.field.outcome'}),
-  words: field.textarea(4000, {
+  words: field.prose(4000, {
     label: 'followUp.form.verification.words',
     optional: true,
     neededWhen: 'stage.needed.verdict',
@@ -110,7 +110,7 @@ export function closingRoutes(router: Routes, deps: Deps): void {
     run(tx, read, input, {version}) {
       requireState(read, 'follow-up')
       requireSeen(read, version)
-      return sendAndClose(tx, read, input)
+      return sendAndClose(tx, deps, read, input)
     },
     flash: (isClosed) => (isClosed ? 'engagement.said.closed' : 'stage.form.closing.said'),
   })
@@ -127,7 +127,7 @@ function problemsOf({id, needsFile}: Finding, {outcome, words, returned, files}:
 }
 
 /** @returns whether the engagement was closed */
-async function sendAndClose(tx: Tx, {engagement, findings, isSent}: Loaded, input: Input<typeof fields>) {
+async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: Loaded, input: Input<typeof fields>) {
   const {recipients, others, letter, sentOn, way, verdicts, onDay} = input
   const {id} = await engagementOfTeam(tx, engagement.id, engagement.version)
   const closes = input.close && verdicts.every(({outcome}) => outcome === 'verified')
@@ -135,7 +135,7 @@ async function sendAndClose(tx: Tx, {engagement, findings, isSent}: Loaded, inpu
     throw invalidField('', 'stage.problem.nothingToSave')
   await compose(async (attempt) => {
     if (letter && sentOn && way)
-      await attempt(() => distribute(tx, id, 'report', {recipients, others, letter, sentOn, way}))
+      await attempt(() => distribute(tx, deps, id, 'report', {recipients, others, letter, sentOn, way}))
     for (const verdict of verdicts)
       await attempt(
         () => judge(tx, recordOf(findings, verdict.key), verdict, onDay ?? tx.today),
@@ -172,7 +172,10 @@ async function sectionsOf(deps: Deps, {engagement, findings, leads}: Loaded, t: 
     {
       title: t('stage.section.sending'),
       fields: Object.keys(distributionFields),
-      links: [{label: t('stage.link.report'), href: reportPath(engagement.id)}],
+      links: [
+        {label: t('stage.link.report'), href: reportPath(engagement.id)},
+        {label: t('coveringLetter.print'), href: `${reportPath(engagement.id)}/letter`},
+      ],
     },
     ...(await findingSections(deps, noted, shown, t)),
     {

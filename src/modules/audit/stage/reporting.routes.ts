@@ -34,10 +34,10 @@ import {
 } from './stage-form.ts'
 
 const forReport = {optional: true, neededWhen: 'stage.needed.report'} as const
-const replyFields = {reply: field.textarea(8000, {label: 'answer.reply', help: 'answer.replyHelp', ...forReport})}
+const replyFields = {reply: field.prose(8000, {label: 'answer.reply', help: 'answer.replyHelp', ...forReport})}
 const objectiveFields = {conclusion: field.textarea(4000, {label: 'stage.field.objectiveConclusion', rows: 3})}
 const draftFields = {
-  what: field.textarea(4000, {label: 'stage.field.order', help: 'stage.help.order', optional: true}),
+  what: field.prose(4000, {label: 'stage.field.order', help: 'stage.help.order', optional: true}),
   byWhen: orderFields.byWhen,
 }
 const proposal = proposalFor(reportApproval.routes, 'audit.propose', {help: 'audit.propose.noteHelp', rows: 2})
@@ -46,7 +46,7 @@ const fields = {
   replies: numberedRows(replyFields),
   orders: numberedRows(draftFields),
   objectives: numberedRows(objectiveFields),
-  conclusion: field.omissible(field.textarea(8000, {label: 'engagement.conclusion'})),
+  conclusion: field.omissible(field.prose(8000, {label: 'engagement.conclusion'})),
   ...reportFields,
   propose: field.checkbox({help: true}),
   ...proposal.fields,

@@ -132,6 +132,13 @@ test('a larger sample of the same ledger begins with the ticks of the first', as
   t.regex((await read(auditor, location ?? '')).lead, /ตรวจแล้ว 1 จาก 9/)
 })
 
+test('the sample of a withdrawn ledger concludes nothing', async (t) => {
+  const {address, path, send, tick} = await tickSheet(t, 'ledger')
+  await tick(failed, ok, ok, ok, ok)
+  t.is((await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})).status, 303)
+  t.is((await send(`${path}/conclusion`)).status, 409)
+})
+
 test('a reviewer only reads, and nothing is ticked from a stale page or after the report', async (t) => {
   const {deps, auditor, engagementId, path, send, tick, read} = await tickSheet(t, 'ledger')
   const reviewer = await peer(deps, engagementId, auditor.client)
