@@ -58,7 +58,8 @@ async function office() {
 async function throughPages(bytes: Buffer) {
   const {cookie, ledgers} = await office()
   const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
-    env: {...process.env, DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'error'},
+    // as the unit of docs/install.md starts it
+    env: {...process.env, MALLOC_ARENA_MAX: '2', DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'error'},
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   const [origin = ''] = /http:\/\/[^/\s]+/.exec(String(await once(server.stdout, 'data'))) ?? []

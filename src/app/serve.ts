@@ -1,5 +1,6 @@
 import {readFileSync} from 'node:fs'
 import type {Server} from 'node:http'
+import {flushCompileCache} from 'node:module'
 import type {AddressInfo} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import {allRecorded, type Config, type Deps, isOnlyServer} from '#core'
@@ -32,6 +33,7 @@ export async function serve(config: Config): Promise<string> {
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
   await prepare(deps)
+  flushCompileCache()
   const server = serverOf(config, deps)
   for (const module of deps.modules) await module.start?.(deps)
   await listen(server, config)

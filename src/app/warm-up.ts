@@ -16,7 +16,12 @@ const atOnce = 10
 const patienceMs = 50
 
 export async function warmUp(deps: Deps): Promise<void> {
-  const stepAside = () => pagesFirst(patienceMs)()
+  const stepAside = () => {
+    // Until it is written, Node keeps a copy of all compiled code. Freed in one go, those 30 MB would stay with the process.
+    flushCompileCache()
+    return pagesFirst(patienceMs)()
+  }
+  await stepAside()
   const accounts = await recentlySeenAccounts(deps.db, mostCachedCallers)
   // a new installation may still be restoring a backup, and nobody is waiting for it
   if (accounts.length === 0) return
@@ -26,8 +31,7 @@ export async function warmUp(deps: Deps): Promise<void> {
     await stepAside()
   }
   await preloadPages(deps, stepAside)
-  // until it is written, Node keeps a copy of all compiled code: 30 MB
-  flushCompileCache()
+  await stepAside()
   for (let at = accountsToTry; at < accounts.length; at += atOnce) {
     for (const caller of await Promise.all(accounts.slice(at, at + atOnce).map(callerOf))) entriesFor(deps, caller)
     await stepAside()

@@ -24,7 +24,7 @@ export {
   type Remedy,
   statusOf,
 } from './refusal.ts'
-export {release} from './release.ts'
+export {releasableBytes, release} from './release.ts'
 export {type Keys, keyFor, readKeys} from './secrets.ts'
 export {type Figure, partsShown, sum} from './small-numbers.ts'
 export {hashToken, newToken} from './tokens.ts'

@@ -22,7 +22,8 @@ export function inWorker<Input, Piece, Result>(
   bounds: Bounds = {},
 ): Promise<Result> {
   const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece, bounds))
-  last = mine.catch(() => {})
+  // without its result, which would stay in memory until the next file
+  last = Promise.allSettled([mine]).then(() => {})
   return mine
 }
 

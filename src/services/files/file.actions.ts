@@ -142,8 +142,12 @@ export async function* fileContent({db, keys}: FileReader, id: string): AsyncGen
 }
 
 /** All of it, in memory of its own that can be handed to a thread. */
-export async function wholeFile(deps: FileReader, id: string): Promise<Uint8Array<ArrayBuffer>> {
-  const whole = new Uint8Array((await fileById(deps.db, id))?.size ?? 0)
+export async function wholeFile(
+  deps: FileReader,
+  id: string,
+  allocate = (size: number) => new Uint8Array(size),
+): Promise<Uint8Array<ArrayBuffer>> {
+  const whole = allocate((await fileById(deps.db, id))?.size ?? 0)
   let at = 0
   for await (const piece of fileContent(deps, id)) {
     whole.set(piece, at)

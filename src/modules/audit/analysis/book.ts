@@ -1,5 +1,7 @@
 // A ledger as numbers: a few bytes for each row, instead of the rows.
+
 import type {Message} from '#lib'
+import {release} from '#lib'
 import {type LedgerField, type LedgerKind, priceFields} from '../ledger/ledger.ts'
 import type {Found, Hit, Reason, Terms} from './analysis.ts'
 import {type Numbers, type Sorted, sorter} from './sorter.ts'
@@ -92,6 +94,11 @@ export function emptyBook(count: number, reads: readonly Column[]): Book {
     new (wide.includes(column) ? Float64Array : Float32Array)(reads.includes(column) ? count + 1 : 0).fill(Number.NaN)
   const numbers = Object.fromEntries(columns.map((column) => [column, made(column)])) as Record<Column, Numbers>
   return {...numbers, count, sorted: sorter(count)}
+}
+
+/** Frees its columns at once, so that the next book does not stand beside them. */
+export function releaseBook(book: Book): void {
+  for (const column of columns) release(new Uint8Array(book[column].buffer))
 }
 
 /** A row's amount without its sign; 0 if it has none. */

@@ -10,9 +10,10 @@ import {
   type StoredHit,
   type Summary,
   type Terms,
+  testGroups,
 } from './analysis.ts'
 import {readBook, shapeOf} from './book.store.ts'
-import {amountField, type Book, type Column, sizeOf} from './book.ts'
+import {amountField, type Book, type Column, releaseBook, sizeOf} from './book.ts'
 import {coverageIn} from './coverage.ts'
 import {ledgerTests} from './ledger-tests.ts'
 import {hitPacker} from './packed-hits.ts'
@@ -60,13 +61,22 @@ export async function outcomesOf(
   queries: readonly AnalysisQuery[],
   step: (share: number) => void = () => {},
 ): Promise<Outcome[]> {
-  const book = await bookFor(db, ledger, queries, (share) => step(share * reading))
   const outcomes: Outcome[] = []
-  for (const each of queries) {
-    const found = await counted(book, each.kind, await findIn(book, each))
-    outcomes.push({...found, coverage: coverageIn(book, shapeOf(ledger), each)})
-    step(reading + ((1 - reading) * outcomes.length) / queries.length)
-    await yieldToEventLoop()
+  let done = 0
+  // Prices and subjects get a book of their own, because one with every column takes a third more memory.
+  for (const group of Map.groupBy(queries, ({kind}) => testGroups.procurement.some((it) => it === kind)).values()) {
+    const book = await bookFor(db, ledger, group, (share) =>
+      step((done + share * reading * group.length) / queries.length),
+    )
+    done += reading * group.length
+    for (const each of group) {
+      const found = await counted(book, each.kind, await findIn(book, each))
+      outcomes[queries.indexOf(each)] = {...found, coverage: coverageIn(book, shapeOf(ledger), each)}
+      done += 1 - reading
+      step(Math.min(1, done / queries.length))
+      await yieldToEventLoop()
+    }
+    releaseBook(book)
   }
   return outcomes
 }

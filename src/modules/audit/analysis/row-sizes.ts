@@ -1,7 +1,7 @@
 // The amounts of all rows, for the pages that rank rows or count hits anew.
 import type {Reader} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {sizeOf} from './book.ts'
+import {releaseBook, sizeOf} from './book.ts'
 import {bookFor} from './outcome.ts'
 
 type Sizes = {sizes: Float64Array; largestFirst: Int32Array}
@@ -15,6 +15,7 @@ export async function rowSizes(db: Reader, ledger: LedgerTable): Promise<Sizes> 
   const book = await bookFor(db, ledger, [])
   const sizes = new Float64Array(book.count + 1).map((_, line) => sizeOf(book, line))
   const read = {id: ledger.id, sizes, largestFirst: await book.sorted([sizes.map((size) => -size)])}
+  releaseBook(book)
   cached = [read, ...cached.slice(0, 1)]
   return read
 }

@@ -1,7 +1,7 @@
 // Reads the file of a ledger and stores its rows. If it runs again, it replaces what it had stored.
 import {hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
-import {notFound, Refusal} from '#lib'
+import {notFound, Refusal, releasableBytes, release} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
 import {type CellProblem, openQuestions} from '#lib/tables'
 import {saveImportReading, storedTable} from '#services/imports'
@@ -15,7 +15,7 @@ import {tally} from './tally.ts'
 const worker = new URL('./read-rows.worker.ts', import.meta.url)
 /** A thread that may have less collects its garbage sooner. */
 const workerMb = 256
-const piecesAtOnce = 10
+const piecesAtOnce = 4
 /** The share of the progress bar for reading the file. */
 const reading = 0.6
 
@@ -39,6 +39,7 @@ export const readLedger: JobRunner = async (deps, run) => {
       .map(tallied.add)
     await transact(deps, caller, (tx) => insertRows(tx.db, rows))
   }
+  if (read.pieces[0]) release(new Uint8Array(read.pieces[0].buffer))
   const remarks = [...read.reading.remarks, ...(isWhole ? tallied.remarks() : [])]
   const figures = {
     ...tallied.figures(),
@@ -51,7 +52,7 @@ export const readLedger: JobRunner = async (deps, run) => {
 }
 
 async function readFile(deps: Deps, {id, kind}: LedgerTable) {
-  const {bytes, answers} = await storedTable(deps, id)
+  const {bytes, answers} = await storedTable(deps, id, releasableBytes)
   const fileHash = hash('sha256', bytes)
   const task = {bytes, kind, answers, today: deps.clock.today()}
   return {

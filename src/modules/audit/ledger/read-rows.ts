@@ -36,6 +36,7 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today
   const form = ledgerForm(kind)
   const rowOf = rowMaker(kind, new Map(form.columns.map(({heading, field}) => [heading, field])))
   const pieces: Uint8Array[] = []
+  const stow = sharedBuffer()
   const signs = {credit: new Set<number>(), amount: new Set<number>()}
   let rows: RowRead[] = []
   let above: RowRead | undefined
@@ -53,7 +54,7 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today
     if (row.credit) signs.credit.add(Math.sign(row.credit))
     if (row.amount) signs.amount.add(Math.sign(row.amount))
     if (rows.push(row) < packedAtOnce) return
-    pieces.push(pack(rows))
+    pieces.push(stow(pack(rows)))
     rows = []
   }
   const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
@@ -62,7 +63,7 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today
     if (awarded.length > 1) parted += 1
     awarded.forEach(add)
   })
-  if (rows.length > 0) pieces.push(pack(rows))
+  if (rows.length > 0) pieces.push(stow(pack(rows)))
   const input = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? fieldsOf(answer) : [])))
   const mayTurn = kind === 'trialBalance' ? (['credit'] as const) : (['credit', 'amount'] as const)
   const remark = (name: string, applies: boolean, rows = 0) =>
@@ -79,6 +80,18 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today
     fields: ledgerFields.filter((field) => input.has(field)),
     turned: mayTurn.filter((field) => signs[field].has(-1) && !signs[field].has(1)),
     pieces,
+  }
+}
+
+/** Copies pieces into one growing buffer. Thousands of small ones would never go back to the system. */
+function sharedBuffer() {
+  const buffer = new ArrayBuffer(0, {maxByteLength: 2 ** 31})
+  return (piece: Uint8Array): Uint8Array => {
+    const at = buffer.byteLength
+    buffer.resize(at + piece.length)
+    const copy = new Uint8Array(buffer, at, piece.length)
+    copy.set(piece)
+    return copy
   }
 }
 

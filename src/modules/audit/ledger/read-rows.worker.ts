@@ -15,5 +15,5 @@ await answer<RowsParams & {bytes: Uint8Array}, never, RowsRead>(
     release(bytes)
     return readRows(sheets, params)
   },
-  ({pieces}) => pieces.map(({buffer}) => buffer as ArrayBuffer),
+  ({pieces}) => pieces.slice(0, 1).map(({buffer}) => buffer as ArrayBuffer),
 )

@@ -132,9 +132,13 @@ async function leading(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<Dest
 }
 
 /** A stored file, with all answers that apply to it. */
-export async function storedTable(deps: Deps, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
+export async function storedTable(
+  deps: Deps,
+  id: string,
+  allocate?: (size: number) => Uint8Array<ArrayBuffer>,
+): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
   const sent = await sentOf(deps, id)
-  const bytes = await wholeFile(deps, id)
+  const bytes = await wholeFile(deps, id, allocate)
   return {bytes, answers: sent ? {...(await answersOf(deps.db, sent)), ...sent.answers} : {}}
 }
 
