@@ -61,7 +61,8 @@ export type ApprovalRequest = {
 export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
   const said: Record<string, string> = {}
   const frozenName = (id: string, nameNow: string): string => {
-    const name = frozen[id] ?? nameNow
+    // only one name is stored for an id, so a unit that stands in a document twice has the same in both places
+    const name = frozen[id] ?? said[id] ?? nameNow
     said[id] = name
     return name
   }

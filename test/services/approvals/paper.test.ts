@@ -1,0 +1,13 @@
+import test from 'ava'
+import {nameFreezer} from '#services/approvals'
+
+test('a paper that names one unit in two ways reads the same when it is drawn again for its signature', (t) => {
+  const names = ['หน่วยตรวจสอบภายในจังหวัด', 'หน่วยงานตรวจสอบภายใน']
+  const proposed = nameFreezer()
+  const first = names.map((name) => proposed.say('unit', name))
+  const signed = nameFreezer(proposed.said)
+  t.deepEqual(
+    names.map((name) => signed.say('unit', name)),
+    first,
+  )
+})
