@@ -19,7 +19,8 @@ const findings = [
 ]
 const found = {
   severity: 'สูง',
-  conditionFound: 'พบ 12 รายการ',
+  conditionFound:
+    'พบ 12 รายการ ดังนี้\n1. ไม่มีใบเสร็จ 9 รายการ\n2. ใบเสร็จไม่ลงวันที่ 3 รายการ\nฎีกา\tจำนวนเงิน\n12/2570\t4,500.00\n31/2570\t12,800.00',
   cause: 'ไม่ทราบระเบียบ',
   effect: 'ตรวจสอบไม่ได้',
   dueOn: '30/12/2570',
@@ -156,6 +157,8 @@ test.serial(
     await send(await next(chief), verdicts, scan)
     await assertClosed(t, audit)
     t.is(audit.posts.length, 16)
+    await chief.goto(`${audit.path}/report/print`)
+    t.is(await chief.getByRole('cell', {name: '12,800.00'}).count(), findings.length)
   },
 )
 
