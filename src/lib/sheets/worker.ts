@@ -36,7 +36,7 @@ function run<Input, Piece, Result>(
   const worker = new Worker(module, {
     workerData: input,
     transferList: handed,
-    resourceLimits: {maxOldGenerationSizeMb: mostMb, maxYoungGenerationSizeMb: 16},
+    resourceLimits: {maxOldGenerationSizeMb: mostMb, maxYoungGenerationSizeMb: 12},
   })
   const {promise, resolve, reject} = Promise.withResolvers<Result>()
   worker.on('message', (answer: Answer<Piece, Result>) => {
