@@ -159,6 +159,7 @@ test.serial(
     t.is(audit.posts.length, 16)
     await chief.goto(`${audit.path}/report/print`)
     t.is(await chief.getByRole('cell', {name: '12,800.00'}).count(), findings.length)
+    t.is(await chief.getByText(report['conclusion-']).count(), 1)
   },
 )
 

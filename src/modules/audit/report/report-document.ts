@@ -51,7 +51,7 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
       ...(engagement.scope ? [heading('ขอบเขต'), ...typedBlocks(engagement.scope)] : []),
       ...(await sampleBlocks(db, engagement.id)),
       ...objectiveBlocks(file),
-      ...(engagement.conclusion ? [heading('สรุปผลโดยรวม'), ...typedBlocks(engagement.conclusion)] : []),
+      ...conclusionBlocks(file),
       ...findings.flatMap((row) => [
         ...findingBlocks(row),
         ...amendedBlocks(editions, row.id),
@@ -85,6 +85,12 @@ const adviceDocument = ({engagement, small}: EngagementFile, agency: string, {su
   ],
   closing: 'จึงเรียนมาเพื่อโปรดทราบ',
 })
+
+/** Left out where it would only repeat the conclusion on the one objective above it. */
+function conclusionBlocks({engagement: {conclusion}, small: {objective}}: EngagementFile): DocumentBlock[] {
+  const isRepeated = objective.length === 1 && objective[0]?.more === conclusion
+  return conclusion && !isRepeated ? [heading('สรุปผลโดยรวม'), ...typedBlocks(conclusion)] : []
+}
 
 /** The lead first. Whoever left the team before the work began did none of it. */
 function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>): string {
