@@ -8,6 +8,8 @@ import {monthsOfYear} from '../working-time.ts'
 import {type Item, type Proposal, personDaysOf, type Reason} from './proposal.ts'
 import type {NamedWork} from './read-situation.ts'
 
+const anchorOf = (what: string): string => what.replace('.', '-')
+
 /** The year as it would be, each item with its reasons, and what does not fit. */
 export function proposalPage(
   read: ScheduleRead,
@@ -49,6 +51,7 @@ export function proposalPage(
     heading: t('proposal.heading', {count: items.length}),
     items: items.map(({work, cuts, additions, needs, reasons}, at) => ({
       ...described(work, [...reasons, ...needs.map((what) => ({kind: 'needs', what}))]),
+      anchor: anchorOf(work.what),
       tick: form.fields.items?.options[at] ?? null,
       personDays: personDaysOf(additions),
       needs,
@@ -76,7 +79,7 @@ function entriesOf({slots}: ScheduleRead, items: readonly Item<NamedWork>[]): En
   return [
     ...slots.filter(({id}) => !cutIds.has(id)).map((slot) => ({...entryOf(slot), drag: null})),
     ...items.flatMap(({work: {what, title, agencyName}, cuts, additions}) => {
-      const href = `#${what}`
+      const href = `#${anchorOf(what)}`
       const as = (kind: Entry['kind']) => (slot: Placing) => ({
         ...slot,
         kind,
