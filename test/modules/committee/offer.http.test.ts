@@ -122,6 +122,15 @@ test('a draft order before a committee: who is in it leaves the room, and its pa
   await send(t, hr, read?.cite ?? '', {resolutionId, version: String(version)})
   const print = await hr.get(`${order}/print`)
   t.regex(print.text, /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570 เมื่อวันที่ 15 มกราคม พ\.ศ\. 2570 จึงมีคำสั่ง/)
+
+  const decided = await deps.db
+    .selectFrom('agendaItem')
+    .select('version')
+    .where('id', '=', item.slice(-26))
+    .executeTakeFirstOrThrow()
+  const refused = await secretary.post(`${item}/vote/withdrawal`, {reason: 'ผิดเรื่อง', version: String(decided.version)})
+  t.is(refused.status, 409, 'the vote that an order cites is not withdrawn')
+  t.regex(refused.text, /มีคำสั่งอ้างมตินี้/)
 })
 
 test('an office’s agreement before a committee: HR puts it there, one person’s own never', async (t) => {

@@ -6,6 +6,7 @@ import {inquiryOffice} from '../../support/inquiries.ts'
 import {caseUnderWay, scan, signer} from '../../support/moving-in/case.ts'
 import {newOffice} from '../../support/new-office.ts'
 import {officialIn} from '../../support/officials.ts'
+import {programOf} from '../../support/tokens.ts'
 
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}
 
@@ -67,6 +68,9 @@ test('auditors see the gap of a back-dated step and nothing else, unless the doc
   const [{name, href, cells}] = (await auditor.getJson('/recorded-later')).json().items
   t.deepEqual([name, href, cells[2].text, cells[3].text], ['เรื่องลับ', '', '71', 'ไม่เปิดเผย'])
   t.deepEqual((await concerned.getJson('/recorded-later')).json().items, [])
+  const program = await programOf(auditor)
+  for (const path of ['/recorded-later', '/recorded-later/export.xlsx'])
+    t.is((await program.get(path)).status, 403, 'no token reads the list')
 })
 
 test('a paper needs its day, number, signer and scan, and they must fit', async (t) => {

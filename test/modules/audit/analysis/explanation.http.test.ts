@@ -6,7 +6,7 @@ import {saveResult} from '#modules/audit/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analysis/analysis.ts'
 import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
 import {hitPacker, unpackedHits} from '#modules/audit/analysis/packed-hits.ts'
-import {ledgerPath} from '#modules/audit/ledger/ledger.ts'
+import {type LedgerKind, ledgerPath} from '#modules/audit/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../../../support/analysis.ts'
 import {textOf} from '../../../support/answers.ts'
@@ -24,8 +24,8 @@ const payments = [
 ]
 const reason = '=มีคำสั่ง <b>แล้ว</b> {{by}} $t(hit.explain)'
 
-async function officeWith(t: ExecutionContext, rows: PlainRow[] = payments) {
-  const office = await ledgerInFieldwork(t, 'payments', rows)
+async function officeWith(t: ExecutionContext, rows: PlainRow[] = payments, kind: LedgerKind = 'payments') {
+  const office = await ledgerInFieldwork(t, kind, rows)
   const {deps, auditor, address, read} = office
   const offered = async (href: string): Promise<string[]> =>
     (await read(auditor, href)).form.fields.hits.options.map(({value}: {value: string}) => value)
@@ -216,4 +216,15 @@ test('packed hits come back as they were', async (t) => {
     },
   )
   await fc.assert(holds, {numRuns: 30, seed: 46})
+})
+
+test('a price above its reference price is ranked until it is explained, also after a new run', async (t) => {
+  const rows = [90_00, 110_00, 120_00].map((amount) => ({party: 'ร้าน', amount, referencePrice: 100_00}))
+  const {address, page, run, explain, ranked} = await officeWith(t, rows, 'contracts')
+  await run('aboveReference')
+  t.is(await ranked(), '3:1 2:1')
+  await explain((await page(`${address}/ranking`)).items[0].explain)
+  t.is(await ranked(), '2:1')
+  await run('aboveReference')
+  t.is(await ranked(), '2:1')
 })

@@ -223,3 +223,12 @@ test('number and day come apart however they are joined', (t) => {
   t.deepEqual(contractsIn('วันที่ 3/11/25 เลขที่ 7/2569'), [{number: '7/2569', day: '2025-11-03'}])
   t.deepEqual(contractsIn('1/11/68 ลว. 3/11/68'), [{number: '1/11/68', day: '2025-11-03'}])
 })
+
+test('a joint cell of more than 2,000 characters is not read', (t) => {
+  const award = 'ร้าน ก 1,480.00 บาท'
+  t.deepEqual(awardsIn(award.padEnd(2000), null), [{party: 'ร้าน ก', amount: 1480_00}])
+  t.deepEqual(awardsIn(award.padEnd(2001), null), [{party: null, amount: null}])
+  const contract = '12/2569 ลงวันที่ 2 มี.ค. 2569'
+  t.deepEqual(contractsIn(contract.padEnd(2000)), [{number: '12/2569', day: '2026-03-02'}])
+  t.deepEqual(contractsIn(contract.padEnd(2001)), [{number: null, day: null}])
+})

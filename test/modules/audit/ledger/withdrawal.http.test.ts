@@ -33,6 +33,7 @@ test('a ledger is withdrawn with its results and samples, which stay and say so'
   const paper = page.withdrawn.items[0].href
   for (const each of [result, sample, paper, `${paper}/print`, `${path}/tests`, `${path}/samples`])
     t.regex(await textOf(auditor, each), /ชุดข้อมูลถูกถอนแล้ว/, each)
+  t.regex((await read(auditor, `${path}/ranking`)).basis, /^ถอนชุดข้อมูลเมื่อ/)
 
   t.is((await draw()).status, 409)
   for (const act of ['tests', 'removal', 'withdrawal', 'confirmation'])
@@ -50,4 +51,16 @@ test('only the team withdraws, only what was confirmed, and only while papers ar
   await comeTo(deps, engagementId, 'fieldwork')
   await deps.db.updateTable('ledger').set({state: 'read', confirmedOn: null}).execute()
   t.is(await withdraw(), 409)
+})
+
+test('an impaired auditor withdraws no ledger, even as head of the unit', async (t) => {
+  const {deps, auditor, chief, address: path} = await ledgerInFieldwork(t, 'payments', rows)
+  const {agencyId} = await deps.db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
+  const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId}
+  for (const {client, caller} of [auditor, chief]) {
+    t.is((await client.post(`/audit/auditors/${caller.actor.officialId}/kin`, kin)).status, 303)
+    const refused = await client.post(`${path}/withdrawal`, {reason})
+    t.is(refused.status, 403)
+    t.regex(refused.text, /บั่นทอนความเที่ยงธรรม/)
+  }
 })
