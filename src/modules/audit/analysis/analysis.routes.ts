@@ -97,7 +97,8 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     check: (input, {ledger}) => checkSample(input, ledger.rowCount ?? 0),
     async handle(data, input, {ctx}) {
       requireTestable(data)
-      return sampleLedger(deps, callerOf(ctx), data.ledger, await sampleQuery(deps.db, data.ledger, input))
+      const query = await sampleQuery(deps.db, data.ledger, input, 'side' in ctx.state.body)
+      return sampleLedger(deps, callerOf(ctx), data.ledger, query)
     },
     redirect: (location) => location,
     flash: 'paper.said.sampled',

@@ -16,10 +16,11 @@ export async function sampleQuery(
   db: Reader,
   ledger: LedgerTable,
   input: SampleInput,
+  knowsSides: boolean,
 ): Promise<AnalysisQuery<SampleKind>> {
   const {kind, seed, bounds} = input
   const plan = planOf(input)
-  const side = await sideOf(db, ledger, input)
+  const side = await sideOf(db, ledger, input, knowsSides)
   const measure = kind === 'random' ? 'attribute' : 'monetary'
   const size = input.size ?? plannedSize(measure, plan, await countRows(db, ledger, kind, side))
   const strata = kind === 'strata' && {bounds: boundsIn(bounds) ?? []}
@@ -27,12 +28,18 @@ export async function sampleQuery(
 }
 
 /** The seed of a stored sample draws as it did then, unless a side is chosen. */
-async function sideOf(db: Reader, ledger: LedgerTable, {kind, seed, side}: SampleInput): Promise<Terms['side']> {
+async function sideOf(
+  db: Reader,
+  ledger: LedgerTable,
+  {kind, seed, side}: SampleInput,
+  knowsSides: boolean,
+): Promise<Terms['side']> {
   if (side) return side === 'all' ? undefined : side
   const stored = (await resultsOf(db, ledger.id)).map(analysisQueryOf)
   const first = stored.findLast((each) => each.kind === kind && each.parameters.seed === seed)
   if (first) return first.parameters.side
-  return kind === 'random' ? undefined : 'positive'
+  // programs that never send the field rely on a random sample of all rows
+  return kind === 'random' && !knowsSides ? undefined : 'positive'
 }
 
 async function countRows(db: Reader, ledger: LedgerTable, kind: SampleKind, side: Terms['side']): Promise<number> {

@@ -34,7 +34,7 @@ export const reportsOf = (db: Reader, engagementId: string): Promise<EngagementR
 export const paperSamplesOf = (db: Reader, engagementId: string) =>
   db
     .selectFrom('workingPaper')
-    .select(['reference', 'title', 'sample', 'ledgerResults'])
+    .select(['reference', 'title', 'sample', 'ledgerResults', 'tickSheets'])
     .where('engagementId', '=', engagementId)
     .orderBy('referenceKey')
     .execute()
@@ -43,7 +43,7 @@ export const ledgerSamplesOf = (db: Reader, engagementId: string) =>
   db
     .selectFrom('ledgerResult')
     .innerJoin('ledger', 'ledger.id', 'ledgerResult.ledgerId')
-    .select(['ledgerResult.id', 'ledgerResult.kind', 'ledgerResult.rowCount as size'])
+    .select(['ledgerResult.id', 'ledgerResult.kind', 'ledgerResult.rowCount as size', 'ledgerResult.summary'])
     .select(['ledger.title', 'ledger.rowCount as count'])
     .where('ledger.engagementId', '=', engagementId)
     .where('ledger.withdrawnOn', 'is', null)

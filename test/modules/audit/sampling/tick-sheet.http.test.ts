@@ -1,4 +1,5 @@
 import test from 'ava'
+import {sampleBlocks} from '#modules/audit/report/report-samples.ts'
 import {ledgerInFieldwork} from '../../../support/analysis.ts'
 import {payments, setup, tickSheet} from '../../../support/tick-sheets.ts'
 import {comeTo, fieldwork, peer, written} from '../../../support/working-papers.ts'
@@ -38,6 +39,9 @@ test('negative rows are sampled apart, but the seed of an earlier sample draws a
   t.false('side' in earlier.parameters)
   t.deepEqual((await draw({seed: '7'})).parameters, earlier.parameters)
   t.is((await read(auditor, earlier.again.href)).form.fields.side.value, 'all')
+  t.is((await draw({kind: 'random', side: ''})).parameters.side, 'positive', 'as the page sends it')
+  t.false('side' in (await draw({kind: 'random', seed: '8'})).parameters, 'as a program sends it')
+  t.false('side' in (await draw({kind: 'random', seed: '8', side: ''})).parameters)
 })
 
 for (const source of ['paper', 'ledger'] as const)
@@ -138,6 +142,34 @@ test('the sample of a withdrawn ledger concludes nothing', async (t) => {
   t.is((await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})).status, 303)
   t.is((await send(`${path}/conclusion`)).status, 409)
 })
+
+test('a concluded sample whose ledger is withdrawn gives no finding and leaves the report', async (t) => {
+  const {deps, engagementId, address, path, send, tick} = await tickSheet(t, 'ledger')
+  await tick(failed, ok, ok, ok, ok)
+  t.is((await send(`${path}/conclusion`)).status, 303)
+  t.notDeepEqual(await sampleBlocks(deps.db, engagementId), [])
+  await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})
+  const refused = await send(`${path}/finding`)
+  t.is(refused.status, 409)
+  t.regex(refused.text, /ชุดข้อมูลนี้ถอนแล้ว/)
+  t.deepEqual(await sampleBlocks(deps.db, engagementId), [])
+})
+
+for (const [source, population] of [
+  ['paper', /"200"/],
+  ['ledger', /"199"/],
+] as const)
+  test(`the report has the population of a sample from a ${source}, and its conclusion while that holds`, async (t) => {
+    const {deps, engagementId, path, send, tick} = await tickSheet(t, source)
+    const reported = async () => JSON.stringify(await sampleBlocks(deps.db, engagementId))
+    await tick(failed, ok, ok, ok, ok)
+    t.regex(await reported(), population)
+    t.notRegex(await reported(), /ข้อสรุป/)
+    await send(`${path}/conclusion`)
+    t.regex(await reported(), /ข้อสรุปจากตัวอย่าง.*A-1.*มีสาระสำคัญ/)
+    await tick({check2: 'pass'})
+    t.notRegex(await reported(), /ข้อสรุป/)
+  })
 
 test('a reviewer only reads, and nothing is ticked from a stale page or after the report', async (t) => {
   const {deps, auditor, engagementId, path, send, tick, read} = await tickSheet(t, 'ledger')
