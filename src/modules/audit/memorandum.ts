@@ -18,12 +18,14 @@ type Content = Pick<ApprovalRequest, 'unitId' | 'title' | 'document'>
 type Memorandum = {
   matter: string
   subject: string
+  /** Not for a paper that can be recorded after its approval: whoever types it counts as its proposer. */
+  namesProposer?: boolean
   back(id: string): string
   /** As it would be proposed today. */
   draw(db: Reader, id: string, today: Day, deps: Deps): Promise<Content | null>
 }
 
-export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentTemplate => ({
+export const memorandum = ({matter, subject, namesProposer, back, draw}: Memorandum): DocumentTemplate => ({
   name: matter,
   view: 'audit/print',
   async draw(deps, db, id, on) {
@@ -36,21 +38,24 @@ export const memorandum = ({matter, subject, back, draw}: Memorandum): DocumentT
     // a paper that is drawn anew after its decision keeps its day
     const decided = approvalRequests.find(({state, title}) => isIssuedState(state) && title === content?.title)
     const day = (proposed ?? decided)?.proposedOn ?? today
-    return content && memoToGovernor(deps, db, content, {day, back: back(id)})
+    const signerName = namesProposer && proposed ? proposed.proposedByName : null
+    return content && memoToGovernor(deps, db, content, {day, back: back(id), signerName})
   },
   unkept: unarchivedDecided(matter),
 })
+
+type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
 
 /** A memorandum of the audit unit, signed by its head. */
 export async function memoToGovernor(
   deps: Deps,
   db: Reader,
   {unitId, title, document}: Content,
-  {day, back, letter = null}: {day: Day; back: string; letter?: string | null},
+  {day, back, letter = null, signerName = null}: MemoDetails,
 ): Promise<Drawn> {
   const names = await officeNames(deps, db, unitId)
   const from = await letterheadOf(deps, db, unitId)
   const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
-  const model = {...sheet, signer: postOf('unit-head', names), back}
+  const model = {...sheet, signer: postOf('unit-head', names), signerName, back}
   return {model, named: [{kind: 'Unit', id: unitId, name: from}]}
 }

@@ -133,3 +133,29 @@ test('the follow-up report mentions a withdrawn finding with its reason, and doe
     t.regex(await textOf(office.chief, path), /ทั้งหมด 1 ข้อ.*ข้อตรวจพบที่ 1 ค่าเช่าบ้าน.*ถอนเมื่อวันที่ 15.*ได้รับยกเว้นแล้ว/)
   t.notRegex(await textOf(office.chief, period('16/1/2570')), /ถอน/)
 })
+
+test('the report bears the name of the head who proposed it, and its letter that of who decided', async (t) => {
+  const {auditor, chief, governor, report, letter} = await decided(t, ordered)
+  for (const [path, {caller}] of [
+    [`${report}/print`, chief],
+    [letter, governor],
+  ] as const) {
+    const name = `(${caller.actor.name})`
+    t.true((await textOf(auditor, path)).includes(name), path)
+    const file = await fetch(`${auditor.client.url}${path}?as=word`, {headers: {cookie: auditor.cookie}})
+    t.true((await documentOf(await file.bytes())).replace(/<[^>]+>|\u200b/g, '').includes(name), `${path} in Word`)
+  }
+})
+
+test('a new order begins with the first recommendation that has none', async (t) => {
+  const {auditor, agency, report, add, issued} = await hearing(t)
+  await add({recommendation: 'ให้เรียกเงินคืน'})
+  await issued({recommendation: 'ให้ทำทะเบียนคุม'})
+  const suggested = async () => (await read(auditor, `${report}/orders/new`)).form.fields.what.value
+  for (const words of [/^ให้เรียกเงินคืน/, /^ให้ทำทะเบียนคุม/]) {
+    const what = await suggested()
+    t.regex(what, words)
+    await send(t, auditor, `${report}/orders`, {agencyId: agency, what})
+  }
+  t.falsy(await suggested())
+})

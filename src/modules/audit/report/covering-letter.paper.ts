@@ -1,6 +1,6 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
 import type {Deps, Reader} from '#core'
-import {decisionsOf, labelled, memo, officeNames, postOf, text} from '#services/approvals'
+import {decisionsOf, labelled, memo, officeNames, postOf, stepsOf, text} from '#services/approvals'
 import {type DocumentTemplate, lastModel} from '#services/documents'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
@@ -38,6 +38,8 @@ export const coveringLetter: DocumentTemplate = {
     if (!engagement || !report || !decision) return null
     const names = await officeNames(deps, db, engagement.unitId)
     const signer = postOf('governor', names)
+    const signed = (await stepsOf(db, decision.id)).findLast(({state}) => state === 'done')
+    const signature: string[] = JSON.parse(signed?.signature ?? '[]')
     const orders = report.state === 'ordered' ? await ordersOf(db, report.id) : []
     const sending = await sendingToAgency(db, id)
     const work = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
@@ -63,7 +65,8 @@ export const coveringLetter: DocumentTemplate = {
     })
     const enclosed = `รายงานผลการ${work}${report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''} จำนวน 1 ชุด`
     const sentTo = sending?.recipient ?? null
-    const model = {...sheet, date: sending ? sheet.date : null, sentTo, enclosed, signer, back: reportPath(id)}
+    const date = sending ? sheet.date : null
+    const model = {...sheet, date, sentTo, enclosed, signer, signature, back: reportPath(id)}
     return {model, named: await partiesOf(deps, db, engagement)}
   },
   // reports that were sent before there was this letter went with one that the office wrote itself

@@ -7,7 +7,10 @@ import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {isConsulting} from '../engagement/engagement.ts'
+import {answersIn} from '../finding/answer/answer.store.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
+import {findingsOf} from '../finding/finding.store.ts'
+import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import {auditProposal} from '../paper-refs.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
@@ -16,7 +19,7 @@ import {orderFields, reportFields} from './report.fields.ts'
 import {crumbsTo} from './report.page.ts'
 import {reportApproval} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
-import {reportPath} from './report.ts'
+import {draftedOrder, reportPath} from './report.ts'
 
 const one = reportPath(':id')
 
@@ -73,6 +76,7 @@ export function reportFormRoutes(router: Routes, deps: Deps): void {
         agencyId: {options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), order?.agencyId ?? null)},
       }),
       values: ({order, agencyId}) => order ?? {agencyId},
+      suggest: ({id, report, order}) => (report && !order ? nextOrder(deps, id, report.id) : null),
       page,
       run: (tx, {id}, input, {ctx}) => putOrder(tx, id, input, ctx.params.order ?? null),
       flash: 'report.said.order',
@@ -119,4 +123,15 @@ async function withOrder(ctx: Ctx, deps: Deps) {
   const order = (await ordersOf(deps.db, engagement.report.id)).find(({id}) => id === ctx.params.order)
   if (!order) throw notFound()
   return {...engagement, order}
+}
+
+/** An order does not name its finding, so it is known by the words of the recommendation. */
+async function nextOrder({db, clock}: Deps, engagementId: string, reportId: string) {
+  const orders = await ordersOf(db, reportId)
+  const finding = (await findingsOf(db, engagementId))
+    .filter(isFollowedUp)
+    .find(({recommendation}) => recommendation && !orders.some(({what}) => what.includes(recommendation)))
+  if (!finding) return null
+  const response = (await answersIn(db, engagementId)).findLast(({findingId}) => findingId === finding.id)
+  return draftedOrder(finding, response ?? null, clock.today())
 }

@@ -19,6 +19,7 @@ import {editionsSince} from './report-since.page.ts'
 export const reportSheet = memorandum({
   matter: reportMatter,
   subject: 'Engagement',
+  namesProposer: true,
   back: reportPath,
   draw: (db, id) => drawReport(db, id),
 })

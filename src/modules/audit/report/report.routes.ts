@@ -72,7 +72,8 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     })
   const content = {...approvalRequest, document: contentOf(approvalRequest)}
   const back = reportPath(engagement.id)
-  const {model} = await memoToGovernor(deps, deps.db, content, {day: approvalRequest.proposedOn, back})
+  const {proposedOn: day, proposedByName: signerName} = approvalRequest
+  const {model} = await memoToGovernor(deps, deps.db, content, {day, back, signerName})
   await showDocument(ctx, deps, 'audit/print', model)
 }
 

@@ -141,6 +141,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'audit/print', {
     ...sheet,
     signer: postOf('unit-head', names),
+    signerName: null,
     back: riskOfYear(year),
   })
 }

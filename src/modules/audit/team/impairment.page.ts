@@ -85,6 +85,7 @@ export function disclosureSheet(
   return {
     ...memo({title, day, to, from, document, letter: row.disclosureLetter}),
     signer: post,
+    signerName: null,
     back: teamPath(engagement.id),
   }
 }

@@ -38,7 +38,7 @@ async function sheetOf(deps: Deps, unitId: string, make: (unitName: string) => {
     from: await letterheadOf(deps, deps.db, unitId),
     document: document as Parameters<typeof memo>[0]['document'],
   })
-  return {...sheet, signer: postOf('unit-head', names)}
+  return {...sheet, signer: postOf('unit-head', names), signerName: null}
 }
 
 async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
