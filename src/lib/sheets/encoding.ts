@@ -16,9 +16,26 @@ export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   return highAt(0) ? 'utf-16be' : null
 }
 
+const decoderFor = (bytes: Uint8Array) =>
+  new TextDecoder(utf16Of(bytes) ?? (isMostlyUtf8(bytes) ? 'utf-8' : 'windows-874'))
+
 /** UTF-16, UTF-8 or Windows-874. Bytes that are no text become U+FFFD. */
-export const decodeText = (bytes: Uint8Array): string =>
-  new TextDecoder(utf16Of(bytes) ?? (isMostlyUtf8(bytes) ? 'utf-8' : 'windows-874')).decode(bytes)
+export const decodeText = (bytes: Uint8Array): string => decoderFor(bytes).decode(bytes)
+
+const pieceBytes = 32 * 1024
+
+/** The same text in pieces of whole lines, so that a large file never stands in memory as text. */
+export function* textPieces(bytes: Uint8Array): Generator<string, undefined> {
+  const decoder = decoderFor(bytes)
+  let rest = ''
+  for (let at = 0; at < bytes.length; at += pieceBytes) {
+    const text = decoder.decode(bytes.subarray(at, at + pieceBytes), {stream: true})
+    const end = text.lastIndexOf('\n') + 1
+    if (end > 0) yield rest + text.slice(0, end)
+    rest = end > 0 ? text.slice(end) : rest + text
+  }
+  yield rest + decoder.decode()
+}
 
 /**
  * Windows-874 forms valid pairs of UTF-8 by chance, so only Thai letters count for UTF-8: by chance they take a

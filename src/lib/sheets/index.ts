@@ -13,7 +13,7 @@ export {
   type Sheet,
   textOf,
 } from './cell.ts'
-export {decodeText, textCell} from './encoding.ts'
+export {decodeText, textCell, textPieces} from './encoding.ts'
 export {acceptedSheets, mediaTypes, type SheetFormat, sheetFormat, sheetKind} from './file-kind.ts'
 export {
   binaryTooLarge,

@@ -1,6 +1,6 @@
 // Refuses a large file with too many rows before its cells are read. A row counts here only if it surely has a value;
 // the others are counted while the file is read.
-import {tooManyRows} from '#lib/sheets'
+import {textPieces, tooManyRows} from '#lib/sheets'
 import type {ZipParts} from './zip-parts.ts'
 
 /** Less than this is read to its end in a moment. */
@@ -53,10 +53,11 @@ function hasValue(row: string): boolean {
 }
 
 /** Counts the lines of a CSV file that end outside quotes and have a letter or digit. */
-export function checkLines(text: string, most: number): void {
-  if (text.length < worthCounting) return
-  const lines = text.split('\n', most * 2)
-  if (lines.length <= most) return
+export function checkLines(bytes: Uint8Array, most: number): void {
+  if (bytes.length < worthCounting) return
+  const lines = textPieces(bytes)
+    .flatMap((text) => text.split('\n'))
+    .take(most * 2)
   let rows = 0
   let quotes = 0
   for (const line of lines) {

@@ -1,12 +1,14 @@
 // Reads CSV files (RFC 4180) as spreadsheets and old systems write them.
 import {Refusal} from '#lib'
-import {decodeText, type Limits, type Sheet, textCell} from '#lib/sheets'
+import {type Limits, type Sheet, textCell, textPieces} from '#lib/sheets'
 import {checkLines} from './count-rows.ts'
 import {findSeparator} from './separator.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 
 type Separator = string | null
 
+/** Enough for all that `findSeparator` looks at. */
+const piecesInHead = 7
 const quote = '"'
 const separatorLine = /^"?sep=([^"\r\n])"?\1*(?:\r\n?|\n)/i
 
@@ -15,12 +17,13 @@ const separatorLine = /^"?sep=([^"\r\n])"?\1*(?:\r\n?|\n)/i
  * line `sep=;` is none.
  */
 export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
-  const whole = decodeText(bytes)
-  const [line = '', named] = separatorLine.exec(whole) ?? []
-  const text = whole.slice(line.length)
-  checkLines(text, most.rows)
+  const pieces = textPieces(bytes)
+  const head = Array.from({length: piecesInHead}, () => pieces.next().value).join('')
+  const [line = '', named] = separatorLine.exec(head) ?? []
+  const text = head.slice(line.length)
+  checkLines(bytes, most.rows)
   const built = new SheetBuilder(most)
-  for (const {row, cells} of records(text, named ?? findSeparator(text))) {
+  for (const {row, cells} of records(text, pieces, named ?? findSeparator(text))) {
     for (let at = 0; at < cells.length; at += 1) built.add(at, textCell(cells[at]!))
     built.endRow(row)
   }
@@ -31,12 +34,14 @@ export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
 type Record = {row: number; cells: string[]}
 
 /** The records of a text. @throws Refusal invalid that names the row where a quote is never closed */
-function* records(text: string, separator: Separator): Generator<Record, void> {
+function* records(head: string, pieces: Iterator<string>, separator: Separator): Generator<Record, void> {
+  let text = head
   let at = 0
   for (let row = 1; at < text.length; row += 1) {
     const cells: string[] = []
     for (;;) {
-      const field = text[at] === quote ? quotedField(text, at, row) : textFormula(text, at)
+      const field = text[at] === quote ? quotedField(text, at, pieces, row) : textFormula(text, at)
+      text = field.text
       const end = fieldEnd(text, field.end, separator)
       cells.push(meant(field.value + text.slice(field.end, end)))
       at = end + 1
@@ -44,6 +49,9 @@ function* records(text: string, separator: Separator): Generator<Record, void> {
     }
     if (text[at - 1] === '\r' && text[at] === '\n') at += 1
     yield {row, cells}
+    if (at < text.length) continue
+    text = pieces.next().value ?? ''
+    at = 0
   }
 }
 
@@ -53,14 +61,25 @@ function fieldEnd(text: string, from: number, separator: Separator): number {
   return end
 }
 
-function quotedField(text: string, start: number, row: number): {value: string; end: number} {
+/** `end` lies in `text`, which is a later piece if the field has line breaks. */
+type Field = {value: string; text: string; end: number}
+
+function quotedField(first: string, start: number, pieces: Iterator<string>, row: number): Field {
+  let text = first
   let value = ''
   let from = start + 1
   for (;;) {
     const end = text.indexOf(quote, from)
-    if (end < 0) throw new Refusal('invalid', {key: 'sheet.quoteOpen', values: {row}})
+    if (end < 0) {
+      const next = pieces.next()
+      if (next.done) throw new Refusal('invalid', {key: 'sheet.quoteOpen', values: {row}})
+      value += text.slice(from)
+      text = next.value
+      from = 0
+      continue
+    }
     value += text.slice(from, end)
-    if (text[end + 1] !== quote) return {value, end: end + 1}
+    if (text[end + 1] !== quote) return {value, text, end: end + 1}
     value += quote
     from = end + 2
   }
@@ -69,11 +88,11 @@ function quotedField(text: string, start: number, row: number): {value: string; 
 const formulaOfText = /="[^"\r\n]*"/y
 
 /** `="25,470"` is one field, whatever stands between its quotes. */
-function textFormula(text: string, start: number): {value: string; end: number} {
-  if (text[start] !== '=') return {value: '', end: start}
+function textFormula(text: string, start: number): Field {
+  if (text[start] !== '=') return {value: '', text, end: start}
   formulaOfText.lastIndex = start
   const value = formulaOfText.exec(text)?.[0] ?? ''
-  return {value, end: start + value.length}
+  return {value, text, end: start + value.length}
 }
 
 /**

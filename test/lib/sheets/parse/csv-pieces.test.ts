@@ -1,0 +1,16 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {limits} from '#lib/sheets'
+import {csvSheets} from '#lib/sheets/parse'
+
+test('a file of many pieces gives back its cells, wherever a piece ends in a letter, a line break or quotes', (t) => {
+  const cell = fc.string({unit: fc.constantFrom('ก', 'a', '"', ',', '\n'), maxLength: 30}).map((text) => `ข\n${text}ค`)
+  const encoding = fc.constantFrom<BufferEncoding>('utf8', 'utf16le')
+  const property = fc.property(cell, encoding, fc.constantFrom('\n', '\r\n'), (text, encoding, lineEnd) => {
+    const rows = Array.from({length: 4000}, (_, at) => [`r${at}`, text.repeat(12)])
+    const lines = rows.map(([name, value = '']) => `${name},"${value.replaceAll('"', '""')}"`)
+    const [sheet] = csvSheets(Buffer.from(`\ufeff${lines.join(lineEnd)}`, encoding), limits)
+    return JSON.stringify(sheet?.rows.map(({cells}) => cells)) === JSON.stringify(rows)
+  })
+  t.notThrows(() => fc.assert(property, {numRuns: 8}))
+})
