@@ -3,12 +3,13 @@ import {auditOffice} from '../../support/audit-office.ts'
 import {idIn, read, send, takenNote} from '../../support/audit-plans.ts'
 import {resend} from '../../support/audit-slips.ts'
 import {scores, thing} from '../../support/auditables.ts'
+import {onceOf} from '../../support/database.ts'
 import {engagementOffice, stages, stateOf} from '../../support/engagement-walk.ts'
 import {approvedItem} from '../../support/engagements.ts'
 import {auditedAgency} from '../../support/follow-up.ts'
 import {watchWrites} from '../../support/written.ts'
 
-test('scores, universe and basis are corrected under an approved plan, which stays as signed', async (t) => {
+onceOf(test)('scores, universe and basis are corrected under an approved plan, which stays as signed', async (t) => {
   const {chief, auditor, deps, plan, well, agency, propose} = await approvedItem(t)
   await deps.db.updateTable('riskAssessment').set({completedOn: '2027-01-04'}).execute()
   const found = await watchWrites(deps)
@@ -43,7 +44,7 @@ test('scores, universe and basis are corrected under an approved plan, which sta
   t.deepEqual(found().unread, [])
 })
 
-test('a draft is taken back and issued again, and a paper gets an addendum after closure', async (t) => {
+onceOf(test)('a draft is taken back and issued again, and a paper gets an addendum after closure', async (t) => {
   const office = await engagementOffice(t)
   const {engagement, deps, people} = office
   const {chief, auditor, contact} = people

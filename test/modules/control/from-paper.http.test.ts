@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit-office.ts'
 import {controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
+import {onceOf} from '../../support/database.ts'
 import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
 import {watchWrites} from '../../support/written.ts'
 
@@ -76,38 +77,41 @@ test('a risk plan counts from the day on which it was approved on paper', async 
   t.deepEqual([await record(plan), await withdraw(plan)], [409, 409])
 })
 
-test('a signed report is amended by a second one; both stay, and the first day of sending counts', async (t) => {
-  const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
-  const {report, reviewed, merge, review} = await call()
-  const found = await watchWrites(deps)
-  async function signAndSend() {
-    await decide(await send(secretary, `${report}/proposal`), 'sign')
-    await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
-  }
-  const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
-  await reviewed()
-  t.is((await fill(secretary, `${report}/revision`, {reason})).status, 409)
-  await signAndSend()
-  await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
-  const first = await judged()
-  t.is((await fill(auditor, `${report}/revision`, {reason})).status, 403)
-  for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
-    await send(secretary, (await sectionOf(secretary, report, 'merged')).ways.at(-1).href, {reason})
-    await merge({addressee})
-    t.deepEqual(await judged(), first)
-    t.is((await fill(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
-    t.is(await record(report), 422, 'not before the first was signed')
-    await review()
+onceOf(test)(
+  'a signed report is amended by a second one; both stay, and the first day of sending counts',
+  async (t) => {
+    const {secretary, auditor, send, call, decide, record, deps} = await officeOf(t)
+    const {report, reviewed, merge, review} = await call()
+    const found = await watchWrites(deps)
+    async function signAndSend() {
+      await decide(await send(secretary, `${report}/proposal`), 'sign')
+      await send(secretary, `${report}/sending`, {letter: 'มห 1', sentOn: '25/1/2570'})
+    }
+    const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
+    await reviewed()
+    t.is((await fill(secretary, `${report}/revision`, {reason})).status, 409)
     await signAndSend()
-  }
-  t.deepEqual(await judged(), first)
-  t.is((await pageOf(secretary, report)).papers.length, 3)
-  t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
-  t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
-  t.deepEqual(found().unread, [])
-})
+    await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
+    const first = await judged()
+    t.is((await fill(auditor, `${report}/revision`, {reason})).status, 403)
+    for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
+      await send(secretary, (await sectionOf(secretary, report, 'merged')).ways.at(-1).href, {reason})
+      await merge({addressee})
+      t.deepEqual(await judged(), first)
+      t.is((await fill(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
+      t.is(await record(report), 422, 'not before the first was signed')
+      await review()
+      await signAndSend()
+    }
+    t.deepEqual(await judged(), first)
+    t.is((await pageOf(secretary, report)).papers.length, 3)
+    t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
+    t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
+    t.deepEqual(found().unread, [])
+  },
+)
 
-test('an amendment is dropped and the signed report holds again, until the auditors review anew', async (t) => {
+onceOf(test)('an amendment is dropped and the signed report holds again, until the auditors review anew', async (t) => {
   const {secretary, auditor, send, call, decide, deps} = await officeOf(t)
   const {report, reviewed, merge, review} = await call()
   const drop = async (who = secretary) => (await fill(who, `${report}/revision/removal`, {reason})).status

@@ -3,6 +3,7 @@ import {conclude, practice, score} from '../../support/assessments.ts'
 import {auditOffice, type Staff} from '../../support/audit-office.ts'
 import {idIn, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
 import {resend} from '../../support/audit-slips.ts'
+import {onceOf} from '../../support/database.ts'
 import {assessed} from '../../support/quality.ts'
 import {watchWrites} from '../../support/written.ts'
 
@@ -16,7 +17,7 @@ async function report(
   await send(t, governor, `${paper}/signature`, outcome)
 }
 
-test('an amended report keeps the first one and its days, and leaves a later plan alone', async (t) => {
+onceOf(test)('an amended report keeps the first one and its days, and leaves a later plan alone', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor, deps} = office
   async function assess(year: string) {
