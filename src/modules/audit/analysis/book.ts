@@ -90,15 +90,21 @@ export function fieldsFor(column: Column, shape: Shape): LedgerField[] {
 const wide: readonly Column[] = ['amount', 'serial', 'difference', 'net', 'project', 'subject', ...priceFields]
 
 export function emptyBook(count: number, reads: readonly Column[]): Book {
-  const made = (column: Column) =>
-    new (wide.includes(column) ? Float64Array : Float32Array)(reads.includes(column) ? count + 1 : 0).fill(Number.NaN)
+  // One block with room for every column: what is never written takes no memory, and so large a block goes back to the
+  // system when it is released.
+  const columnBytes = (count + 1) * Float64Array.BYTES_PER_ELEMENT
+  const block = new ArrayBuffer(columns.length * columnBytes)
+  function made(column: Column): Numbers {
+    const place = [block, columns.indexOf(column) * columnBytes, reads.includes(column) ? count + 1 : 0] as const
+    return (wide.includes(column) ? new Float64Array(...place) : new Float32Array(...place)).fill(Number.NaN)
+  }
   const numbers = Object.fromEntries(columns.map((column) => [column, made(column)])) as Record<Column, Numbers>
   return {...numbers, count, sorted: sorter(count)}
 }
 
 /** Frees its columns at once, so that the next book does not stand beside them. */
 export function releaseBook(book: Book): void {
-  for (const column of columns) release(new Uint8Array(book[column].buffer))
+  release(new Uint8Array(book.amount.buffer))
 }
 
 /** A row's amount without its sign; 0 if it has none. */
