@@ -16,6 +16,7 @@ const measures = [
   'import',
   'ledger',
   'schedule',
+  'pack',
   'report-flood',
   'mail',
   'search',

@@ -33,7 +33,8 @@ function packageOf(name, context, next) {
 const unused = '../locales/index.js'
 
 // A module that names its neighbour in full leaves nothing to look for on the disk, where Node would ask for each of some
-// 1,000 files whether it is there, a link, and of which kind. A package's '.js' that imports is of a package of modules.
+// 1,000 files whether it is there, a link, and of which kind. A package's '.js' that imports is of a package of modules,
+// except in tslib, whose module wraps a script.
 registerHooks({
   resolve(name, context, next) {
     const {parentURL = '', conditions} = context
@@ -41,7 +42,7 @@ registerHooks({
     if (!name.startsWith('.')) return parentURL.startsWith(own) ? packageOf(name, context, next) : next(name, context)
     if (name === unused && parentURL.includes('/zod/')) return {url: 'data:text/javascript,', shortCircuit: true}
     if (name.endsWith('.ts')) return {url: besides(parentURL, name), format: 'module-typescript', shortCircuit: true}
-    if (name.endsWith('.js') && parentURL.endsWith('.js'))
+    if (name.endsWith('.js') && parentURL.endsWith('.js') && !parentURL.includes('/tslib/'))
       return {url: besides(parentURL, name), format: 'module', shortCircuit: true}
     return next(name, context)
   },

@@ -5,6 +5,7 @@ import {addresses} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
+import {pagesAt} from './support/pdf.ts'
 import {signedIn} from './support/people.ts'
 import {documentOf} from './support/word.ts'
 
@@ -91,6 +92,7 @@ const ofRecord = /\/[0-9A-HJKMNP-TV-Z]{26}/
 /** A record's own addresses in all their forms; of lists the model, which holds all that the page shows. */
 async function textsAt(client: Client, path: string): Promise<string[]> {
   if (!ofRecord.test(path)) return [(await client.getJson(path)).text]
+  if (path.endsWith('.pdf')) return pagesAt(client, path)
   const page = await client.get(path)
   if (page.status !== 200 || /\.(xlsx|csv)$/.test(path)) return [page.text]
   const texts = [page.text, (await client.getJson(path)).text]
@@ -98,6 +100,9 @@ async function textsAt(client: Client, path: string): Promise<string[]> {
   const word = await fetch(`${client.url}${path}?as=word`, {headers: {cookie: client.cookie ?? ''}})
   return [...texts, await documentOf(new Uint8Array(await word.arrayBuffer()))]
 }
+
+/** A PDF breaks its lines where it must. */
+const squeezed = (text: string) => text.replaceAll(/\s/g, '')
 
 // who may read what is decided by the same conditions on every database
 onceOf(test)('nobody finds in any form what he may not read on the page of its record', async (t: ExecutionContext) => {
@@ -116,7 +121,7 @@ onceOf(test)('nobody finds in any form what he may not read on the page of its r
     for (const address of asked(secrets))
       for (const text of await textsAt(client, address))
         for (const {what, words: wording} of hidden)
-          if (text.includes(wording)) told.push(`${account} finds ${what} at ${address}`)
+          if (squeezed(text).includes(squeezed(wording))) told.push(`${account} finds ${what} at ${address}`)
   }
   t.deepEqual([...new Set(told)], [])
   for (const {what} of secrets) {

@@ -146,6 +146,8 @@ export const housekeeping = new Set([
   'sent_table',
   // chunks of a file; the file's own row is in the trail
   'file_chunk',
+  // the pages and the text that were read from a file
+  'file_rendition',
   // a document as it was issued; the event that sent it is in the trail
   'issued_paper',
   'submission',
@@ -158,6 +160,7 @@ export const housekeeping = new Set([
   // notifications already sent, and changes that still wait for theirs
   'notice_told',
   'notice_change',
+  'agenda_change_seen',
   'session',
   'sign_in_failure',
   'session_mark',

@@ -55,7 +55,7 @@ export {type DefinePages, pages, preloadPages, publicRoutesOf, routesOf} from '.
 export {shedLoad} from './overload.ts'
 export {type Panel, type PanelsFor, panelsOf} from './panels.ts'
 export {type Portal, portals, portalsOf, routesBehind} from './portals.ts'
-export {assets} from './rendering/assets.ts'
+export {assets, pdfjsUrl} from './rendering/assets.ts'
 export {failures} from './rendering/failures.ts'
 export {followsChange} from './rendering/flash.ts'
 export {layoutModel} from './rendering/layout.ts'

@@ -26,7 +26,10 @@ let render: Deps['render'] | undefined
 
 /** The same with a database that is already open. */
 export function depsOn(db: Deps['db'], options: Options = {}): Deps {
-  const config = readConfig({DATA_DIR: '/nonexistent', LOG_LEVEL: 'silent'}, {demo: options.demo === true})
+  const config = readConfig(
+    {DATA_DIR: '/nonexistent', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
+    {demo: options.demo === true},
+  )
   const keys = options.keys ?? {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
   const log = options.log ?? pino({level: process.env.TEST_LOG ?? 'silent'})
   const deps = createDeps(config, options.modules ?? allModules, {

@@ -40,6 +40,11 @@ const settings = {
     wants: 'a file only this program may read',
     example: './data/secret',
   },
+  LIBREOFFICE: {
+    schema: z.string().min(1).default('soffice'),
+    wants: 'the command of LibreOffice, or off',
+    example: '/usr/bin/soffice',
+  },
   LOG_LEVEL: {schema: z.enum(logLevels).default('info'), wants: `one of ${logLevels.join(', ')}`, example: 'info'},
   TLS_CERT: {schema: z.string().min(1).optional(), wants: 'a PEM file', example: '/etc/mukda/cert.pem'},
   TLS_KEY: {schema: z.string().min(1).optional(), wants: 'a PEM file', example: '/etc/mukda/key.pem'},
@@ -63,6 +68,7 @@ export type Config = {
   migrationDatabaseUrl: string | null
   secretFile: string
   backupDir: string | null
+  libreOffice: string | null
   logLevel: (typeof logLevels)[number]
   tls: {cert: string; key: string} | null
   trustedProxies: string[]
@@ -97,6 +103,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
   }
   const dataDir = resolve(read('DATA_DIR') ?? '.')
   const backups = read('BACKUP_DIR')
+  const libreOffice = read('LIBREOFFICE')
   const cert = read('TLS_CERT')
   const key = read('TLS_KEY')
   const config: Config = {
@@ -108,6 +115,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     migrationDatabaseUrl: read('MIGRATION_DATABASE_URL') ?? null,
     secretFile: resolve(read('SECRET_FILE') ?? join(dataDir, 'secret')),
     backupDir: backups ? resolve(backups) : null,
+    libreOffice: libreOffice === 'off' ? null : libreOffice,
     logLevel: read('LOG_LEVEL'),
     tls: cert && key ? {cert, key} : null,
     trustedProxies: (read('TRUSTED_PROXIES') ?? '').split(/[, ]+/).filter(Boolean),

@@ -4,6 +4,7 @@ import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {ItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
+import {addAttachments} from '#modules/committee/agenda/agenda-papers.actions.ts'
 import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
 import {committeesFor} from '#modules/committee/meeting/meeting.store.ts'
 import {replyToNotice, sendNotice} from '#modules/committee/meeting/notice.actions.ts'
@@ -15,9 +16,11 @@ import {closeItem, noteDiscussion, openItem} from '#modules/committee/room/item-
 import {arrive, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, type Day} from '#thai'
+import type {Upload} from '#web'
+import {frameworkPaper} from './enclosure.ts'
 
 export type House = {deps: Deps; caller: Caller; committeeId: string}
-type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}}
+type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}; papers?: Upload[]}
 type Dealt = Matter & {discussion?: string; vote?: Partial<VoteInput>; dissent?: string; task?: string}
 
 const planned = (committeeId: string, heldOn: Day) => ({
@@ -67,10 +70,11 @@ async function called(house: House, heldOn: Day, matters: readonly Matter[], let
   const notice = addDays(heldOn, -10)
   const id = await onDay(house, notice, '02:00', async (tx) => {
     const made = await planMeeting(tx, planned(house.committeeId, heldOn))
-    for (const matter of matters)
-      await (matter.offer
-        ? placeOffer(tx, matter.offer.id, {meetingId: made, part: '4', version: matter.offer.version})
-        : addItem(tx, made, item(matter)))
+    for (const {offer, papers, ...matter} of matters) {
+      if (offer) await placeOffer(tx, offer.id, {meetingId: made, part: '4', version: offer.version})
+      const itemId = offer ? null : await addItem(tx, made, item(matter))
+      if (itemId && papers) await addAttachments(tx, house.deps.keys, made, itemId, papers)
+    }
     return made
   })
   const input = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
@@ -184,6 +188,7 @@ export async function callNextMeeting(house: House, offered: readonly Matter[]):
         kind: 'guideline',
         background: 'รอบการประเมินสิ้นสุดวันที่ 31 มีนาคม',
         proposal: 'เห็นชอบกรอบการประเมินตามที่เสนอ',
+        papers: [await frameworkPaper()],
       },
       ...offered,
     ],

@@ -4,7 +4,7 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
-import {itemSubject} from './agenda/agenda-item.ts'
+import {itemSubject, readEnclosuresJob} from './agenda/agenda-item.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
@@ -42,7 +42,7 @@ export const committee: Module = {
   name: 'committee',
   api: {
     area: 'committee',
-    closed: /^\/meetings\/.*\/(note|vote|secrecy)\b/,
+    closed: /^\/meetings\/.*\/(notes?|vote|secrecy)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities,
@@ -73,7 +73,7 @@ export const committee: Module = {
     ),
   },
   search: {
-    hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],
+    hears: [meetingSubject, itemSubject, 'Committee', resolutionSubject, 'OversightProject'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject],
@@ -95,6 +95,7 @@ export const committee: Module = {
       hears: [itemSubject],
       listen: lazy(async () => (await import('./agenda/follow-papers.ts')).followAttachments(deps)),
     },
+    {hears: [itemSubject], listen: lazy(async () => (await import('./agenda/enclosure.ts')).planReading)},
     {hears: ['Order'], listen: lazy(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],
   issuedDocuments: async () => [
@@ -108,6 +109,7 @@ export const committee: Module = {
   },
   jobs: {
     [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
+    [readEnclosuresJob]: lazy(async () => (await import('./agenda/enclosure.ts')).readNewEnclosures),
     'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradeAttachments),
     'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/archive-sent.ts')).archiveSentMinutes),
   },

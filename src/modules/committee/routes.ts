@@ -1,5 +1,7 @@
 import type {DefinePages} from '#web'
+import {changeRoutes} from './agenda/agenda-change.routes.ts'
 import {agendaRoutes} from './agenda/agenda-item.routes.ts'
+import {paperRoutes} from './agenda/agenda-papers.routes.ts'
 import {copyRoutes} from './agenda/item-copy.routes.ts'
 import {noteRoutes} from './agenda/item-note.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
@@ -13,6 +15,7 @@ import {offerRoutes} from './offer/offer.routes.ts'
 import {letterRoutes} from './oversight/letter.routes.ts'
 import {oversightRoutes} from './oversight/oversight.routes.ts'
 import {removalRoutes} from './oversight/removal.routes.ts'
+import {packRoutes} from './pack/pack.routes.ts'
 import {citationRoutes} from './register/citation.routes.ts'
 import {registerRoutes} from './register/register.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
@@ -30,6 +33,9 @@ export const routes: DefinePages = (router, deps) => {
   resolutionImportRoutes(router, deps)
   meetingRoutes(router, deps)
   agendaRoutes(router, deps)
+  paperRoutes(router, deps)
+  changeRoutes(router, deps)
+  packRoutes(router, deps)
   noteRoutes(router, deps)
   copyRoutes(router, deps)
   roomRoutes(router, deps)

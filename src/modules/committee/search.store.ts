@@ -1,14 +1,12 @@
 // What the search finds of committees: meetings, resolutions from their own shelves, and the numbers of their letters.
 import {canSome, type Reader, visible} from '#core'
 import {indexed, type Source, startOf} from '#services/search'
+import {enclosureSource, itemSource, nameOf} from './agenda/agenda-search.store.ts'
 import {meetingPath, meetingSubject} from './meeting/meeting.ts'
 import {projectPath, projectSubject} from './oversight/oversight.ts'
 import {resolutionsWith} from './register/register.store.ts'
 import {resolutionPath, resolutionSubject} from './resolution/resolution.ts'
 import {letterPath} from './resolution/resolution-letter.ts'
-
-const nameOf = ({committeeName, number, year}: {committeeName: string; number: number; year: number}) =>
-  `${committeeName} ${number}/${year}`
 
 const meetings = indexed({
   kind: 'meetings',
@@ -83,4 +81,4 @@ const oversightLetters = indexed({
   }),
 })
 
-export const sources = [meetings, resolutions, letters, oversightLetters]
+export const sources = [meetings, itemSource, enclosureSource, resolutions, letters, oversightLetters]

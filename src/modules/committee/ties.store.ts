@@ -43,6 +43,19 @@ export async function itemsBarred(db: Reader, actor: Actor, seats: readonly OwnS
   return withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
 }
 
+/** The same for a member who need not have an account. */
+export async function itemsBarredTo(
+  db: Reader,
+  seat: {id: string; officialId: string | null; accountId: string | null},
+) {
+  const {id, officialId, accountId} = seat
+  const found = await Promise.all([
+    recusalsOf(db, {people: [id, officialId, accountId].filter((each) => each !== null)}),
+    accountId === null ? [] : recusalsOfKeeper(db, {accountId}),
+  ])
+  return withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
+}
+
 const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('agendaItem').select('carriedFrom').where('id', 'in', ids),
 )

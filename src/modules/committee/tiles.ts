@@ -1,4 +1,5 @@
 import {tilesOf} from '#services/tasks'
+import {changeTiles} from './agenda/agenda-change.ts'
 import {committeeTiles} from './committee/committee.tiles.ts'
 import {meetingTiles} from './meeting/meeting.tiles.ts'
 import {minutesTiles} from './minutes/minutes.tiles.ts'
@@ -7,4 +8,12 @@ import {oversightTiles} from './oversight/oversight.tiles.ts'
 import {registerTiles} from './register/register.tiles.ts'
 
 /** The tiles on the home page, in this order. */
-export const tiles = tilesOf(meetingTiles, minutesTiles, offerTiles, committeeTiles, registerTiles, oversightTiles)
+export const tiles = tilesOf(
+  meetingTiles,
+  changeTiles,
+  minutesTiles,
+  offerTiles,
+  committeeTiles,
+  registerTiles,
+  oversightTiles,
+)

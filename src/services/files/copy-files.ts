@@ -1,8 +1,8 @@
 // Copies a record's attachments to the record that copies or continues it.
 
 import type {Tx} from '#core'
-import {type Keys, Refusal, release} from '#lib'
-import {DamagedFile, fileEventPayload, fileName, storeFile, wholeFile} from './file.actions.ts'
+import {type Keys, release} from '#lib'
+import {fileEventPayload, fileName, storeFile, unlessUnreadable, wholeFile} from './file.actions.ts'
 import type {FileOwner} from './seal-files.ts'
 import type {FileTable} from './tables.ts'
 
@@ -28,9 +28,4 @@ export async function copyFiles(
     await storeFile(tx, {...owner, ...copy, ...(isSealed && {sealWith: keys})})
     release(bytes)
   }
-}
-
-function unlessUnreadable(error: unknown): null {
-  if (error instanceof DamagedFile || error instanceof Refusal) return null
-  throw error
 }

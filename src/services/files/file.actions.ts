@@ -1,6 +1,6 @@
 import {createHash} from 'node:crypto'
 import {type Deps, type Tx, yieldToEventLoop} from '#core'
-import {conflict, invalid, invalidField, type Keys, newId, notFound, openBytes, release, sealBytes} from '#lib'
+import {conflict, invalid, invalidField, type Keys, newId, notFound, openBytes, Refusal, release, sealBytes} from '#lib'
 import {detectFileKind, type FileKind, tidyName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
 import {addChunk, addFile, chunkOf, deleteFiles, fileById, finishFile} from './file.store.ts'
@@ -108,7 +108,7 @@ export const fileName = ({keys}: Pick<Deps, 'keys'>, file: Pick<FileTable, 'id' 
     : file.name
 
 /** Null if its key is lost. */
-function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {
+export function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {
   try {
     return openBytes(keys.file, purpose, sealed)
   } catch {
@@ -118,6 +118,12 @@ function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): 
 
 /** The stored content of a file is incomplete or was changed. */
 export class DamagedFile extends Error {}
+
+/** For `catch`: a file that is gone, damaged or without its key gives null. */
+export function unlessUnreadable(error: unknown): null {
+  if (error instanceof DamagedFile || error instanceof Refusal) return null
+  throw error
+}
 
 /**
  * The content of a file, chunk by chunk. The last chunk is given out only when the hash of all of them is right, so a

@@ -1,6 +1,7 @@
 import type {Deps, Translate} from '#core'
 import {fileName} from './file.actions.ts'
 import {filesOfRecord, filesOfRecords} from './file.store.ts'
+import {currentFiles} from './replace-file.ts'
 import type {FileTable} from './tables.ts'
 
 const units = ['B', 'kB', 'MB'] as const
@@ -15,7 +16,7 @@ export function fileSize(bytes: number): string {
 /** The files of a record, for the partial `files`. Call it only for the record's own page, which the reader may see. */
 export async function filesFor(deps: Pick<Deps, 'db' | 'keys'>, subject: string, subjectId: string, t: Translate) {
   const files = await filesOfRecord(deps.db, subject, subjectId)
-  return files.map((file) => shown(deps, file, t))
+  return currentFiles(files).map((file) => shownFile(deps, file, t))
 }
 
 /** The same for several records at once, by their ids, in one query. */
@@ -26,13 +27,13 @@ export async function filesForMany(
   t: Translate,
 ): Promise<Map<string, ShownFile[]>> {
   const files = await filesOfRecords(deps.db, subject, ids)
-  const byRecord = Map.groupBy(files, ({subjectId}) => subjectId)
-  return new Map([...byRecord].map(([id, own]) => [id, own.map((file) => shown(deps, file, t))]))
+  const byRecord = Map.groupBy(currentFiles(files), ({subjectId}) => subjectId)
+  return new Map([...byRecord].map(([id, own]) => [id, own.map((file) => shownFile(deps, file, t))]))
 }
 
-export type ShownFile = ReturnType<typeof shown>
+export type ShownFile = ReturnType<typeof shownFile>
 
-const shown = (deps: Pick<Deps, 'keys'>, file: FileTable, t: Translate) => ({
+export const shownFile = (deps: Pick<Deps, 'keys'>, file: FileTable, t: Translate) => ({
   id: file.id,
   href: `/files/${file.id}`,
   name: fileName(deps, file),

@@ -2,12 +2,15 @@ import type {Deps, RecordKind} from '#core'
 import {recordKinds} from '#core'
 import {notFound} from '#lib'
 import type {Ctx, Routes} from '#web'
+import {fileName} from './file.actions.ts'
 import {fileById, isAmong} from './file.store.ts'
+import {convertedPdf} from './rendition.ts'
 import {sendFile} from './send-file.ts'
 import type {FileTable} from './tables.ts'
 
 /**
- * `/files/<id>`, for whoever may read the record that the file belongs to. `?inline` shows a picture in the browser.
+ * `/files/<id>`, for whoever may read the record that the file belongs to. `?inline` shows a picture in the browser,
+ * and `?pdf` gives the PDF that an office file was converted to.
  */
 export function fileRoutes(router: Routes, deps: Deps): void {
   router.get('/files/:id', (ctx) => download(ctx, deps))
@@ -15,7 +18,10 @@ export function fileRoutes(router: Routes, deps: Deps): void {
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {
   const {file, kind} = await readableFile(ctx, deps)
-  await sendFile(ctx, deps, file, kind.confidential === true)
+  const own = fileName(deps, file)
+  const name = (await kind.downloadName?.(deps.db, file, own)) ?? own
+  const pdf = ctx.query.pdf === undefined ? {} : {asPdf: await convertedPdf(deps, file)}
+  await sendFile(ctx, deps, file, kind.confidential === true, {name, ...pdf})
 }
 
 async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kind: RecordKind}> {

@@ -62,11 +62,15 @@ export const filesOfRecords = (db: Reader, subject: string, ids: readonly string
         .orderBy('id')
         .execute()
 
+export const markReplaced = (db: Writer, id: string, replacedBy: string) =>
+  db.updateTable('file').set({replacedBy}).where('id', '=', id).execute()
+
 export const expiredFiles = (db: Reader, now: string, limit: number): Promise<FileTable[]> =>
   db.selectFrom('file').selectAll().where('expiresAt', '<=', now).orderBy('expiresAt').limit(sql.lit(limit)).execute()
 
 export async function deleteFiles(db: Writer, ids: string[]): Promise<void> {
   await db.deleteFrom('fileChunk').where('fileId', 'in', ids).execute()
+  await db.deleteFrom('fileRendition').where('fileId', 'in', ids).execute()
   await db.deleteFrom('sentTable').where('id', 'in', ids).execute()
   await db.deleteFrom('file').where('id', 'in', ids).execute()
 }

@@ -6,6 +6,7 @@ import {type Keys, release, sealBytes} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {type NewFile, placeOf, sealedName} from './file.actions.ts'
 import {chunkOf} from './file.store.ts'
+import {forgetText} from './rendition.store.ts'
 import {lockPlainFiles, markSealed, recordsWithFiles, replaceChunk, showsFileNames} from './seal.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -13,6 +14,8 @@ declare module '#core' {
   interface RecordKind {
     /** Downloads of its files are recorded in the trail. */
     confidential?: true
+    /** The name under which one of its files is downloaded, if that is not the file's own. */
+    downloadName?(db: Reader, file: FileTable, name: string): Promise<string>
     /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */
     isSecret?(deps: {db: Reader; modules: Module[]}, id: string): Promise<boolean>
   }
@@ -45,6 +48,7 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, {id, name, chunks, s
     release(sealed)
     await yieldToEventLoop()
   }
+  await forgetText(db, id)
   // a damaged file keeps its old hash, so that encrypting does not make it pass for whole
   const isWhole = plainHash.digest('hex') === sha256
   await markSealed(db, id, {name: sealedName(keys, id, name), sha256: isWhole ? sealedHash.digest('hex') : sha256})

@@ -7,18 +7,24 @@ import {fileContent, fileName} from './file.actions.ts'
 import type {FileTable} from './tables.ts'
 
 /** Sends a file; the caller must have checked the permission. Downloads of confidential or sealed files are logged. */
-export async function sendFile(ctx: Ctx, deps: Deps, file: FileTable, confidential: boolean): Promise<void> {
+export async function sendFile(
+  ctx: Ctx,
+  deps: Deps,
+  file: FileTable,
+  confidential: boolean,
+  {name = fileName(deps, file), asPdf}: {name?: string; asPdf?: Uint8Array} = {},
+): Promise<void> {
   if (file.sealed && ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
   if (confidential || file.sealed) await recordDownload(ctx, deps, file)
   const inline = ctx.query.inline !== undefined && shownInline.has(file.mediaType)
   ctx.status = 200
-  ctx.attachment(fileName(deps, file), {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
-  ctx.type = file.mediaType
-  ctx.length = file.size
+  ctx.attachment(asPdf ? `${name}.pdf` : name, {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
+  ctx.type = asPdf ? 'application/pdf' : file.mediaType
+  ctx.length = asPdf?.length ?? file.size
   // The content may come from anybody, so it must not run as a page of this site.
   ctx.set('Content-Security-Policy', "default-src 'none'; sandbox")
   ctx.set('X-Content-Type-Options', 'nosniff')
-  ctx.body = Readable.from(fileContent(deps, file.id))
+  ctx.body = Readable.from(asPdf ? [asPdf] : fileContent(deps, file.id))
 }
 
 const recordDownload = (ctx: Ctx, deps: Deps, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>

@@ -1,6 +1,7 @@
 declare module '#core' {
   interface Database {
     file: FileTable
+    fileRendition: RenditionTable
     fileChunk: {fileId: string; position: number; bytes: Uint8Array}
   }
 }
@@ -24,4 +25,19 @@ export type FileTable = {
   storedByName: string
   storedAt: string
   expiresAt: string | null
+  /** The corrected file that has taken its place. */
+  replacedBy?: string | null
+}
+
+/**
+ * How a file is shown as pages. `converted`: as the PDF that LibreOffice made of it, whose `chunks` are stored encrypted
+ * after the file's own. `other`: it has no pages. `text` and the search key of name and text are null for an encrypted file.
+ */
+export type RenditionTable = {
+  fileId: string
+  outcome: 'pdf' | 'picture' | 'converted' | 'other' | 'encrypted' | 'broken'
+  pages: number
+  chunks: number
+  text: string | null
+  searchText: string | null
 }

@@ -46,6 +46,8 @@ export type Indexed<R> = {
   texts(row: R): (string | null)[]
   /** A column in which the record has a search key already. It is searched there, and not copied. */
   key?: string
+  /** What excerpts are taken from, if not from `texts`. */
+  passages?(row: R): (string | null)[]
   /** Whether its texts can be hidden or destroyed. */
   erasable?: true
   day(row: R): Day | null
@@ -97,7 +99,8 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
       const byId = new Map((found as R[]).map((row) => [row.id, row]))
       return first.flatMap(([place, id]) => {
         const row = byId.get(id)
-        return row ? {...about.show(row, ability, lang), day: about.day(row), place, texts: about.texts(row)} : []
+        const texts = about.passages ?? about.texts
+        return row ? {...about.show(row, ability, lang), day: about.day(row), place, texts: texts(row)} : []
       })
     },
   }

@@ -10,6 +10,8 @@ export const kinds = [
   'findings',
   'engagements',
   'meetings',
+  'items',
+  'enclosures',
   'resolutions',
   'letters',
   'matters',
@@ -47,7 +49,7 @@ export type Hit = {
 /** Maintains the shared index for one source. `enterMissing` and `shelve` do one batch per call. */
 export type Index = {
   part: number
-  follow(tx: Tx, events: readonly Recorded[]): Promise<void>
+  follow(tx: Tx, events: readonly Pick<Recorded, 'subject' | 'subjectId'>[]): Promise<void>
   /** Empties the buckets of an `erasable` source, so that erased text leaves no trace in them. */
   forget(db: Writer): Promise<void>
   /** Enters records that have no entry. @returns the last id; null when there was none */

@@ -16,6 +16,7 @@ const htmx = new URL(import.meta.resolve('htmx.org/dist/htmx.min.js'))
 const types: Record<string, string> = {
   '.css': 'text/css; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
+  '.mjs': 'text/javascript; charset=utf-8',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
   '.woff2': 'font/woff2',
@@ -114,12 +115,28 @@ async function send(ctx: Context, found: Asset): Promise<void> {
   } else ctx.body = found.body
 }
 
+const pdfjsPath = '/assets/pdfjs/'
+
+/**
+ * PDF.js draws enclosures in the page, since browsers on phones show no PDF there. Its files import each other by name, so
+ * the hash is in their folder. They are read when a page first needs them.
+ */
+const pdfjs = once(() => {
+  const folder = new URL('./', import.meta.resolve('unpdf/pdfjs'))
+  const names = readdirSync(folder).filter((name) => /^pdfjs.*\.mjs$/.test(name))
+  const files = names.map((name) => ({name, file: asset(name, readFileSync(new URL(name, folder)))}))
+  const path = `${pdfjsPath}${files.find(({name}) => name === 'pdfjs.mjs')?.file.hash}/`
+  return {path, byPath: new Map(files.map(({name, file}) => [path + name, file]))}
+})
+
+export const pdfjsUrl = (): string => pdfjs().path
+
 /** Answers GET and HEAD under `/assets/` and passes everything else on. Comes before sessions and abilities. */
 export function assets(): Middleware {
   const {byPath} = collected()
   return (ctx: Context, next: Next) => {
     if (!ctx.path.startsWith('/assets/') || (ctx.method !== 'GET' && ctx.method !== 'HEAD')) return next()
-    const found = byPath.get(ctx.path)
+    const found = (ctx.path.startsWith(pdfjsPath) ? pdfjs().byPath : byPath).get(ctx.path)
     return found ? send(ctx, found) : undefined
   }
 }

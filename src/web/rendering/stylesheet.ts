@@ -51,6 +51,7 @@ export const own = [
   'quality',
   'assessment',
   'meeting',
+  'agenda-item',
   'appraisal',
   'calibration',
   'performance',

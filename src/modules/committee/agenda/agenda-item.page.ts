@@ -1,21 +1,27 @@
-import type {ShownFile} from '#services/files'
 import type {TimelineEvent} from '#services/history'
-import {confirmButton, type Panel, type PersonalReader} from '#web'
+import {confirmButton, type Panel, type PersonalReader, pdfjsUrl} from '#web'
 import {wasClosedWithoutVote, wasDealtWith} from '../correction/correction.ts'
-import {isOver, meetingPath} from '../meeting/meeting.ts'
+import {isFromPaper, isOver, meetingPath} from '../meeting/meeting.ts'
 import {mayEdit, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
+import {packPath} from '../pack/pack.ts'
 import {type DecisionRead, decisionOf} from '../resolution/decision.page.ts'
 import type {ItemPartyTable} from '../tables.ts'
+import type {ChangesNotice} from './agenda-change.page.ts'
 import {itemPath} from './agenda-item.ts'
+import type {ShownEnclosure} from './enclosures.page.ts'
 import {copiesCard} from './item-copy.page.ts'
+import {turningOf} from './item-turning.page.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable, KeeperRecusalTable} from './tables.ts'
 
 export type ItemRead = DecisionRead & {
   /** The reader's own note, which nobody else sees. */
   note: string | null
-  papers: readonly ShownFile[]
+  papers: readonly ShownEnclosure[]
+  /** Where the minutes are that this item is to confirm. */
+  minutes: string | null
+  changes: ChangesNotice
   copies: readonly ItemCopyTable[]
   parties: readonly ItemPartyTable[]
   /** Secretaries without a seat on the committee whom the item concerns. */
@@ -37,6 +43,17 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
   const corrects = canEdit && wasDealtWith(item) && !read.confirmed
   const reopens = corrects && wasClosedWithoutVote(item)
   const path = itemPath(item)
+  const editsPapers = canEdit && !isOver(row)
+  const removalOf = ({id, name}: {id: string; name: string}) =>
+    confirmButton(
+      {
+        action: `${path}/papers/${id}/removal`,
+        label: t('agenda.removePaper', {name}),
+        what: t('agenda.removePaperWhat'),
+        danger: true,
+      },
+      t,
+    )
   return {
     title: item.title,
     crumbs: [...meetingCrumbs(row, t), {label: sitting.numbers.get(item.id) ?? item.title, href: null}],
@@ -68,23 +85,22 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,
     background: item.background,
     proposal: item.proposal,
-    note: {text: read.note, edit: `${path}/note`},
-    papers,
-    addPapers: canEdit && !isOver(row) ? `${path}/papers` : null,
-    removals:
-      canEdit && !isOver(row)
-        ? papers.map((attachment) =>
-            confirmButton(
-              {
-                action: `${path}/papers/${attachment.id}/removal`,
-                label: t('agenda.removePaper', {name: attachment.name}),
-                what: t('agenda.removePaperWhat'),
-                danger: true,
-              },
-              t,
-            ),
-          )
-        : [],
+    minutes: read.minutes,
+    changes: read.changes,
+    turning: turningOf(sitting, item, t),
+    pack: isFromPaper(row) ? null : packPath(row.id),
+    note: {text: read.note, edit: `${path}/note`, print: `${meetingPath(row.id)}/notes`},
+    papers: papers.map((paper) => ({
+      ...paper,
+      // showing a paper is recorded as a download, which the secretary's every visit should not be
+      isOpen: !canEdit,
+      replace: editsPapers ? `${path}/papers/${paper.id}/replacement` : null,
+      removal: editsPapers ? removalOf(paper) : null,
+      earlier: paper.earlier.map((each) => ({...each, removal: editsPapers ? removalOf(each) : null})),
+    })),
+    viewer: papers.some(({pdf}) => pdf) ? pdfjsUrl() : null,
+    addPapers: editsPapers ? `${path}/papers` : null,
+    removals: editsPapers ? papers.map(removalOf) : [],
     copies: canEdit ? copiesCard({row, item}, read.copies) : null,
     concerned: canEdit ? concernedOf(read, reader) : null,
     decision: decisionOf(read, canEdit, reader),

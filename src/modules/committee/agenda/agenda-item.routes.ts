@@ -1,8 +1,7 @@
 import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
-import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
 import {choice} from '#web/fields'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
@@ -12,25 +11,19 @@ import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import {changesNotice} from './agenda-change.page.ts'
 import {addItem, changeItem, moveItem, withdrawItem} from './agenda-item.actions.ts'
 import {itemFields} from './agenda-item.fields.ts'
 import {itemPage} from './agenda-item.page.ts'
 import {carriedFrom, partiesOf} from './agenda-item.store.ts'
 import {itemPath, itemSubject, parts} from './agenda-item.ts'
-import {addAttachments, removeAttachment} from './agenda-papers.actions.ts'
+import {enclosuresOf} from './enclosures.page.ts'
 import {copiesOf} from './item-copy.store.ts'
 import {ownNote} from './item-note.store.ts'
 import {readableNote} from './item-note.ts'
-import {
-  editableItemOf,
-  itemForms,
-  itemOf,
-  itemRoute,
-  leadToSavedItem,
-  type MeetingItem,
-  titleAsLead,
-} from './item-reading.ts'
+import {itemForms, itemOf, itemRoute, leadToSavedItem, type MeetingItem, titleAsLead} from './item-reading.ts'
 import {keeperRecusalsOf} from './keeper-recusal.store.ts'
+import {minutesLinks} from './minutes-link.store.ts'
 import {leadersOf} from './recusal.store.ts'
 import {tiedMembers} from './tied-members.ts'
 
@@ -101,24 +94,6 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {row}) => meetingPath(row.id),
     flash: 'agenda.said.withdrawn',
   })
-  form('papers', {
-    path: `${itemRoute}/papers`,
-    fields: {files: field.files({help: 'agenda.field.filesHelp', optional: false})},
-    version: ({item}) => item.version,
-    page: titleAsLead,
-    run: (tx, {row, item}, {files}) => addAttachments(tx, deps.keys, row.id, item.id, files),
-    flash: 'agenda.said.papers',
-  })
-  form('paperRemoval', {
-    postTo: `${itemRoute}/papers/:file/removal`,
-    async load(ctx) {
-      const {row, item} = await editableItemOf(ctx, deps)
-      return {row, item, files: await filesFor(deps, itemSubject, item.id, translatorFor(ctx))}
-    },
-    run: (tx, {row, item, files}, _, {param}) =>
-      removeAttachment(tx, {meetingId: row.id, id: item.id, file: param('file')}, files),
-    flash: 'agenda.said.paperRemoved',
-  })
 }
 
 async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
@@ -140,7 +115,9 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     item,
     keepers,
     note: note ? (readableNote(deps.keys, note) ?? reader.t('agenda.note.lost')) : null,
-    papers: await filesFor(deps, itemSubject, item.id, reader.t),
+    papers: await enclosuresOf(deps, item, sitting.numbers.get(item.id), reader.t),
+    minutes: (await minutesLinks(deps.db, caller.ability, [item])).get(item.id) ?? null,
+    changes: await changesNotice(deps, row, reader, item.id),
     parties,
     copies: await copiesOf(deps.db, item.id),
     leaders: await leadersOf(deps.db, officials(sitting.seats), officials(parties)),

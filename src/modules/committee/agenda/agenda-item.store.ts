@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, can, entity, insertMany, type Reader, visible, type Writer} from '#core'
-import {newId} from '#lib'
+import {lazy, newId} from '#lib'
 import type {Concerned} from '#services/agenda-offers'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import {itemSubject} from './agenda-item.ts'
@@ -18,6 +18,7 @@ export const items = entity('agendaItem', {
     messages: 'agenda',
     table: 'agenda_item',
     confidential: true,
+    downloadName: lazy(async () => (await import('./enclosure.ts')).numberedName),
     fields: (ability, {subjectId, unitId}) => {
       const canEdit = can(ability, 'edit', itemSubject, {id: subjectId, unitId})
       return (field) => canEdit || !forKeepers.has(field)
@@ -142,6 +143,10 @@ export const visibleChanges = (db: Reader, ability: Ability, meetingId: string):
     .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
     .orderBy('agendaChange.id', 'desc')
     .execute()
+
+export async function changeCount(db: Reader, meetingId: string): Promise<number> {
+  return (await db.selectFrom('agendaChange').select('id').where('meetingId', '=', meetingId).execute()).length
+}
 
 export const visibleItemIds = (db: Reader, ability: Ability) =>
   db

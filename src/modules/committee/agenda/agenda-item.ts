@@ -5,6 +5,8 @@ import type {AgendaItemTable, ItemState} from '../tables.ts'
 
 export const itemSubject = 'AgendaItem'
 
+export const readEnclosuresJob = 'committee.read-enclosures'
+
 export const itemPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${meetingPath(meetingId)}/items/${id}`
 
@@ -55,6 +57,9 @@ export function itemNumbers(items: readonly Placed[]): Map<string, string> {
     }),
   )
 }
+
+/** The second enclosure of item 4.1 is `4.1-2`. */
+export const enclosureNumber = (itemNumber: string, at: number): string => `${itemNumber}-${at + 1}`
 
 /** One name on each line. The number of a post in brackets tells officials of the same name apart. */
 export const namesTyped = (text: string | null): {name: string; positionNumber: string | null}[] =>

@@ -1,6 +1,6 @@
 import type {Tx} from '#core'
-import {invalidField, type Keys, notFound} from '#lib'
-import {removeFile, type ShownFile, storeFile} from '#services/files'
+import {conflict, invalidField, type Keys, notFound} from '#lib'
+import {earlierVersions, fileById, filesOfRecord, removeFile, replaceFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {agendaOf, editableItem, recordAgendaChange} from './agenda-item.actions.ts'
 import {itemSubject} from './agenda-item.ts'
@@ -8,6 +8,7 @@ import {laterItems} from './papers.store.ts'
 
 /**
  * Attaches papers to an item, and to the one that waits if it was carried over. Papers of a secret item are encrypted.
+ * @returns the ids of the item's new files
  * @throws Refusal invalid at `files`
  */
 export async function addAttachments(
@@ -16,31 +17,59 @@ export async function addAttachments(
   meetingId: string,
   id: string,
   uploads: readonly Upload[],
-): Promise<void> {
+): Promise<string[]> {
   await agendaOf(tx, meetingId)
   const row = await editableItem(tx, meetingId, id, null)
   if (uploads.length === 0) throw invalidField('files', 'form.required')
   const later = await laterItems(tx.db, id)
   const sealing = [row, ...later].every(({secrecy}) => secrecy === 'open') ? {} : {sealWith: keys}
+  const ids: string[] = []
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
-    for (const {name, bytes} of uploads) await storeFile(tx, {name, bytes, ...owner, field: 'files', ...sealing})
+    for (const {name, bytes} of uploads)
+      ids.push(await storeFile(tx, {name, bytes, ...owner, field: 'files', ...sealing}))
     if (item.toldOn !== null)
       await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
+  return ids.slice(0, uploads.length)
 }
 
-/** Withdraws a paper and tells members who may have read it. `files`: all papers of the item. */
+/** Puts a corrected paper in the place of one, which stays as its earlier version. @returns the new file's id */
+export async function replaceAttachment(
+  tx: Tx,
+  keys: Pick<Keys, 'file'>,
+  {meetingId, id, file}: {meetingId: string; id: string; file: string},
+  {name, bytes}: Upload,
+): Promise<string> {
+  await agendaOf(tx, meetingId)
+  const row = await editableItem(tx, meetingId, id, null)
+  const old = await fileById(tx.db, file)
+  if (old?.subject !== itemSubject || old.subjectId !== id) throw notFound()
+  if (old.replacedBy) throw conflict('pack.problem.replaced')
+  // the later item has copies of its own, which would stay uncorrected
+  if ((await laterItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
+  const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
+  const fileId = await replaceFile(tx, old, {name, bytes, field: 'file', ...sealing})
+  if (row.toldOn !== null)
+    await recordAgendaChange(tx, row, {kind: 'paperReplaced', titleBefore: row.title, titleAfter: row.title})
+  return fileId
+}
+
+/**
+ * Withdraws a paper with its earlier versions, and tells members who may have read it. An earlier version can be withdrawn
+ * alone, of which nobody is told.
+ */
 export async function removeAttachment(
   tx: Tx,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
-  files: readonly Pick<ShownFile, 'id' | 'name' | 'sealed'>[],
 ): Promise<void> {
   await agendaOf(tx, meetingId)
   const row = await editableItem(tx, meetingId, id, null)
+  const files = await filesOfRecord(tx.db, itemSubject, id)
   const attachment = files.find((each) => each.id === file)
   if (!attachment) throw notFound()
-  await removeFile(tx, file)
+  for (const each of [attachment, ...earlierVersions(files, attachment)]) await removeFile(tx, each.id)
+  if (attachment.replacedBy) return
   // the name of an encrypted paper is stored nowhere in plain text
   const titleBefore = attachment.sealed ? null : attachment.name
   if (row.toldOn !== null)

@@ -42,6 +42,7 @@ function rowOf(file: MeetingFile, item: AgendaItemTable, canEdit: boolean, {t}: 
     badge: item.state === 'waiting' ? null : itemBadge(item.state, t),
     outcome: outcomeOf(file, item.id, t),
     papers: file.files.get(item.id) ?? [],
+    minutes: file.minutesLinks.get(item.id) ?? null,
     out: canEdit && parties.length > 0 ? t('agenda.out', {count: parties.length}) : null,
     moves: (canEdit && file.row.state === 'draft' ? moveDirections(file, item) : []).map((to) =>
       press({action: `${path}/place`, label: t(`agenda.move.${to}`), hidden: {to}}, t),

@@ -2,7 +2,7 @@
 
 import type {Recorded, Tx} from '#core'
 import type {Keys} from '#lib'
-import {copyFiles, fileName, filesOfRecord, sealFiles} from '#services/files'
+import {copyFiles, currentFiles, fileName, filesOfRecord, sealFiles} from '#services/files'
 import type {AgendaItemTable} from '../tables.ts'
 import {items} from './agenda-item.store.ts'
 import {itemSubject} from './agenda-item.ts'
@@ -49,7 +49,7 @@ export async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable
   const signOf = (file: (typeof own)[number]) => `${file.size} ${fileName({keys}, file)}`
   const missing: typeof own = []
   for (const {id} of await earlierItems(tx, item)) {
-    const attachments = await filesOfRecord(tx.db, itemSubject, id)
+    const attachments = currentFiles(await filesOfRecord(tx.db, itemSubject, id))
     const known = new Set([...own, ...missing].map(signOf))
     missing.unshift(...attachments.filter((attachment) => !known.has(signOf(attachment))))
     if (await gotEarlierAttachments(tx.db, id)) break

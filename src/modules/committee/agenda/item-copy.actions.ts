@@ -3,11 +3,12 @@ import {conflict, invalid, newId, type Problem} from '#lib'
 import {problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
+import type {AgendaItemTable} from '../tables.ts'
 import {agendaOf, editableItem} from './agenda-item.actions.ts'
 import type {CopyCorrection, GivingInput, ReturnInput} from './agenda-item.fields.ts'
 import {items} from './agenda-item.store.ts'
 import {copiesOf, insertCopies, itemCopies, returnCopies} from './item-copy.store.ts'
-import {withoutCopy} from './item-copy.ts'
+import {isCopyOut, withoutCopy} from './item-copy.ts'
 import {recusalsOf} from './recusal.store.ts'
 import type {ItemCopyTable} from './tables.ts'
 
@@ -47,15 +48,28 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, inpu
   })
 }
 
+/** Enters the copy in the pack of a member, who must be able to read the item. @returns its number */
+export async function registerElectronicCopy(tx: Tx, item: AgendaItemTable, member: {id: string; name: string}) {
+  const {id: itemId, meetingId} = item
+  await meetings.locked(tx, meetingId, null)
+  const copies = await copiesOf(tx.db, itemId)
+  const own = copies.find(({memberId, electronic}) => memberId === member.id && electronic)
+  if (own) return own.number
+  const number = (copies.at(-1)?.number ?? 0) + 1
+  const copy = {id: newId(), itemId, meetingId, number, memberId: member.id, memberName: member.name}
+  const dates = {givenOn: tx.today, returnedOn: null, recordedAt: tx.now, recordedByName: tx.actor.name}
+  await insertCopies(tx.db, [{...copy, ...dates, electronic: 1}])
+  items.tell(tx, item, 'copy-downloaded', {after: {day: tx.today, copies: [`${number} ${member.name}`]}})
+  return number
+}
+
 /**
  * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was given
  */
 export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, input: ReturnInput): Promise<void> {
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const item = await editableItem(tx, meetingId, itemId, null)
-  const back = (await copiesOf(tx.db, itemId)).filter(
-    ({id, returnedOn}) => returnedOn === null && input.copyIds.includes(id),
-  )
+  const back = (await copiesOf(tx.db, itemId)).filter((copy) => isCopyOut(copy) && input.copyIds.includes(copy.id))
   const problems: Problem[] = []
   if (back.length < input.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
   if (input.returnedOn > tx.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})

@@ -4,7 +4,7 @@ import {isOver} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {itemPath} from './agenda-item.ts'
 import type {CopyOut} from './item-copy.store.ts'
-import {copiesPath} from './item-copy.ts'
+import {copiesPath, isCopyOut} from './item-copy.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 type Of = {row: MeetingRow; item: AgendaItemTable}
@@ -15,13 +15,14 @@ export function copiesCard({row, item}: Of, copies: readonly ItemCopyTable[]) {
   const path = copiesPath(item)
   return {
     give: item.secrecy !== 'open' && !isOver(row) ? path : null,
-    takeBack: copies.some(({returnedOn}) => returnedOn === null) ? `${path}/returns` : null,
-    print: copies.some(({returnedOn}) => returnedOn === null) ? `${path}/print` : null,
-    rows: copies.map(({id, number, memberName, givenOn, returnedOn}) => ({
+    takeBack: copies.some(isCopyOut) ? `${path}/returns` : null,
+    print: copies.some(isCopyOut) ? `${path}/print` : null,
+    rows: copies.map(({id, number, memberName, givenOn, returnedOn, electronic}) => ({
       number,
       name: memberName,
       givenOn,
       returnedOn,
+      electronic: electronic === 1,
       correct: `${path}/${id}/correction`,
     })),
   }

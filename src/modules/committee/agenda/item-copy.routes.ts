@@ -11,7 +11,7 @@ import {itemPlaces} from './agenda-item.store.ts'
 import {itemNumbers} from './agenda-item.ts'
 import {correctItemCopy, giveCopies, takeBackCopies} from './item-copy.actions.ts'
 import {copiesOf} from './item-copy.store.ts'
-import {copiesPath, withoutCopy} from './item-copy.ts'
+import {copiesPath, isCopyOut, withoutCopy} from './item-copy.ts'
 import {editableItemOf, itemForms} from './item-reading.ts'
 import {recusalsOf} from './recusal.store.ts'
 
@@ -77,5 +77,5 @@ export function copyRoutes(router: Routes, deps: Deps): void {
 
 async function itemWithCopiesOut(ctx: Ctx, deps: Deps) {
   const {row, item} = await editableItemOf(ctx, deps)
-  return {row, item, copies: (await copiesOf(deps.db, item.id)).filter(({returnedOn}) => returnedOn === null)}
+  return {row, item, copies: (await copiesOf(deps.db, item.id)).filter(isCopyOut)}
 }

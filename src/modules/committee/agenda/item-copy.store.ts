@@ -8,11 +8,14 @@ export const itemCopies = withEvents('itemCopy', {
   of: 'itemId',
   event: 'committee.agenda-item',
   own: ['recordedAt', 'recordedByName'],
-  unlogged: ['meetingId', 'number', 'memberId', 'memberName'],
+  unlogged: ['meetingId', 'number', 'memberId', 'memberName', 'electronic'],
 })
 
 export const copiesOf = (db: Reader, itemId: string): Promise<ItemCopyTable[]> =>
   db.selectFrom('itemCopy').selectAll().where('itemId', '=', itemId).orderBy('number').execute()
+
+export const copiesOfMeeting = (db: Reader, meetingId: string): Promise<ItemCopyTable[]> =>
+  db.selectFrom('itemCopy').selectAll().where('meetingId', '=', meetingId).execute()
 
 export const insertCopies = (db: Writer, rows: ItemCopyTable[]) => db.insertInto('itemCopy').values(rows).execute()
 
@@ -31,6 +34,7 @@ export const copiesOut = (db: Reader, ability: Ability, meetingId: string) =>
     .select(['itemCopy.itemId', 'itemCopy.meetingId', 'itemCopy.number', 'itemCopy.memberName', 'agendaItem.title'])
     .where('itemCopy.meetingId', '=', meetingId)
     .where('itemCopy.returnedOn', 'is', null)
+    .where('itemCopy.electronic', 'is', null)
     .where(visible(ability, 'edit', 'AgendaItem', 'agendaItem'))
     .orderBy('itemCopy.itemId')
     .orderBy('itemCopy.number')

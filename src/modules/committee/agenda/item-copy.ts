@@ -6,13 +6,16 @@ import type {ItemCopyTable} from './tables.ts'
 
 export const copiesPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/copies`
 
+/** Whether it is on paper and still with its member. */
+export const isCopyOut = ({returnedOn, electronic}: ItemCopyTable): boolean => returnedOn === null && !electronic
+
 /** Members who may be given a copy: they are not recused from the item and have no copy yet. */
 export function withoutCopy<S extends {id: string}>(
   seats: readonly S[],
   copies: readonly ItemCopyTable[],
   recusals: readonly Pick<RecusalTable, 'memberId' | 'kept' | 'liftedAt'>[],
 ): S[] {
-  const has = new Set(copies.filter(({returnedOn}) => returnedOn === null).map(({memberId}) => memberId))
+  const has = new Set(copies.filter(isCopyOut).map(({memberId}) => memberId))
   const out = new Set(recusals.filter(isOut).map(({memberId}) => memberId))
   return seats.filter(({id}) => !has.has(id) && !out.has(id))
 }

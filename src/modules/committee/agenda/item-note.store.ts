@@ -19,3 +19,11 @@ export const ownNote = (db: Reader, itemId: string, accountId: string): Promise<
 
 export const lockedNote = (db: Writer, itemId: string, accountId: string): Promise<ItemNoteTable | undefined> =>
   lockRow(db, own(db, itemId, accountId)).executeTakeFirst()
+
+export const ownNotes = (db: Reader, meetingId: string, accountId: string): Promise<ItemNoteTable[]> =>
+  db
+    .selectFrom('itemNote')
+    .selectAll()
+    .where('accountId', '=', accountId)
+    .where('itemId', 'in', db.selectFrom('agendaItem').select('id').where('meetingId', '=', meetingId))
+    .execute()

@@ -65,3 +65,16 @@ export const offerWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
     .where('itemId', '=', id)
     .where('withFiles', '=', 1)
     .executeTakeFirst()
+
+/** Some enclosures whose pages and text were not read yet: of these items, or of any. */
+export const unreadEnclosures = (db: Reader, itemIds: readonly string[] | null) =>
+  db
+    .selectFrom('file')
+    .leftJoin('fileRendition', 'fileRendition.fileId', 'file.id')
+    .selectAll('file')
+    .where('subject', '=', itemSubject)
+    .$if(itemIds !== null, (query) => query.where('subjectId', 'in', itemIds ?? []))
+    .where('fileRendition.fileId', 'is', null)
+    .orderBy('file.id', 'desc')
+    .limit(10)
+    .execute()

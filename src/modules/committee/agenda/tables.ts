@@ -3,6 +3,7 @@ import type {Recorded} from '../tables.ts'
 declare module '#core' {
   interface Database {
     agendaChange: AgendaChangeTable
+    agendaChangeSeen: {changeId: string; accountId: string}
     itemNote: ItemNoteTable
     itemCopy: ItemCopyTable
     keeperRecusal: KeeperRecusalTable
@@ -12,7 +13,10 @@ declare module '#core' {
 /** A private note, encrypted so that not even the administrator of the database can read it. */
 export type ItemNoteTable = {id: string; itemId: string; accountId: string; textSealed: string; version: number}
 
-/** A numbered copy of an item's secret papers, with the member who has it until it is returned. */
+/**
+ * A numbered copy of an item's secret papers, with the member who has it until it is returned. `electronic`:
+ * it is part of the pack that he downloaded, and is not expected back.
+ */
 export type ItemCopyTable = Recorded & {
   id: string
   itemId: string
@@ -22,6 +26,7 @@ export type ItemCopyTable = Recorded & {
   memberName: string
   givenOn: string
   returnedOn: string | null
+  electronic?: 1 | null
 }
 
 /** A secretary without a seat whom an item concerns, so that somebody else must keep it. */
@@ -42,7 +47,7 @@ export type AgendaChangeTable = Recorded & {
   id: string
   meetingId: string
   itemId: string
-  kind: 'added' | 'changed' | 'reworded' | 'withdrawn' | 'papers' | 'paperWithdrawn'
+  kind: 'added' | 'changed' | 'reworded' | 'withdrawn' | 'papers' | 'paperWithdrawn' | 'paperReplaced'
   titleBefore: string | null
   titleAfter: string | null
 }

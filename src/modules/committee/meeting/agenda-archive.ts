@@ -7,7 +7,8 @@ import {agenda} from './agenda.paper.ts'
 export const archiveChangedAgenda =
   (deps: Deps) =>
   async (tx: Tx, items: readonly Recorded[]): Promise<void> => {
-    const ids = items.map(({subjectId}) => subjectId)
+    const ids = items.flatMap(({type, subjectId}) => (type.endsWith('downloaded') ? [] : subjectId))
+    if (ids.length === 0) return
     const meetings = tx.db.selectFrom('agendaItem').select('meetingId').where('id', 'in', ids)
     const called = tx.db.selectFrom('meeting').select('id').where('state', '=', 'called').where('id', 'in', meetings)
     for (const {id} of await called.execute()) await archiveIssued(tx, deps, agenda, id, {on: tx.today})

@@ -1,10 +1,11 @@
 // ระเบียบวาระการประชุม: the agenda as an A4 paper, in the five parts used by every office (SB-02, SB-04).
 
-import {translator} from '#core'
+import {type Reader, translator} from '#core'
 import {type DocumentTemplate, type Named, unarchivedIn, withheld} from '#services/documents'
+import {currentFiles, type FileTable, filesOfRecords} from '#services/files'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
-import {itemNumbers, itemPath, parts, secrecies} from '../agenda/agenda-item.ts'
+import {enclosureNumber, itemNumbers, itemPath, itemSubject, parts, secrecies} from '../agenda/agenda-item.ts'
 import type {ItemCopyTable} from '../agenda/tables.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -38,7 +39,12 @@ export const agenda: DocumentTemplate = {
     const row = await meetingById(db, id)
     if (!row) return null
     const items = (await allItems(db, id)).filter(({toldOn}) => row.state === 'draft' || toldOn !== null)
-    return {model: agendaSheet(row, items), named: [committeeOf(row)]}
+    const files = await filesOfRecords(
+      db,
+      itemSubject,
+      items.map((item) => item.id),
+    )
+    return {model: agendaSheet(row, items, currentFiles(files)), named: [committeeOf(row)]}
   },
   unkept: unarchivedIn('agenda', 'meeting', 'noticeSentOn'),
 }
@@ -49,7 +55,7 @@ export const committeeOf = ({committeeId, committeeName}: MeetingRow): Named => 
   name: committeeName,
 })
 
-function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[]) {
+function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: readonly FileTable[]) {
   const numbers = itemNumbers(items)
   return {
     ...documentHead(row),
@@ -65,9 +71,29 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[]) {
         items: own.map((item) => ({
           title: `${numbers.get(item.id) ?? ''} ${item.secrecy === 'open' ? withheld(item.id, item.title) : thai('agenda.enclosed')}`,
           ...(item.secrecy === 'open' ? withheldFacts(item) : {background: null, proposal: null}),
+          enclosures: item.secrecy === 'open' ? enclosureLines(item, numbers.get(item.id) ?? '', files) : [],
         })),
       }
     }),
+  }
+}
+
+/** Names are not archived, because they are encrypted if their item becomes secret later. */
+const namePassage = 'name of '
+
+const enclosureLines = ({id}: AgendaItemTable, number: string, files: readonly FileTable[]) =>
+  files
+    .filter(({subjectId}) => subjectId === id)
+    .map(
+      (file, at) => withheld(id, `เอกสารประกอบ ${enclosureNumber(number, at)} `) + withheld(namePassage + file.id, ''),
+    )
+
+/** What the agenda shows to somebody who may read these items. */
+export async function agendaReading(db: Reader, itemIds: ReadonlySet<string>) {
+  const files = (await filesOfRecords(db, itemSubject, [...itemIds])).filter(({sealed}) => !sealed)
+  return {
+    may: (what: string) => itemIds.has(what) || what.startsWith(namePassage),
+    fill: Object.fromEntries(files.map(({id, name}) => [namePassage + id, name])),
   }
 }
 

@@ -5,6 +5,7 @@ import {filesForMany} from '#services/files'
 import type {PersonalReader} from '#web'
 import {itemPlaces, visibleChanges, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
+import {minutesLinks} from '../agenda/minutes-link.store.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {withheldItems} from '../agenda/withheld-item.ts'
 import {resolutionsOf} from '../resolution/resolution.store.ts'
@@ -44,6 +45,7 @@ export async function readMeeting(deps: Pick<Deps, 'db' | 'keys'>, row: MeetingR
     ...sitting,
     replies: await repliesOf(deps.db, row.id),
     changes: await visibleChanges(deps.db, reader.ability, row.id),
+    minutesLinks: await minutesLinks(deps.db, reader.ability, sitting.items),
     files: await filesForMany(deps, itemSubject, ids, reader.t),
   }
 }

@@ -10,7 +10,7 @@ import {isOut} from '../agenda/recusal.ts'
 import {timesReopened, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {confirmedMinutes} from '../minutes/minutes-document.ts'
-import {documentHead, secrecyMark} from './agenda.paper.ts'
+import {agendaReading, documentHead, secrecyMark} from './agenda.paper.ts'
 import {meetingEntry} from './meeting.calendar.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
@@ -52,13 +52,13 @@ async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promi
   async function contentFor(reader: Ability | null): Promise<Content | null> {
     const entry = await meetingEntry(db, id)
     if (!entry || (reader && !can(reader, 'read', meetingSubject, row))) return null
-    const open = await openItems(db, id, sender, reader)
+    const reading = await agendaReading(db, await openItems(db, id, sender, reader))
     const {when} = documentHead(row)
     const letters = isBare ? [] : isMarked ? ['agenda'] : ['invitation', 'agenda']
     return {
       subject: isInquiry(row) ? label : `${label} ${meetingName(row, thai)}`,
       text: [when, entry.place && thai(entry.place.key, entry.place.values)].filter(Boolean).join('\n'),
-      enclosures: await Promise.all(letters.map((kind) => issuedEnclosure(db, kind, id, {may: (it) => open.has(it)}))),
+      enclosures: await Promise.all(letters.map((kind) => issuedEnclosure(db, kind, id, reading))),
       entry,
       discreet: isInquiry(row),
       href: meetingPath(id),

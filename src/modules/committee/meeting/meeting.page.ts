@@ -2,10 +2,14 @@ import type {TimelineEvent} from '#services/history'
 import {linePath} from '#services/notifications'
 import type {Panel, PersonalReader} from '#web'
 import {agendaOf} from '../agenda/agenda.page.ts'
+import type {ChangesNotice} from '../agenda/agenda-change.page.ts'
+import {changeMessage, changePath} from '../agenda/agenda-change.ts'
+import {itemPath} from '../agenda/agenda-item.ts'
 import {copiesNotice} from '../agenda/item-copy.page.ts'
 import type {CopyOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
+import {packPath} from '../pack/pack.ts'
 import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
 import {isFromPaper, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
@@ -24,6 +28,7 @@ type MeetingPageData = {
   unconfirmed: readonly MinutesTable[]
   /** Copies of secret papers that were not returned after the meeting. */
   out: readonly CopyOut[]
+  unseen: ChangesNotice
   panels: Panel[]
   history: {events: TimelineEvent[]; all: string | null}
 }
@@ -31,7 +36,7 @@ type MeetingPageData = {
 const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} as const
 
 export function meetingPage(
-  {file, minutes, unconfirmed, out, panels, history}: MeetingPageData,
+  {file, minutes, unconfirmed, out, unseen, panels, history}: MeetingPageData,
   reader: PersonalReader,
 ) {
   const {row, seats, replies, changes} = file
@@ -48,6 +53,7 @@ export function meetingPage(
   const asksFor = ({id, counts}: Seat) => canEdit && counts && (isCalled || (wasInRoom && !came.has(id)))
   const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
   const begins = canEdit && wasInRoom && minutes === null
+  const first = file.items.find(({state}) => state !== 'withdrawn')
   const crumbs = meetingCrumbs(row, t)
   return {
     title: meetingName(row, t),
@@ -73,16 +79,12 @@ export function meetingPage(
       : menuOf(row, path, canEdit, isOver(row) && minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
-    changes: changes.map((change) => ({
-      what: t(
-        `agenda.change.${change.kind === 'paperWithdrawn' && !change.titleBefore ? 'secretWithdrawn' : change.kind}`,
-        {
-          before: change.titleBefore ?? '',
-          after: change.titleAfter ?? '',
-        },
-      ),
-      at: change.recordedAt,
-    })),
+    changes: changes.map((change) => {
+      const {key, values} = changeMessage(change)
+      return {what: t(key, values), href: changePath(change), at: change.recordedAt}
+    }),
+    unseen,
+    reading: first && !isPast ? {first: itemPath(first), pack: packPath(row.id)} : null,
     agenda: agendaOf(file, unconfirmed, canEdit, reader),
     facts: factsOf(file, reader),
     members: seats.map((seat) => memberOf(seat, replies, asksFor(seat) ? asks : null, t)),
@@ -168,6 +170,8 @@ function menuOf(
   return [
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printInvitation', `${path}/invitation`, 'printer')] : []),
     entry('meeting.print', `${path}/print`, 'printer'),
+    entry('pack.printNotes', `${path}/notes`, 'printer'),
+    ...(canEdit && !isOver({state}) ? [entry('pack.form.paper.title', `${path}/pack/paper`, 'printer')] : []),
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
     ...(canEdit && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),

@@ -4,10 +4,11 @@ import {showDocument, showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, panelsOf, type Routes, readerOf, show} from '#web'
+import {changesNotice} from '../agenda/agenda-change.page.ts'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {copiesOut} from '../agenda/item-copy.store.ts'
 import {minutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
-import {agenda} from './agenda.paper.ts'
+import {agenda, agendaReading} from './agenda.paper.ts'
 import {attendanceSheet} from './attendance.paper.ts'
 import {invitation} from './invitation.paper.ts'
 import {meetingPage} from './meeting.page.ts'
@@ -75,6 +76,7 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
     unconfirmed: await minutesToConfirm(deps.db, reader.ability, file.items),
     minutes: row.state === 'ended' ? ((await visibleMinutes(deps.db, reader.ability, row.id)) ?? null) : null,
     out: isOver(row) && mayEdit(row, reader) ? await copiesOut(deps.db, reader.ability, row.id) : [],
+    unseen: await changesNotice(deps, row, reader),
     panels: await panelsOf(deps, caller, {subject: meetingSubject, id: row.id}, lang),
     history: await timelineFor(deps, caller, meetingSubject, row.id, lang, 5),
   }
@@ -90,7 +92,7 @@ async function showNow(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await meetingOf(ctx, deps)
   const seen = new Set((await visibleItems(deps.db, ctx.state.caller.ability, row.id)).map(({id}) => id))
-  await showIssued(ctx, deps, agenda, row.id, {may: (id) => seen.has(id)})
+  await showIssued(ctx, deps, agenda, row.id, await agendaReading(deps.db, seen))
 }
 
 async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,0 +1,81 @@
+// Puts each page of a book together from drawings: a foreign page, the book's own, the digits of its number, and its stamp.
+import {type PDFDocument, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
+import {type Blank, type BoundBook, band, sizeFor} from './book.ts'
+import type {Drawing} from './foreign-page.ts'
+import {writeBody} from './write-pdf.ts'
+
+/** `repeats`: it has no page of its own in the PDF yet, and draws that of the leaf before it. */
+export type Leaf = {
+  number: number
+  /** How far from the left its number is printed; null for none. */
+  numberAt: number | null
+  isWide: boolean
+  repeats: boolean
+  drawing: Drawing | null
+  stamp: string | null
+}
+
+const name = PDFName.of
+const placed = (key: string, scale: number, x: number, y: number) =>
+  `q ${scale.toFixed(4)} 0 0 ${scale.toFixed(4)} ${x.toFixed(2)} ${y.toFixed(2)} cm /${key} Do Q`
+
+/** `pdf` is PDFKit's: a page for each leaf that does not repeat, and then one for each digit. */
+export function assemble(pdf: PDFDocument, leaves: readonly Leaf[]): BoundBook {
+  const {context} = pdf
+  const pages = [...pdf.getPages()]
+  const digits = pages.splice(-10).map((page) => {
+    context.delete(page.ref)
+    return {width: page.getWidth(), form: asForm(page)}
+  })
+  const Parent = pdf.catalog.get(name('Pages'))
+  const blanks = new Map<string, Blank & {ref: PDFRef}>()
+  const kids: PDFRef[] = []
+  const labels: (number | {S: string; St: number})[] = []
+  let own: PDFRef | undefined
+  for (const [at, {number, numberAt, isWide, repeats, drawing, stamp}] of leaves.entries()) {
+    const page = repeats ? undefined : pages.shift()
+    if (page) own = asForm(page)
+    const [width, height] = sizeFor(isWide)
+    const forms: Record<string, PDFRef | undefined> = {Own: own}
+    const drawn = ['/Own Do']
+    if (drawing) {
+      const scale = Math.min(width / drawing.width, (height - 2 * band) / drawing.height)
+      forms.Foreign = context.register(drawing.formIn(context))
+      drawn.unshift(
+        placed('Foreign', scale, (width - drawing.width * scale) / 2, (height - drawing.height * scale) / 2),
+      )
+    }
+    let left = numberAt ?? 0
+    for (const digit of numberAt === null ? '' : String(number)) {
+      forms[`Digit${digit}`] = digits[Number(digit)]?.form
+      drawn.push(placed(`Digit${digit}`, 1, left, 0))
+      left += digits[Number(digit)]?.width ?? 0
+    }
+    if (stamp) {
+      forms.Stamp = blanks.getOrInsertComputed(`${stamp} ${isWide}`, () => {
+        const ref = context.nextRef()
+        return {stamp, isWide, ref, object: ref.objectNumber}
+      }).ref
+      drawn.push('/Stamp Do')
+    }
+    const Contents = context.register(context.stream(drawn.join('\n')))
+    const frame = {Type: 'Page', Parent, MediaBox: [0, 0, width, height], Annots: page?.node.get(name('Annots'))}
+    const ref = page?.ref ?? context.nextRef()
+    context.assign(ref, context.obj({...frame, Contents, Resources: {XObject: forms}}))
+    kids.push(ref)
+    // viewers then count as the printed numbers do, also after pages that were left out
+    if (leaves[at - 1]?.number !== number - 1) labels.push(at, {S: 'D', St: number})
+  }
+  context.assign(Parent as PDFRef, context.obj({Type: 'Pages', Kids: kids, Count: kids.length}))
+  pdf.catalog.set(name('PageLabels'), context.obj({Nums: labels}))
+  return {...writeBody(context), blanks: [...blanks.values()].map(({ref: _, ...blank}) => blank)}
+}
+
+/** Makes the one content stream of a page of PDFKit's a drawing that other pages can show. */
+function asForm({node, doc}: PDFPage): PDFRef {
+  const ref = node.get(name('Contents')) as PDFRef
+  const {dict} = doc.context.lookup(ref) as PDFRawStream
+  const form = {Type: 'XObject', Subtype: 'Form', BBox: node.MediaBox(), Resources: node.get(name('Resources'))}
+  for (const [key, value] of doc.context.obj(form).entries()) dict.set(key, value)
+  return ref
+}

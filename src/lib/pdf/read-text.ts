@@ -1,0 +1,68 @@
+// Reads a PDF's text for the search. Thai comes out of PDFs with flaws that depend on the program which wrote them.
+import type {PDFDocument, PDFPage} from '@cantoo/pdf-lib'
+import {getDocumentProxy} from 'unpdf'
+import {cleanText} from '#thai'
+import {pdfLimits} from './book.ts'
+import {unpackedContent} from './foreign-page.ts'
+
+type Item = {str: string; hasEOL: boolean} | {type: string; tag?: string}
+
+/** `source` is the same file as pdf-lib opened it. */
+export async function textOf(bytes: Uint8Array, source: PDFDocument): Promise<string> {
+  const pdf = await getDocumentProxy(bytes.slice(), {verbosity: 0})
+  let text = ''
+  for (const [at, page] of source.getPages().slice(0, pdf.numPages).entries()) {
+    if (text.length >= pdfLimits.characters) break
+    const {items} = await (await pdf.getPage(at + 1)).getTextContent({includeMarkedContent: true})
+    text += `${pageText(items, page)} `
+  }
+  await pdf.loadingTask.destroy()
+  return asTyped(text.slice(0, pdfLimits.characters))
+}
+
+const isSpan = (item: Item) => 'type' in item && item.type === 'beginMarkedContentProps' && item.tag === 'Span'
+
+/** For each span of a page, the letters that it says it stands for. PDF.js leaves these out. */
+function actualTexts(page: PDFPage): (string | null)[] {
+  const spans = unpackedContent(page)
+    .toString('latin1')
+    .matchAll(/\/Span\s{0,9}(<<.{0,2000}?>>|\/\w+)\s{0,9}BDC/gs)
+  return Array.from(spans, ([, properties = '']) => {
+    const hex = /\/ActualText\s*<feff((?:[\da-f]{4})*)>/i.exec(properties)?.[1]
+    return hex === undefined ? null : Buffer.from(hex, 'hex').swap16().toString('utf16le')
+  })
+}
+
+/** LibreOffice and Chromium give many Thai letters only in spans; without these, มุกดาหาร reads มุกด ห ร. */
+function pageText(items: readonly Item[], page: PDFPage): string {
+  const spans = items.filter(isSpan).length
+  const actual = spans > 0 ? actualTexts(page) : []
+  const replacements = actual.length === spans ? actual : []
+  const open: boolean[] = []
+  let span = 0
+  let text = ''
+  for (const item of items) {
+    if ('str' in item) text += open.includes(true) ? '' : item.str + (item.hasEOL ? ' ' : '')
+    else if (item.type === 'endMarkedContent') open.pop()
+    else {
+      const replacement = isSpan(item) ? (replacements[span++] ?? null) : null
+      text += replacement ?? ''
+      open.push(replacement !== null)
+    }
+  }
+  return text
+}
+
+/** Older Thai fonts have their raised and shifted marks as private characters, in this order from U+F700 on. */
+const shiftedMarks =
+  '\u0e10\u0e34\u0e35\u0e36\u0e37\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e0d\u0e31\u0e4d\u0e47\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e38\u0e39\u0e3a'
+
+const asTyped = (text: string) =>
+  cleanText(
+    text
+      .replace(/[\uf700-\uf71a]/g, (mark) => shiftedMarks[mark.charCodeAt(0) - 0xf700] ?? '')
+      .replace(/\p{Cc}/gu, ' ')
+      // no word begins with a mark or with these vowels
+      .replace(/ +(?=[\u0e30-\u0e3a\u0e47-\u0e4e])/g, '')
+      .toWellFormed(),
+  )

@@ -1,0 +1,31 @@
+// The end of one copy of a book: its stamps, each at the head of a page and faintly across it.
+import {PDFContext, PDFRef} from '@cantoo/pdf-lib'
+import {type BoundBook, type Stamps, side, sizeFor, types} from './book.ts'
+import {drawingsOf, openPdf} from './foreign-page.ts'
+import {bytesOf, newSheet, type Sheet, shortened, widthOf, write} from './typeset.ts'
+import {writeEnd} from './write-pdf.ts'
+
+/** @throws Error if a stamp is missing, so that no page goes out without its own */
+export async function stampedEnd({end, blanks}: Omit<BoundBook, 'body'>, stamps: Stamps) {
+  const context = PDFContext.create()
+  context.largestObjectNumber = Math.max(end.offsets.at(-1)?.[0] ?? 0, ...blanks.map(({object}) => object))
+  const sheet = newSheet()
+  for (const {stamp, isWide} of blanks) {
+    const text = stamps[stamp]
+    if (!text) throw new Error(`The stamp ${stamp} is missing`)
+    addStamp(sheet, text, isWide)
+  }
+  const drawings = drawingsOf(await openPdf(await bytesOf(sheet)))
+  for (const [at, {formIn}] of drawings.entries()) context.assign(PDFRef.of(blanks[at]?.object ?? 0), formIn(context))
+  return writeEnd(context, end)
+}
+
+function addStamp(sheet: Sheet, text: string, isWide: boolean): void {
+  const {width, height} = sheet.addPage({size: sizeFor(isWide), margin: 0}).page
+  const head = {...types.footer, colour: types.mark.colour}
+  const line = shortened(sheet, text, head, width / 2 - 2 * side)
+  write(sheet, line, head, width - side - widthOf(sheet, line, head), 21)
+  const across = {font: 'bold', size: Math.min(40, 520 / widthOf(sheet, text, {font: 'bold', size: 1}))} as const
+  sheet.rotate(-35, {origin: [width / 2, height / 2]}).fillOpacity(0.1)
+  write(sheet, text, across, (width - widthOf(sheet, text, across)) / 2, height / 2 - across.size)
+}

@@ -1,0 +1,29 @@
+import {can, type Deps} from '#core'
+import type {PersonalReader} from '#web'
+import type {MeetingRow} from '../meeting/meeting.store.ts'
+import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
+import {press} from '../meeting/press.ts'
+import {editionOf} from '../pack/read-pack.ts'
+import {unseenChanges} from './agenda-change.store.ts'
+import {changeMessage, changePath} from './agenda-change.ts'
+
+/** The changes that a member has not acknowledged; null if there are none, or none to the item whose page this is. */
+export async function changesNotice(deps: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader, itemId?: string) {
+  if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null
+  const changes = await unseenChanges(deps.db, ability, actor.accountId, row.id)
+  const latest = changes.at(-1)
+  if (!latest || (itemId && !changes.some((change) => change.itemId === itemId))) return null
+  const items = changes.map((change) => {
+    const {key, values} = changeMessage(change)
+    return {text: t(key, values), href: changePath(change)}
+  })
+  const action = `${meetingPath(row.id)}/changes/seen`
+  return {
+    title: t('pack.change.title'),
+    text: t('pack.change.text', {edition: await editionOf(deps, row)}),
+    items: [...new Map(items.map((item) => [item.href + item.text, item])).values()],
+    seen: press({action, label: t('pack.form.seen.submit'), hidden: {upTo: latest.id}}, t),
+  }
+}
+
+export type ChangesNotice = Awaited<ReturnType<typeof changesNotice>>

@@ -1,0 +1,45 @@
+// What changed in an agenda after the notice, as members are told of it until they say that they have seen it.
+import {hasRole, type Module, type Tx} from '#core'
+import {forbidden, type Message} from '#lib'
+import {meetings} from '../meeting/meeting.store.ts'
+import {isInquiry} from '../meeting/meeting.ts'
+import {markSeen, unseenChanges, unseenChangesAhead} from './agenda-change.store.ts'
+import {itemPath} from './agenda-item.ts'
+import type {AgendaChangeTable} from './tables.ts'
+
+export const changeMessage = ({kind, titleBefore, titleAfter}: AgendaChangeTable): Message => ({
+  key: `agenda.change.${kind === 'paperWithdrawn' && !titleBefore ? 'secretWithdrawn' : kind}`,
+  values: {before: titleBefore ?? '', after: titleAfter ?? ''},
+})
+
+export const changePath = ({itemId, meetingId}: AgendaChangeTable): string => itemPath({id: itemId, meetingId})
+
+/** One line on Today for each changed item, with its latest change. */
+export const changeTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
+  if (actor.accountId === null || !hasRole(actor, 'committee-member')) return []
+  const changes = await unseenChangesAhead(db, ability, actor.accountId, clock.today())
+  return [...new Map(changes.map((change) => [change.itemId, change])).values()].map((change) => ({
+    label: {key: 'pack.change.tile', values: {committee: change.committeeName}},
+    about: changeMessage(change),
+    count: null,
+    href: changePath(change),
+    tone: 'due',
+    notice: 'meeting',
+    latest: change.id,
+    secret: change.secrecy !== 'open' || isInquiry(change),
+    unlisted: isInquiry(change),
+  }))
+}
+
+/** Changes after `upTo` came while he was reading, and stay new. */
+export async function acknowledgeChanges(tx: Tx, meetingId: string, upTo: string): Promise<void> {
+  const {accountId} = tx.actor
+  await meetings.lockForUpdate(tx, meetingId, 'answer', null)
+  if (accountId === null) throw forbidden()
+  const changes = await unseenChanges(tx.db, tx.ability, accountId, meetingId)
+  await markSeen(
+    tx.db,
+    accountId,
+    changes.filter(({id}) => id <= upTo),
+  )
+}

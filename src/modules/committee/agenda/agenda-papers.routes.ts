@@ -1,0 +1,71 @@
+import type {Caller, Deps} from '#core'
+import {conflict, type Message, notFound} from '#lib'
+import {fileName, filesOfRecord, isConverted} from '#services/files'
+import {type Ctx, done, field, type Routes} from '#web'
+import {isOver} from '../meeting/meeting.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {itemPath, itemSubject} from './agenda-item.ts'
+import {addAttachments, removeAttachment, replaceAttachment} from './agenda-papers.actions.ts'
+import {readEnclosures} from './enclosure.ts'
+import {editableItemOf, itemForms, itemRoute, titleAsLead} from './item-reading.ts'
+
+/** The message travels in a cookie. The item's page names each of these files too. */
+const longestNames = 300
+
+export function paperRoutes(router: Routes, deps: Deps): void {
+  const form = itemForms(router, deps, 'agenda')
+  const answer = async (ctx: Ctx, item: AgendaItemTable, ids: string[], key: string) =>
+    done(ctx, itemPath(item), (await notJoined(deps, ctx.state.caller, item, ids)) ?? {key})
+  form('papers', {
+    path: `${itemRoute}/papers`,
+    fields: {files: field.files({help: 'agenda.field.filesHelp', optional: false})},
+    version: ({item}) => item.version,
+    page: titleAsLead,
+    run: (tx, {row, item}, {files}) => addAttachments(tx, deps.keys, row.id, item.id, files),
+    respond: (ids, {item}, ctx) => answer(ctx, item, ids, 'agenda.said.papers'),
+  })
+  form('paperRemoval', {
+    postTo: `${itemRoute}/papers/:file/removal`,
+    run: (tx, {row, item}, _, {param}) => removeAttachment(tx, {meetingId: row.id, id: item.id, file: param('file')}),
+    flash: 'agenda.said.paperRemoved',
+  })
+  itemForms(
+    router,
+    deps,
+    'pack.form',
+  )('replacement', {
+    path: `${itemRoute}/papers/:file/replacement`,
+    messages: 'pack',
+    async load(ctx) {
+      const {row, item} = await editableItemOf(ctx, deps)
+      const file = (await filesOfRecord(deps.db, itemSubject, item.id)).find(({id}) => id === ctx.params.file)
+      if (!file) throw notFound()
+      return {row, item, file}
+    },
+    requireOpen({row, file}) {
+      if (isOver(row)) throw conflict('meeting.problem.over')
+      if (file.replacedBy) throw conflict('pack.problem.replaced')
+    },
+    fields: {file: field.file()},
+    lead: ({file}) => ({name: fileName(deps, file)}),
+    run: (tx, {row, item, file}, input) =>
+      replaceAttachment(tx, deps.keys, {meetingId: row.id, id: item.id, file: file.id}, input.file),
+    respond: (id, {item}, ctx) => answer(ctx, item, [id], 'pack.form.replacement.said'),
+  })
+}
+
+/** Reads the new PDFs and pictures at once, and names those that cannot go into the pack. Office files are left to a job. */
+async function notJoined(deps: Deps, caller: Caller, item: AgendaItemTable, ids: string[]): Promise<Message | null> {
+  const all = await filesOfRecord(deps.db, itemSubject, item.id)
+  const files = all.filter((file) => ids.includes(file.id) && !isConverted(file))
+  const renditions = await readEnclosures(deps, caller, files)
+  const namesOf = (outcome: string) =>
+    files
+      .filter(({id}) => renditions.get(id)?.outcome === outcome)
+      .map((file) => `“${fileName(deps, file)}”`)
+      .join(', ')
+      .slice(0, longestNames)
+  const values = {encrypted: namesOf('encrypted'), broken: namesOf('broken')}
+  const which = values.encrypted ? (values.broken ? 'both' : 'encrypted') : values.broken ? 'broken' : null
+  return which && {key: `pack.notJoined.${which}`, values}
+}

@@ -1,0 +1,46 @@
+// An item's enclosures: their numbers, and the pages and text that are read from them.
+import type {Caller, Deps, Reader, Recorded, Tx} from '#core'
+import {currentFiles, type FileTable, filesOfRecord, renderFiles} from '#services/files'
+import {type JobRunner, planJob} from '#services/jobs'
+import {itemPlaces} from './agenda-item.store.ts'
+import {enclosureNumber, itemNumbers, itemSubject, readEnclosuresJob} from './agenda-item.ts'
+import {enclosureSource} from './agenda-search.store.ts'
+import {itemById, unreadEnclosures} from './papers.store.ts'
+
+/** Twelve files named เอกสาร.pdf can then be told apart, and sort as the agenda does. */
+export async function numberedName(db: Reader, file: FileTable, name: string): Promise<string> {
+  const {meetingId} = await itemById(db, file.subjectId)
+  const number = itemNumbers(await itemPlaces(db, meetingId)).get(file.subjectId)
+  if (!number) return name
+  const at = currentFiles(await filesOfRecord(db, itemSubject, file.subjectId)).findIndex(({id}) => id === file.id)
+  return `${at < 0 ? `${number} ฉบับเดิม` : enclosureNumber(number, at)} ${name}`
+}
+
+/** The renditions of these enclosures. Those that were not read yet are read now, and entered into the search. */
+export const readEnclosures = (
+  deps: Deps,
+  caller: Caller,
+  files: readonly FileTable[],
+  progress = (_done: number) => {},
+) =>
+  renderFiles(deps, caller, files, {
+    progress,
+    stored: async (tx, {id}) => enclosureSource.index?.follow(tx, [{subject: 'File', subjectId: id}]),
+  })
+
+/** A listener, so that enclosures are read by whichever way they came to an item. */
+export async function planReading({db}: Tx, events: readonly Recorded[]): Promise<void> {
+  const brings = /^files\.file\.attached$|\.(added|carried-over)$/
+  const itemIds = events.flatMap(({type, subjectId}) => (brings.test(type) ? subjectId : []))
+  if (itemIds.length > 0 && (await unreadEnclosures(db, itemIds)).length > 0)
+    await planJob(db, {kind: readEnclosuresJob, slot: readEnclosuresJob})
+}
+
+export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
+  while (!signal.aborted) {
+    const files = await unreadEnclosures(deps.db, null)
+    if (files.length === 0) return {}
+    await readEnclosures(deps, caller, files)
+  }
+  return null
+}

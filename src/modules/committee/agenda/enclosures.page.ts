@@ -1,0 +1,30 @@
+// An item's enclosures as its page shows them, with the versions that they replaced.
+import type {Deps, Translate} from '#core'
+import {currentFiles, earlierVersions, filesOfRecord, renditionsOf, shownFile} from '#services/files'
+import type {AgendaItemTable} from '../tables.ts'
+import {enclosureNumber, itemSubject} from './agenda-item.ts'
+
+export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: string | undefined, t: Translate) {
+  const all = await filesOfRecord(deps.db, itemSubject, item.id)
+  const files = currentFiles(all)
+  const renditions = await renditionsOf(deps.db, files)
+  return files.map((file, at) => {
+    const shown = shownFile(deps, file, t)
+    const {outcome = 'unread', pages = 0} = renditions.get(file.id) ?? {}
+    const isPdf = outcome === 'pdf' || (outcome === 'unread' && file.mediaType === 'application/pdf')
+    const picture =
+      /^image\/(png|jpeg|webp)$/.test(file.mediaType) && outcome !== 'broken' ? `${shown.href}?inline` : null
+    const pdf = picture ? null : isPdf ? shown.href : outcome === 'converted' ? `${shown.href}?pdf` : null
+    return {
+      ...shown,
+      number: number ? enclosureNumber(number, at) : null,
+      pages,
+      pdf,
+      picture,
+      notShown: pdf || picture ? null : t(`pack.notShown.${outcome}`),
+      earlier: earlierVersions(all, file).map((each) => shownFile(deps, each, t)),
+    }
+  })
+}
+
+export type ShownEnclosure = Awaited<ReturnType<typeof enclosuresOf>>[number]

@@ -1,0 +1,30 @@
+import {type Ability, type Reader, visible} from '#core'
+import {isFromPaper, meetingPath, meetingSubject} from '../meeting/meeting.ts'
+import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
+import type {AgendaItemTable} from '../tables.ts'
+
+/** By the items that confirm minutes, where the reader finds them. Minutes on paper are a scan on their meeting's page. */
+export async function minutesLinks(db: Reader, ability: Ability, items: readonly AgendaItemTable[]) {
+  const confirming = items.filter(({sourceSubject}) => sourceSubject === meetingSubject)
+  if (confirming.length === 0) return new Map<string, string>()
+  const earlier = await db
+    .selectFrom('meeting')
+    .leftJoin('minutes', (on) =>
+      on.onRef('minutes.meetingId', '=', 'meeting.id').on(visible(ability, 'read', minutesSubject, 'minutes')),
+    )
+    .select(['meeting.id', 'meeting.state', 'noticeSentOn', 'openedAt', 'minutes.id as minutesId'])
+    .where(
+      'meeting.id',
+      'in',
+      confirming.map(({sourceId}) => sourceId ?? ''),
+    )
+    .where(visible(ability, 'read', meetingSubject, 'meeting'))
+    .execute()
+  return new Map(
+    confirming.flatMap(({id, sourceId}): [string, string][] => {
+      const meeting = earlier.find((each) => each.id === sourceId)
+      if (meeting?.minutesId) return [[id, minutesPath(meeting.id)]]
+      return meeting && isFromPaper(meeting) ? [[id, meetingPath(meeting.id)]] : []
+    }),
+  )
+}

@@ -1,0 +1,31 @@
+// A corrected file takes the place of the one before it, which stays with its record.
+import type {Tx} from '#core'
+import {fileEventPayload, type NewFile, storeFile} from './file.actions.ts'
+import {markReplaced} from './file.store.ts'
+import type {FileTable} from './tables.ts'
+
+/** The files that this one has replaced, the latest first. */
+export function earlierVersions(files: readonly FileTable[], {id}: Pick<FileTable, 'id'>): FileTable[] {
+  const before = files.find(({replacedBy}) => replacedBy === id)
+  return before ? [before, ...earlierVersions(files, before)] : []
+}
+
+/** The files that were not replaced, each at the place of its first version. */
+export function currentFiles(files: readonly FileTable[]): FileTable[] {
+  if (!files.some(({replacedBy}) => replacedBy)) return [...files]
+  const placeOf = (file: FileTable) => files.indexOf(earlierVersions(files, file).at(-1) ?? file)
+  return files.filter(({replacedBy}) => !replacedBy).sort((a, b) => placeOf(a) - placeOf(b))
+}
+
+/** Whether that is allowed must be checked before, as for `storeFile`. @returns the new file's id */
+export async function replaceFile(
+  tx: Tx,
+  old: FileTable,
+  file: Pick<NewFile, 'name' | 'bytes' | 'sealWith' | 'field'>,
+): Promise<string> {
+  const {subject, subjectId, unitId} = old
+  tx.record({type: 'files.file.replaced', subject, subjectId, unitId, before: fileEventPayload(old)})
+  const id = await storeFile(tx, {...file, subject, subjectId, unitId})
+  await markReplaced(tx.db, old.id, id)
+  return id
+}

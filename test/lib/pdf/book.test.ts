@@ -1,0 +1,86 @@
+import {deflateSync} from 'node:zlib'
+import {degrees, PDFDocument, PDFName, PDFString} from '@cantoo/pdf-lib'
+import test from 'ava'
+import fc from 'fast-check'
+import {getDocumentProxy} from 'unpdf'
+import {type Book, bindBook, copyOf, examine, type Section} from '#lib/pdf'
+import {linesOf, newSheet, widthOf} from '#lib/pdf/typeset.ts'
+import {pagesIn, pdfOf} from '../../support/pdf.ts'
+
+const asPdf = (bytes: Uint8Array) => ({kind: 'pdf', bytes: new Uint8Array(bytes)}) as const
+const bookOf = (sections: Section[]): Book => ({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []})
+const bound = async (sections: Section[], files: Uint8Array[]) =>
+  new Uint8Array(Buffer.concat(await copyOf(await bindBook(bookOf(sections), files), {})))
+
+test('lines hold all letters in order, fit their width, and never begin with a mark', (t) => {
+  const sheet = newSheet()
+  const type = {font: 'regular', size: 12} as const
+  const word = fc.constantFrom('น้ำท่วม', 'ผู้ว่าราชการจังหวัด', 'ที่', ' ', '\n', '2570', 'x'.repeat(90), 'กี่'.repeat(60))
+  fc.assert(
+    fc.property(fc.array(word, {maxLength: 30}), (words) => {
+      const text = words.join('')
+      const lines = linesOf(sheet, text, type, 200)
+      t.is(lines.join('').replaceAll(/\s/g, ''), text.replaceAll(/\s/g, ''))
+      for (const line of lines) t.true(widthOf(sheet, line, type) < 205 && !/^\p{M}/u.test(line), line)
+    }),
+    {numRuns: 40},
+  )
+})
+
+test('a file is read with its Thai as it was typed; one with a password or a flaw is told apart', async (t) => {
+  const plain = await pdfOf(['คำสั่งเรื่องน้ำท่วม', 'หน้าสอง'])
+  const files = [await pdfOf(['ก'], {userPassword: 'x'}), plain.subarray(0, 300), plain].map(asPdf)
+  t.deepEqual(await examine([...files, {kind: 'picture', bytes: new Uint8Array(plain)}]), [
+    {outcome: 'encrypted'},
+    {outcome: 'broken'},
+    {outcome: 'pages', pages: 2, text: 'คำสั่งเรื่องน้ำท่วม หน้าสอง'},
+    {outcome: 'broken'},
+  ])
+})
+
+test('a file that needs more memory than allowed is broken, and the next is still read', async (t) => {
+  const large = await PDFDocument.create()
+  const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
+  large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))
+  const files = [await large.save(), await pdfOf(['ก'])].map(asPdf)
+  const found = await examine(files, {mostSilentMs: 600_000, mostMb: 512, mostBufferMb: 80})
+  t.like(found, [{outcome: 'broken'}, {outcome: 'pages'}])
+})
+
+test('a page comes along upright and with the look of its signature, but without scripts, links and files', async (t) => {
+  const source = await PDFDocument.load(await pdfOf(['เนื้อหา']))
+  const page = source.getPage(0)
+  const script = {S: 'JavaScript', JS: PDFString.of('app.alert("left-behind")')}
+  const signature = source.getForm().createTextField('signature')
+  signature.setText('Signed by the governor')
+  signature.addToPage(page, {x: 60, y: 400, width: 200, height: 20})
+  const link = {Subtype: 'Link', Rect: [0, 0, 9, 9], A: {S: 'URI', URI: PDFString.of('left-behind')}}
+  page.node.addAnnot(source.context.register(source.context.obj(link)))
+  page.node.set(PDFName.of('AA'), source.context.obj({O: script}))
+  source.catalog.set(PDFName.of('OpenAction'), source.context.obj(script))
+  await source.attach(new Uint8Array([1]), 'left-behind.txt')
+  page.setRotation(degrees(90))
+
+  const pdf = await bound([{id: 'a', content: {pdf: 0, pages: 1}, footer: ''}], [await source.save()])
+  t.is(/left-behind|JavaScript|\/URI|\/Annot\b|EmbeddedFile/.exec(Buffer.from(pdf).toString('latin1'))?.[0], undefined)
+  const [text = ''] = await pagesIn(pdf)
+  t.regex(text.replaceAll(/\s/g, ''), /Signedbythegovernor/)
+  const {width, height} = (await PDFDocument.load(pdf)).getPage(0).getSize()
+  t.true(width > height)
+})
+
+test('viewers count pages as they are printed, also after a section that is left out', async (t) => {
+  const text = (words: string) => ({blocks: [{style: 'text', text: words} as const]})
+  const pdf = await bound(
+    [
+      {id: 'a', content: text('หนึ่ง'), footer: '', bookmark: {title: 'ก', nested: false}},
+      {id: 'b', content: {pdf: -1, pages: 40}, instead: []},
+      {id: 'c', content: text('สอง'), footer: '', bookmark: {title: 'ข', nested: true}},
+    ],
+    [],
+  )
+  t.regex((await pagesIn(pdf))[1] ?? '', /หน้า\s42/)
+  const viewed = await getDocumentProxy(pdf)
+  t.deepEqual(await viewed.getPageLabels(), ['1', '42'])
+  t.like(await viewed.getOutline(), [{title: 'ก', items: [{title: 'ข'}]}])
+})
