@@ -224,6 +224,14 @@ test('an approval older than this program by one who had no power is mended by t
   t.is((await read(chief, plan)).facts[0].value, '15 มกราคม พ.ศ. 2570', 'a later edition has no earlier approval')
 })
 
+test('the day of an earlier approval is asked back if it is far, and listed as recorded later', async (t) => {
+  const {chief, plan} = await planned(t)
+  const earlier = {...foundation, earlierBy: 'other', earlierLetter: 'ท 1', confirmed: 'none'}
+  t.is((await chief.client.post(`${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2569'})).status, 409)
+  await send(t, chief, `${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2570'})
+  t.like((await read(chief, '/recorded-later')).items, [{href: plan, cells: {2: {text: '11'}}}])
+})
+
 test('an audit of an agency that was merged is marked, and changed before the plan goes up', async (t) => {
   const office = await planned(t)
   const {chief, auditor, plan, id, merge} = office

@@ -28,7 +28,7 @@ export const foundationFields = {
   otherDays: field.integer(0, 200, {label: `${foundation}.otherDays`, help: `${foundation}.otherHelp`}),
   reserveDays: field.integer(0, 2000, {label: `${foundation}.reserveDays`, help: `${foundation}.reserveHelp`}),
   reserveBudget: field.money({zero: true}, {label: `${foundation}.reserveBudget`}),
-  earlierOn: field.date({label: `${foundation}.earlierOn`, help: `${foundation}.earlierHelp`, optional: true}),
+  earlierOn: field.actDay({label: `${foundation}.earlierOn`, help: `${foundation}.earlierHelp`, optional: true}),
   earlierBy: field.select(approvers, 'audit.approver', {label: `${foundation}.earlierBy`, optional: true}),
   earlierLetter: field.text(120, {label: `${foundation}.earlierLetter`, optional: true}),
 }
