@@ -33,7 +33,7 @@ export const appointmentFacts = {
 }
 
 export const resignationFacts = {
-  submittedOn: fact('submittedOn', {kind: 'date'}, optionalThaiDate().optional()),
+  submittedOn: fact('submittedOn', field.actDay().widget, optionalThaiDate().optional()),
   politicalOrElection: fact('politicalOrElection', yesOrNo, answer().optional()),
   heldDays: fact('heldDays', {kind: 'number'}, optionalWholeNumber(0, 9999).optional()),
 }

@@ -139,3 +139,15 @@ test('a resignation is asked for its notice, and its order may still be put righ
   await runJobs(deps)
   t.is((await said(hr, order))[0]?.outcome, 'met')
 })
+
+test('the day of a letter of resignation is listed as recorded later, and asked back if it is far', async (t) => {
+  const all = await house(t)
+  const {deps, hr, as} = all
+  await drafted(all, {kind: 'resign'}, {submittedOn: '10/1/2570', heldDays: '0', politicalOrElection: 'no'})
+  const auditor = await as('auditor')
+  t.like((await auditor.getJson('/recorded-later')).json().items, [{cells: {2: {text: '5'}}}])
+  const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
+  const place = `/personnel/orders/lines/${id}/facts`
+  const mistyped = {...(await answers(hr, place)), submittedOn: '10/1/2569', confirmed: 'none'}
+  t.regex((await hr.post(place, mistyped)).text, /เดือนและปีถูกต้องหรือไม่/)
+})
