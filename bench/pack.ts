@@ -30,7 +30,7 @@ for (let at = 0; at < 12; at++)
 const line = 'ผู้ประเมินและผู้รับการประเมินตกลงตัวชี้วัดและค่าเป้าหมายร่วมกัน ข้อ'
 const page = (file: number, number: number) =>
   Array.from({length: 30}, (_, at) => `${line} ${file}.${number}.${at}`).join('\n')
-const files = []
+const files: Uint8Array[] = []
 for (let file = 0; file < 30; file++) {
   const each = await enclosure('เอกสาร.pdf', ...Array.from({length: 10}, (_, number) => page(file, number)))
   await attach(t, secretary, items[file % 12] ?? '', each)

@@ -52,7 +52,7 @@ export {type Column, type ListPlace, listPage, type Named} from './lists/list-pa
 export {pagerOf, withQuery} from './lists/paging.ts'
 export {sendWorkbook} from './lists/send-workbook.ts'
 export {type DefinePages, pages, preloadPages, publicRoutesOf, routesOf} from './module-routes.ts'
-export {shedLoad} from './overload.ts'
+export {leaveQueue, shedLoad} from './overload.ts'
 export {type Panel, type PanelsFor, panelsOf} from './panels.ts'
 export {type Portal, portals, portalsOf, routesBehind} from './portals.ts'
 export {assets, pdfjsUrl} from './rendering/assets.ts'

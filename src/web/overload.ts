@@ -19,6 +19,11 @@ const mostTakingInMs = 150
 
 type Waiting = PromiseWithResolvers<void> & {since: number}
 
+const leaving = new WeakMap<object, () => void>()
+
+/** For a request that will wait long for another thread: it then takes no other reader's turn. */
+export const leaveQueue = (ctx: object): void => leaving.get(ctx)?.()
+
 export function shedLoad(limits = overloadLimits): Middleware {
   const queue: Waiting[] = []
   let arrived = 0
@@ -61,10 +66,14 @@ export function shedLoad(limits = overloadLimits): Middleware {
     else queue.push(waiting)
     if (!isServing) void serveQueue()
     await waiting.promise
+    leaving.set(ctx, () => {
+      leaving.delete(ctx)
+      underWay -= 1
+    })
     try {
       await next()
     } finally {
-      underWay -= 1
+      leaveQueue(ctx)
     }
   }
 }

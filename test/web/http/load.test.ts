@@ -4,7 +4,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import Koa, {type Middleware} from 'koa'
 import {Refusal} from '#lib'
-import {compress, shedLoad} from '#web'
+import {compress, leaveQueue, shedLoad} from '#web'
 
 async function served(t: ExecutionContext, ...steps: Middleware[]): Promise<string> {
   const app = new Koa()
@@ -63,4 +63,21 @@ test('past its capacity the program refuses those who wait to read, saves all th
   t.deepEqual(await Promise.all([ask('/'), ask('/'), ask('/', 'POST')]), ['busy', 'busy', 'done'])
   stuck.resolve()
   t.deepEqual([await slow, await ask('/')], ['done', 'done'])
+})
+
+test('a request that has left the queue holds nobody up', async (t) => {
+  const stuck = Promise.withResolvers<void>()
+  const begun = Promise.withResolvers<void>()
+  const url = await served(t, shedLoad({batch: 1, underWay: 1, waitMs: 20}), async (ctx) => {
+    ctx.body = 'done'
+    if (ctx.path !== '/slow') return
+    leaveQueue(ctx)
+    begun.resolve()
+    await stuck.promise
+  })
+  const slow = fetch(`${url}/slow`)
+  await begun.promise
+  t.is((await fetch(url)).status, 200)
+  stuck.resolve()
+  t.is((await slow).status, 200)
 })

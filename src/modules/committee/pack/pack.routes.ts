@@ -3,7 +3,7 @@ import {type Deps, recordSeen} from '#core'
 import {forbidden, notFound} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {fileSize} from '#services/files'
-import {type Ctx, field, formGroup, type Routes, readerOf, show, withQuery} from '#web'
+import {type Ctx, field, formGroup, leaveQueue, type Routes, readerOf, show, withQuery} from '#web'
 import {isOver} from '../meeting/meeting.ts'
 import {editableMeetingOf, mayEdit, meetingCrumbs, meetingOf, seatOptions} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
@@ -45,6 +45,7 @@ async function orderOf(ctx: Ctx, deps: Deps): Promise<PackOrder> {
 
 async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await orderOf(ctx, deps)
+  leaveQueue(ctx)
   const {pack, pieces, size} = await makePack(deps, order)
   await recordSeen(deps, order.caller, (tx) => recordDownload(tx, pack))
   const {committeeName, number, year} = pack.row
