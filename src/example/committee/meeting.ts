@@ -5,6 +5,8 @@ import {clockAt} from '#lib'
 import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {ItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
 import {addAttachments} from '#modules/committee/agenda/agenda-papers.actions.ts'
+import {readEnclosures} from '#modules/committee/agenda/enclosure.ts'
+import {unreadEnclosures} from '#modules/committee/agenda/papers.store.ts'
 import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
 import {committeesFor} from '#modules/committee/meeting/meeting.store.ts'
 import {replyToNotice, sendNotice} from '#modules/committee/meeting/notice.actions.ts'
@@ -194,6 +196,7 @@ export async function callNextMeeting(house: House, offered: readonly Matter[]):
     ],
     'มห 0017/ว 88',
   )
+  await readEnclosures(house.deps, house.caller, await unreadEnclosures(house.deps.db, null))
   const [chair] = next.seats
   if (chair)
     await transact(house.deps, house.caller, (tx) =>

@@ -5,12 +5,15 @@ import {appendEvents} from '#core/trail/trail.store.ts'
 import {newId} from '#lib'
 import {fileName, filesOfRecord, wholeFile} from '#services/files'
 import {planJob, runJobs} from '#services/jobs'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {serve} from '../../support/app.ts'
+import {pagesAt, pdfOf} from '../../support/pdf.ts'
+import {signedIn} from '../../support/people.ts'
+import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {slow} from '../../support/slow.ts'
 import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
-async function oldFile(db: Deps['db'], subject: string, subjectId: string, name: string): Promise<void> {
-  const {bytes} = pdfNamed(name)
+async function oldFile(db: Deps['db'], subject: string, subjectId: string, name: string, bytes: Buffer = pdfNamed(name).bytes) {
   const id = newId()
   const at = new Date().toISOString()
   const content = {size: bytes.length, sha256: createHash('sha256').update(bytes).digest('hex'), chunks: 1, sealed: 0}
@@ -89,3 +92,15 @@ test.serial('an upgrade encrypts the files of secret records, and brings papers 
   await runJobs(deps)
   t.deepEqual(await fileEvents(), before, 'done again, it changes nothing')
 })
+
+for (const format of formats)
+  slow(test.serial)(`items and enclosures of format ${format} are found, and are in the pack`, async (t) => {
+    const db = await releasedDatabase(t, format)
+    const item = await db.selectFrom('agendaItem').selectAll().where('secrecy', '=', 'open').executeTakeFirstOrThrow()
+    await oldFile(db, 'AgendaItem', item.id, 'เดิม.pdf', await pdfOf(['ข้อความในเอกสารเดิม']))
+    const deps = await upgraded(db)
+    const secretary = await signedIn(deps, await serve(t, deps), 'secretary')
+    for (const q of [item.title, 'ข้อความในเอกสารเดิม'])
+      t.true((await secretary.getJson(`/search?q=${encodeURIComponent(q)}`)).text.includes(`/items/${item.id}`), q)
+    t.regex((await pagesAt(secretary, `/meetings/${item.meetingId}/pack.pdf`)).join(), /ข้อความในเอกสารเดิม/)
+  })

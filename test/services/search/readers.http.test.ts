@@ -51,6 +51,9 @@ async function recordsIn(db: Reader): Promise<Known[]> {
     const texts = [`${it.number}/${it.year}`, committees.get(it.committeeId)?.name, it.place, it.noticeLetter]
     add('meetings', [`/meetings/${it.id}`], ...texts)
   }
+  for (const it of items.values())
+    if (it.state !== 'withdrawn')
+      add('items', [`/meetings/${it.meetingId}/items/${it.id}`], it.title, it.background, it.proposal)
   for (const it of await all('resolution'))
     add(
       'resolutions',
