@@ -140,5 +140,5 @@ test('each person of the example finds exactly those records whose pages open fo
     }
     for (const {reference} of dockets) t.deepEqual(await found(client, reference), [], accountName)
   }
-  t.deepEqual([shown.size, withheld.size], [9, 9])
+  t.deepEqual([shown.size, withheld.size], [10, 10])
 })
