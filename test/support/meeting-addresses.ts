@@ -1,4 +1,4 @@
-import type {May} from './addresses.ts'
+import type {May, Who} from './addresses.ts'
 
 const keeps: May = ['secretary']
 /** Members follow the meetings of their committee too, but none of these people has a seat. */
@@ -6,6 +6,9 @@ const follows: May = ['secretary']
 
 /** Those who keep records that can be offered to a committee. */
 const offers: May = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer']
+
+/** Those whom a task or a letter can reach by their role. */
+const answers: Who[] = ['governor', 'head-of-office', 'unit-head', 'unit-contact']
 
 const draftsOrders: May = ['hr-head', 'hr-officer']
 
@@ -15,6 +18,15 @@ export const meetingAddresses: Record<string, May> = {
   'GET /resolutions/tasks': follows,
   'GET /resolutions/tasks/:id': keeps,
   'POST /resolutions/tasks/:id': keeps,
+  'GET /assignments': answers,
+  'GET /assignments/tasks/:id': [...answers, 'secretary'],
+  'GET /assignments/tasks/:id/answer': answers,
+  'POST /assignments/tasks/:id/answer': answers,
+  'GET /assignments/letters/:id': [...answers, 'secretary'],
+  'GET /assignments/letters/:id/answer': answers,
+  'POST /assignments/letters/:id/answer': answers,
+  'GET /oversight/:id/letters/:letter/answer/withdrawal': keeps,
+  'POST /oversight/:id/letters/:letter/answer/withdrawal': keeps,
   'GET /resolutions/:id': follows,
   'GET /resolutions/:id/letters/new': keeps,
   'POST /resolutions/:id/letters': keeps,

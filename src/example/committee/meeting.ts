@@ -18,7 +18,12 @@ import {addDays, type Day} from '#thai'
 
 export type House = {deps: Deps; caller: Caller; committeeId: string}
 type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}}
-type Dealt = Matter & {discussion?: string; vote?: Partial<VoteInput>; dissent?: string; task?: string}
+type Dealt = Matter & {
+  discussion?: string
+  vote?: Partial<VoteInput>
+  dissent?: string
+  task?: {what: string; who: string; days: number}
+}
 
 const planned = (committeeId: string, heldOn: Day) => ({
   committeeId,
@@ -125,8 +130,9 @@ async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefine
   await resolve(tx, id, itemId, {...vote, choices: [], ...matter.vote})
   const dissenter = there.at(-1)
   if (matter.dissent && dissenter) await recordDissent(tx, id, itemId, {memberId: dissenter.id, reason: matter.dissent})
-  if (matter.task)
-    await addTask(tx, id, itemId, {what: matter.task, who: 'สำนักงานจังหวัดมุกดาหาร', dueOn: addDays(tx.today, 30)})
+  if (!matter.task) return
+  const {what, who, days} = matter.task
+  await addTask(tx, id, itemId, {what, who, dueOn: addDays(tx.today, days)})
 }
 
 async function subCommission(house: House, today: Day): Promise<void> {
@@ -142,7 +148,7 @@ async function subCommission(house: House, today: Day): Promise<void> {
         background: 'กลุ่มงานบริหารทรัพยากรบุคคลสำรวจความต้องการพัฒนาของส่วนราชการ 32 แห่งแล้ว',
         proposal: 'เห็นชอบแนวทางการพัฒนาข้าราชการในจังหวัดตามที่เสนอ',
         vote: {},
-        task: 'แจ้งส่วนราชการในจังหวัดถือปฏิบัติ',
+        task: {what: 'แจ้งส่วนราชการในจังหวัดถือปฏิบัติ', who: 'สำนักงานจังหวัดมุกดาหาร', days: 30},
       },
     ],
     'มห 0017/ว 3120',
@@ -167,6 +173,7 @@ async function subCommission(house: House, today: Day): Promise<void> {
         discussion: 'กรรมการฝ่ายหนึ่งเห็นว่าควรใช้เกณฑ์เดิมเพื่อให้เปรียบเทียบกันได้ อีกฝ่ายเห็นว่าควรเพิ่มน้ำหนักงานบริการประชาชน',
         vote: {way: 'show', for: 3, against: 3, casting: 'for'},
         dissent: 'เกณฑ์เดิมให้น้ำหนักงานบริการประชาชนน้อยเกินไป',
+        task: {what: 'ตรวจสอบวงเงินรางวัลสำหรับข้าราชการพลเรือนดีเด่น', who: 'สำนักงานคลังจังหวัดมุกดาหาร', days: 45},
       },
     ],
     'มห 0017/ว 3402',

@@ -45,10 +45,17 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   await on(visitedOn, (tx) => recordVisit(tx, road, visit, []))
   const sentOn = addDays(today, -33)
   const text = 'ติดตั้งป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง และเร่งรัดงานให้ทันแผน'
-  const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text}
+  const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, ownerUnitId: null, dueOn: null}
   await on(sentOn, (tx) => recordLetter(tx, road, null, advice))
   const [letter] = await lettersOf(deps.db, [road])
   const answeredOn = addDays(today, -18)
-  const answer = {answeredOn, answerLetter: null, answer: 'ติดตั้งป้ายแล้ว ผู้รับจ้างเพิ่มเครื่องจักรหนึ่งชุด', version: 1}
+  const answer = {
+    answeredOn,
+    answerLetter: null,
+    answer: 'ติดตั้งป้ายแล้ว ผู้รับจ้างเพิ่มเครื่องจักรหนึ่งชุด',
+    version: 1,
+    files: [],
+    wrongScans: [],
+  }
   await on(answeredOn, (tx) => recordAnswer(tx, {projectId: road, id: letter?.id ?? ''}, answer))
 }

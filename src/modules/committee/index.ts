@@ -6,6 +6,9 @@ import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
 import {itemSubject} from './agenda/agenda-item.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
+import {assignmentAbilities, assignmentTies} from './assignment/assignment.abilities.ts'
+import {assignmentRecords} from './assignment/assignment.store.ts'
+import {assignmentsPath, letterSubject, taskSubject} from './assignment/assignment.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, followSeatsJob} from './committee/committee.ts'
@@ -45,11 +48,14 @@ export const committee: Module = {
     closed: /^\/meetings\/.*\/(note|vote|secrecy)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
-  abilities,
+  abilities(define) {
+    abilities(define)
+    assignmentAbilities(define)
+  },
   scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
-  ties: committeeTies,
+  ties: async (...args) => ({...(await committeeTies(...args)), ...(await assignmentTies(...args))}),
   pages: {
-    under: ['committees', 'meetings', 'resolutions', 'oversight'],
+    under: ['committees', 'meetings', 'resolutions', 'oversight', 'assignments'],
     read: async () => (await import('./routes.ts')).routes,
   },
   records: {
@@ -60,6 +66,7 @@ export const committee: Module = {
     ...resolutions.record,
     ...allMinutes.record,
     ...oversightRecords,
+    ...assignmentRecords,
   },
   paperActs: {
     'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingHeld,
@@ -80,6 +87,7 @@ export const committee: Module = {
   panels: lazy(async () => (await import('./panels.ts')).panels),
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  tasks: lazy(async () => (await import('./assignment/assignment.tasks.ts')).assignmentTasks),
   calendar: {entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
   briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),
   listeners: (deps) => [
@@ -94,6 +102,10 @@ export const committee: Module = {
     {
       hears: [itemSubject],
       listen: lazy(async () => (await import('./agenda/follow-papers.ts')).followAttachments(deps)),
+    },
+    {
+      hears: [itemSubject, resolutionSubject, meetingSubject, 'OversightProject'],
+      listen: lazy(async () => (await import('./follow-up/follow-up.listener.ts')).followUpChanges(deps)),
     },
     {hears: ['Order'], listen: lazy(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],
@@ -127,6 +139,15 @@ export const committee: Module = {
       order: 2,
       under: [resolutionsPath],
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', meetingSubject),
+    },
+    {
+      label: 'assignment.many',
+      href: assignmentsPath,
+      group: 'committees',
+      order: 3,
+      shows: (ability, actor) =>
+        actor.kind === 'account' &&
+        (canSome(ability, 'answer', taskSubject) || canSome(ability, 'answer', letterSubject)),
     },
   ],
 }

@@ -2,6 +2,7 @@ import type {DefinePages} from '#web'
 import {agendaRoutes} from './agenda/agenda-item.routes.ts'
 import {copyRoutes} from './agenda/item-copy.routes.ts'
 import {noteRoutes} from './agenda/item-note.routes.ts'
+import {assignmentRoutes} from './assignment/assignment.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
 import {memberRoutes} from './committee/member.routes.ts'
 import {correctionRoutes} from './correction/correction.routes.ts'
@@ -35,6 +36,7 @@ export const routes: DefinePages = (router, deps) => {
   roomRoutes(router, deps)
   correctionRoutes(router, deps)
   registerRoutes(router, deps)
+  assignmentRoutes(router, deps)
   citationRoutes(router, deps)
   resolutionRoutes(router, deps)
   resolutionLetterRoutes(router, deps)

@@ -209,6 +209,7 @@ export type BallotTable = {
   reason: string | null
 }
 
+/** Until `doneOn`, `outcome` is the owner's report of progress. `answeredOn` is null if the secretary recorded it. */
 export type ResolutionTaskTable = Recorded & {
   id: string
   resolutionId: string
@@ -217,6 +218,10 @@ export type ResolutionTaskTable = Recorded & {
   itemId: string
   what: string
   who: string
+  ownerUnitId: string | null
+  ownerOfficialId: string | null
+  answeredOn: string | null
+  answeredByName: string | null
   dueOn: string | null
   doneOn: string | null
   outcome: string | null

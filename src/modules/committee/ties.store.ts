@@ -43,6 +43,27 @@ export async function itemsBarred(db: Reader, actor: Actor, seats: readonly OwnS
   return withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
 }
 
+/** For the owner of a task, who need not be on the committee: the items that name him or from which he is recused. */
+export async function itemsClosedTo(db: Reader, actor: Actor): Promise<string[]> {
+  const seats = hasRole(actor, 'committee-member') ? await seatsOfActor(db, actor) : []
+  const naming = actor.officialId === null ? [] : await itemsNaming(db, {officialId: actor.officialId})
+  return withFollowUps(db, [...naming.map(({itemId}) => itemId), ...(await itemsBarred(db, actor, seats))])
+}
+
+const followUpsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('agendaItem').select('id').where('sourceId', 'in', ids),
+)
+
+/** Adds the items that follow these up on later agendas, because they repeat what was resolved. */
+export async function withFollowUps(db: Reader, ids: readonly string[]): Promise<string[]> {
+  const all = new Set(ids)
+  for (let earlier = [...all]; earlier.length > 0; ) {
+    earlier = (await followUpsOf(db, {ids: earlier})).map(({id}) => id).filter((id) => !all.has(id))
+    for (const id of earlier) all.add(id)
+  }
+  return [...all]
+}
+
 const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('agendaItem').select('carriedFrom').where('id', 'in', ids),
 )
@@ -94,7 +115,7 @@ export async function itemsEntrusted(
   return chaired.length === 0 ? [] : itemsAboutSecretary(db, {chaired})
 }
 
-/** The secret items that were copied from these committees' minutes on paper. */
+/** The secret items that were copied from these committees' minutes on paper, and follow-ups of removed ones. */
 export const secretCopiesOf = cachedQuery((db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
   db
     .selectFrom('meeting')
@@ -102,5 +123,15 @@ export const secretCopiesOf = cachedQuery((db: Reader, {committeeIds}: {committe
     .select('agendaItem.id')
     .where('meeting.committeeId', 'in', committeeIds)
     .where('meeting.secret', '=', 1)
-    .where('agendaItem.secrecy', '<>', 'open'),
+    .where('agendaItem.secrecy', '<>', 'open')
+    .unionAll(
+      db
+        .selectFrom('agendaItem')
+        .leftJoin('agendaItem as origin', 'origin.id', 'agendaItem.sourceId')
+        .select('agendaItem.id')
+        .where('agendaItem.committeeId', 'in', committeeIds)
+        .where('agendaItem.sourceSubject', '=', 'AgendaItem')
+        .where('agendaItem.secrecy', '<>', 'open')
+        .where('origin.id', 'is', null),
+    ),
 )

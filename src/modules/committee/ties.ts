@@ -2,7 +2,7 @@
 // secretary.
 
 import {hasRole, type Ties, type TiesOf} from '#core'
-import {itemsBarred, itemsEntrusted, seatsOfActor, secretCopiesOf} from './ties.store.ts'
+import {itemsBarred, itemsEntrusted, seatsOfActor, secretCopiesOf, withFollowUps} from './ties.store.ts'
 
 declare module '#core' {
   interface TieLists {
@@ -31,8 +31,11 @@ export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
     committeeIds.length > 0 ? secretCopiesOf(db, {committeeIds}) : [],
   ])
   return {
-    [barredItems]: barred,
-    [secretCopies]: secret.map(({id}) => id),
+    [barredItems]: await withFollowUps(db, barred),
+    [secretCopies]: await withFollowUps(
+      db,
+      secret.map(({id}) => id),
+    ),
     [entrustedItems]: entrusted.map(({id}) => id),
     [entrustedMeetings]: [...new Set(entrusted.map(({meetingId}) => meetingId))],
   }

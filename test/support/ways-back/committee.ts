@@ -34,6 +34,8 @@ export const committeeWaysBack: Record<string, WayBack> = {
   oversight_letter: [
     '/oversight/:id/letters/:letter',
     '/oversight/:id/letters/:letter/answer',
+    '/oversight/:id/letters/:letter/answer/withdrawal',
+    '/assignments/letters/:id/answer',
     '/oversight/:id/letters/:letter/removal',
   ],
   oversight_project: ['/oversight/:id/edit', '/oversight/:id/removal'],
@@ -41,6 +43,6 @@ export const committeeWaysBack: Record<string, WayBack> = {
   recusal: [`${item}/recusals/:recusal/lifting`, `${item}/correction`],
   resolution: [`${item}/vote`, `${item}/vote/withdrawal`, `${item}/wording`],
   resolution_letter: ['/resolutions/:id/letters/:letter', '/resolutions/:id/letters/:letter/removal'],
-  resolution_task: ['/resolutions/tasks/:id/correction'],
+  resolution_task: ['/resolutions/tasks/:id/correction', '/assignments/tasks/:id/answer'],
   resolution_trigram: {derived: 'It is the search index of the resolutions.'},
 }

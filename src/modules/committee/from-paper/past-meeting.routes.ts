@@ -1,10 +1,12 @@
 // The forms that record a past meeting from its minutes, and put it right.
+
 import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {type Ctx, type FormModel, field, formGroup, type Routes} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemRoute} from '../agenda/item-reading.ts'
+import {ownerWidget} from '../assignment/owner.ts'
 import {committeesFor, meetings} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, idIn, meetingCrumbs} from '../meeting/meeting-reading.ts'
@@ -59,6 +61,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     path: `${one}/resolutions/new`,
     requireOpen: requireFromPaper,
     fields: pastResolutionFields,
+    widgets: ({unitId}) => ownerWidget(deps.db, unitId),
     check: (input, {heldOn}) => followUpProblems(input, heldOn),
     run: async (tx, {id}, input) => copyResolution(tx, await lockedPastMeeting(tx, id, null), input),
   })

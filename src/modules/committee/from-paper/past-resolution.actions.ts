@@ -1,11 +1,15 @@
 // Resolutions that are copied from minutes on paper. How the members voted is not recorded.
+
 import type {Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
-import {filesOfRecord, removeFile} from '#services/files'
 import {withdrawMarks} from '#services/from-paper'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {removeFiles} from '../assignment/assignment.actions.ts'
+import {taskSubject} from '../assignment/assignment.ts'
+import {ownerFinder} from '../assignment/owner.ts'
+import {followUp} from '../follow-up/follow-up.actions.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {resolutionOfItem, resolutions, tasks, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
@@ -40,8 +44,10 @@ export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text
   const taken = {...uncounted, itemId, meetingId, committeeId, unitId, text, resolvedOn: heldOn}
   const resolutionId = await resolutions.add(tx, 'edit', taken, 'copied')
   await shelveResolution(tx.db, heldOn, [text, title])
-  if (who !== null)
-    await tasks.add(tx, {resolutionId, committeeId, unitId, itemId, what: text, who, dueOn}, 'task-given')
+  if (who !== null) {
+    const {owner} = await (await ownerFinder(tx.db, unitId))(who)
+    await tasks.add(tx, {resolutionId, committeeId, unitId, itemId, what: text, ...owner, dueOn}, 'task-given')
+  }
   if (meeting.secret) await renewAbilities(tx)
   return {id: resolutionId, itemId}
 }
@@ -51,9 +57,14 @@ export async function removeWithTasks(tx: Tx, resolution: ResolutionTable, reaso
   const {id} = resolution
   if ((await lettersOf(tx.db, id)).length > 0) throw conflict('pastMeeting.problem.told')
   await withdrawMarks(tx, {subject: resolutionSubject, id}, reason)
-  for (const file of await filesOfRecord(tx.db, resolutionSubject, id)) await removeFile(tx, file.id, reason)
-  for (const task of await tasksOf(tx.db, id)) await tasks.remove(tx, task, 'task-removed', {reason})
+  await removeFiles(tx, resolutionSubject, id, reason)
+  for (const task of await tasksOf(tx.db, id)) {
+    await removeFiles(tx, taskSubject, task.id, reason)
+    await tasks.remove(tx, task, 'task-removed', {reason})
+  }
   await resolutions.remove(tx, resolution, 'removed', {reason})
+  // the listener cannot find the committee of a resolution that is gone
+  await followUp(tx, resolution.committeeId)
 }
 
 /** A copied resolution goes with its item. @throws Refusal conflict */

@@ -1,10 +1,12 @@
 // Open resolutions from a table, all or none. Their meetings are recorded from paper, unless they are already.
+
 import type {Caller, Deps, Tx} from '#core'
 import {invalidField} from '#lib'
 import {type About, type Intake, wholeTable} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {allItems} from '../agenda/agenda-item.store.ts'
+import {type FindOwner, ownerFinder} from '../assignment/owner.ts'
 import {editableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
 import {meetingNumbered, meetings} from '../meeting/meeting.store.ts'
@@ -39,16 +41,17 @@ async function meetingOfRow(tx: Tx, deps: Deps, committee: CommitteeTable, row: 
 }
 
 /** Rows with the same matter and wording are tasks of one resolution. @returns its id @throws Refusal invalid */
-async function addRow(tx: Tx, meeting: MeetingTable, row: ResolutionRow): Promise<string> {
-  const {title, text, who, dueOn} = row
+async function addRow(tx: Tx, meeting: MeetingTable, row: ResolutionRow, findOwner: FindOwner): Promise<string> {
+  const {title, text, dueOn} = row
+  const {owner} = await findOwner(row.who)
   const what = row.what ?? text
   const item = (await allItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
   const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
   const {id, itemId} = known ?? (await copyResolution(tx, meeting, {title, text, who: null, dueOn: null}))
-  if ((await tasksOf(tx.db, id)).some((task) => task.who === who && task.what === what))
+  if ((await tasksOf(tx.db, id)).some((task) => [row.who, owner.who].includes(task.who) && task.what === what))
     throw invalidField('who', 'pastMeeting.problem.taskThere')
   const {committeeId, unitId} = meeting
-  await tasks.add(tx, {resolutionId: id, committeeId, unitId, itemId, what, who, dueOn}, 'task-given')
+  await tasks.add(tx, {resolutionId: id, committeeId, unitId, itemId, what, ...owner, dueOn}, 'task-given')
   return id
 }
 
@@ -62,10 +65,11 @@ export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: Ab
     atOnce: true,
     async take(tx, _, table) {
       const committee = await editableCommittee(tx, id)
+      const findOwner = await ownerFinder(tx.db, unitId)
       const ids = await wholeTable(table, resolutionsForm.columns, async (values) => {
         const {data: row, error} = resolutionRow.safeParse(values)
         if (!row) return {problems: zodProblems(error)}
-        return {data: await addRow(tx, await meetingOfRow(tx, deps, committee, row), row)}
+        return {data: await addRow(tx, await meetingOfRow(tx, deps, committee, row), row, findOwner)}
       })
       const values = {resolutions: new Set(ids).size, tasks: ids.length}
       return {location: tasksPath, flash: {key: 'pastMeeting.form.import.said', values}}

@@ -1,9 +1,17 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
+import {provinceOfUnit} from '#modules/personnel'
+import {changeFiles, removeFiles} from '../assignment/assignment.actions.ts'
+import {letterSubject} from '../assignment/assignment.ts'
 import {letters, lettersOf} from './letter.store.ts'
 import {editableProject} from './oversight.actions.ts'
 import type {AnswerInput, LetterInput} from './oversight.fields.ts'
 import {visitsOf} from './oversight.store.ts'
+
+/** Who is to answer. The form has checked that a chosen unit is one of the province. */
+const ownerOf = async (tx: Tx, unitId: string, {addressee, ownerUnitId}: LetterInput) => ({
+  ownerUnitId: addressee === 'governor' ? await provinceOfUnit(tx.db, unitId) : ownerUnitId,
+})
 
 /** Records a letter that was sent: advice, or with `visitId` a notice of what that visit found. */
 export async function recordLetter(
@@ -19,7 +27,8 @@ export async function recordLetter(
     const sent = await lettersOf(tx.db, [projectId])
     if (sent.some((letter) => letter.visitId === visitId)) throw conflict('oversight.problem.toldAlready')
   }
-  await letters.add(tx, {...input, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
+  const owner = await ownerOf(tx, unitId, input)
+  await letters.add(tx, {...input, ...owner, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
 }
 
 async function editableLetter(tx: Tx, projectId: string, id: string, version: number) {
@@ -38,11 +47,22 @@ export async function changeLetter(
   {version, ...changes}: LetterInput & {version: number},
 ): Promise<void> {
   const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
-  await letters.change(tx, row, changes, 'letter-changed', {unitId})
+  await letters.change(tx, row, {...changes, ...(await ownerOf(tx, unitId, changes))}, 'letter-changed', {unitId})
 }
 
 /** Records the answer to a letter, or corrects it. */
-export async function recordAnswer(tx: Tx, which: Which, {version, ...answer}: AnswerInput): Promise<void> {
+export async function recordAnswer(tx: Tx, which: Which, input: AnswerInput): Promise<void> {
+  const {version, answeredOn, answerLetter, answer} = input
   const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
-  await letters.change(tx, row, answer, 'answered', {unitId})
+  await letters.change(tx, row, {answeredOn, answerLetter, answer, answeredByName: null}, 'answered', {unitId})
+  await changeFiles(tx, {subject: letterSubject, subjectId: row.id, unitId}, input)
+}
+
+/** Takes back an answer with its files, so that the letter waits again. @throws Refusal conflict: it has none */
+export async function withdrawAnswer(tx: Tx, which: Which, {reason, version}: {reason: string; version: number}) {
+  const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
+  if (row.answeredOn === null) throw conflict('oversight.noAnswer')
+  const none = {answeredOn: null, answerLetter: null, answer: null, answeredByName: null}
+  await letters.change(tx, row, none, 'answer-withdrawn', {unitId, reason})
+  await removeFiles(tx, letterSubject, row.id, reason)
 }

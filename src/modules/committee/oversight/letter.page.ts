@@ -1,4 +1,5 @@
 import type {Translate} from '#core'
+import {assignedLetterPath} from '../assignment/assignment.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -19,6 +20,8 @@ export function letterShown(row: OversightLetterTable, project: OversightProject
     letter: row.letter,
     sentOn: row.sentOn,
     text: row.text,
+    dueOn: row.dueOn,
+    href: assignedLetterPath(row.id),
     answer: row.answeredOn === null ? null : {on: row.answeredOn, letter: row.answerLetter, text: row.answer},
     edit: canEdit ? path : null,
     reply: canEdit

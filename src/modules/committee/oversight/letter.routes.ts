@@ -1,9 +1,13 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
+import {filesFor} from '#services/files'
+import {scanChoice, slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Ctx, Routes} from '#web'
 import {problemAt} from '#web/fields'
-import {changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
+import {letterSubject} from '../assignment/assignment.ts'
+import {ownerFinder, unitsAround} from '../assignment/owner.ts'
+import {changeLetter, recordAnswer, recordLetter, withdrawAnswer} from './letter.actions.ts'
 import {addresseeName} from './letter.page.ts'
 import {lettersOf} from './letter.store.ts'
 import {addressees} from './letter.ts'
@@ -11,6 +15,7 @@ import {answerFields, letterFields} from './oversight.fields.ts'
 import {editableProjectOf, projectForms} from './oversight.routes.ts'
 import {visitsOf} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
+import type {OversightProjectTable} from './tables.ts'
 
 const one = projectPath(':id')
 
@@ -27,14 +32,22 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   ] as const)
     form(name, {
       path: `${one}/${path}`,
-      load: (ctx) => projectWithLetter(ctx, deps),
+      load: (ctx) => letterToWrite(ctx, deps),
       fields: letterFields,
-      widgets: ({project}, t) => ({
+      widgets: ({project, units}, t) => ({
+        ownerUnitId: {options: units.map(({id, label}) => ({value: id, label}))},
         addressee: {options: addressees.map((value) => ({value, label: addresseeName(value, project, t)}))},
       }),
       values: ({letter, visit}) => letter ?? (visit ? {} : {addressee: 'agency'}),
+      suggest: ({letter, project}) => (letter ? null : agencyOf(deps, project)),
       version: ({letter}) => letter?.version,
-      check: ({sentOn}, {visit}) => checkDay('sentOn', sentOn, visit?.visitedOn, 'oversight.problem.beforeTheVisit'),
+      check: ({sentOn, dueOn, ownerUnitId}, {visit, units}) => [
+        ...(ownerUnitId && !units.some(({id}) => id === ownerUnitId)
+          ? [problemAt('ownerUnitId', 'form.choiceUnknown')]
+          : []),
+        ...checkDay('sentOn', sentOn, visit?.visitedOn, 'oversight.problem.beforeTheVisit'),
+        ...(sentOn && dueOn && dueOn < sentOn ? [problemAt('dueOn', 'assignment.problem.beforeLetter')] : []),
+      ],
       run: (tx, {project, letter, visit}, input, {version}) =>
         letter
           ? changeLetter(tx, {projectId: project.id, id: letter.id}, {...input, version})
@@ -43,12 +56,9 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     })
   form('answer', {
     path: `${one}/letters/:letter/answer`,
-    async load(ctx) {
-      const {letter, ...record} = await projectWithLetter(ctx, deps)
-      if (!letter) throw notFound()
-      return {...record, letter}
-    },
+    load: (ctx) => sentLetter(ctx, deps),
     fields: answerFields,
+    widgets: async ({letter}, t) => ({wrongScans: scanChoice(await filesFor(deps, letterSubject, letter.id, t))}),
     values: ({letter}) => letter,
     version: ({letter}) => letter.version,
     check: ({answeredOn}, {letter}) =>
@@ -57,6 +67,32 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       recordAnswer(tx, {projectId: project.id, id: letter.id}, {...input, version}),
     flash: 'oversight.said.answered',
   })
+  form('answerWithdrawal', {
+    path: `${one}/letters/:letter/answer/withdrawal`,
+    load: (ctx) => sentLetter(ctx, deps),
+    fields: {reason: slipReason},
+    version: ({letter}) => letter.version,
+    page: () => ({grave: true}),
+    run: (tx, {project, letter}, {reason}, {version}) =>
+      withdrawAnswer(tx, {projectId: project.id, id: letter.id}, {reason, version}),
+  })
+}
+
+/** The unit that the project's agency is, if it is a known one. */
+async function agencyOf({db}: Deps, {unitId, agency}: OversightProjectTable) {
+  const {owner} = await (await ownerFinder(db, unitId))(agency)
+  return {ownerUnitId: owner.ownerUnitId}
+}
+
+async function letterToWrite(ctx: Ctx, deps: Deps) {
+  const record = await projectWithLetter(ctx, deps)
+  return {...record, units: await unitsAround(deps.db, record.project.unitId)}
+}
+
+async function sentLetter(ctx: Ctx, deps: Deps) {
+  const {letter, ...record} = await projectWithLetter(ctx, deps)
+  if (!letter) throw notFound()
+  return {...record, letter}
 }
 
 /** The project of the address, with the letter and the visit it is about, for whoever keeps them. */

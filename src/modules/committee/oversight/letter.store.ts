@@ -6,8 +6,9 @@ export const letters = withEvents('oversightLetter', {
   subject: projectSubject,
   of: 'projectId',
   event: 'committee.oversight',
-  // the event's type says whether it is about a visit
-  unlogged: ['visitId'],
+  as: {ownerUnitId: 'agencyId'},
+  // the event says whether it is about a visit, and who answered
+  unlogged: ['visitId', 'answeredByName'],
 })
 
 /** Letters about these projects that the reader may see, the latest first. */

@@ -1,8 +1,10 @@
 // The fields of a watched project, of a visit to it and of a letter about it.
+
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input, plainOptions, type Versioned} from '#web'
 import {choice, choices, problemAt} from '#web/fields'
+import {answerFiles} from '../assignment/assignment.fields.ts'
 import {addressees} from './letter.ts'
 import {findings} from './oversight.ts'
 
@@ -36,8 +38,15 @@ export const checkVisit = ({visitedOn, members, others}: Partial<VisitInput>, to
 
 export const letterFields = {
   addressee: field.custom({kind: 'radios'}, choice(addressees)),
+  ownerUnitId: field.reference({
+    label: 'assignment.field.ownerUnitId',
+    help: 'assignment.help.ownerUnitId',
+    blank: 'assignment.outsideUnit',
+    optional: true,
+  }),
   letter: field.text(255, {help: 'oversight.field.letterHelp'}),
   sentOn: field.actDay(),
+  dueOn: field.date({label: 'assignment.field.answerBy', optional: true}),
   text: field.textarea(20_000, {rows: 8}),
 }
 export type LetterInput = Input<typeof letterFields>
@@ -46,5 +55,6 @@ export const answerFields = {
   answeredOn: field.actDay(),
   answerLetter: field.text(255, {optional: true}),
   answer: field.textarea(20_000, {rows: 8}),
+  ...answerFiles,
 }
 export type AnswerInput = Versioned<typeof answerFields>

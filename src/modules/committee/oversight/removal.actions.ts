@@ -1,6 +1,8 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
+import {removeFiles} from '../assignment/assignment.actions.ts'
+import {letterSubject} from '../assignment/assignment.ts'
 import {letters, lettersOf} from './letter.store.ts'
 import {editableProject} from './oversight.actions.ts'
 import {projects, visits, visitsOf} from './oversight.store.ts'
@@ -50,4 +52,5 @@ export async function removeVisit(tx: Tx, projectId: string, id: string, reason:
 export async function removeLetter(tx: Tx, projectId: string, id: string, reason: string): Promise<void> {
   const {unitId} = await editableProject(tx, projectId)
   await letters.remove(tx, await letters.locked(tx, id, null, {projectId}), 'letter-removed', {unitId, reason})
+  await removeFiles(tx, letterSubject, id, reason)
 }

@@ -38,7 +38,10 @@ export type OversightVisitTable = Recorded & {
   version: number
 }
 
-/** `visitId`: the visit whose findings the letter reports; null for advice. `letter`: its number. */
+/**
+ * `visitId`: the visit whose findings the letter reports; null for advice. `letter`: its number. `ownerUnitId`: the unit
+ * that is to answer, which for the governor is the province. `answeredByName` is null if the secretary typed the answer.
+ */
 export type OversightLetterTable = Recorded & {
   id: string
   projectId: string
@@ -47,6 +50,9 @@ export type OversightLetterTable = Recorded & {
   letter: string
   sentOn: string
   text: string
+  ownerUnitId: string | null
+  dueOn: string | null
+  answeredByName: string | null
   answeredOn: string | null
   answerLetter: string | null
   answer: string | null

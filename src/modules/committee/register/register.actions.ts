@@ -1,10 +1,15 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {markFromPaper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import {markFromPaper, type PaperAct, removeScans, withdrawMarks} from '#services/from-paper'
+import {removeFiles} from '../assignment/assignment.actions.ts'
+import {hasOwner, taskSubject} from '../assignment/assignment.ts'
+import {checkedOwner} from '../resolution/resolution.actions.ts'
 import {resolutions, tasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {DoneInput, TaskCorrection} from './register.fields.ts'
 import {visibleTask} from './register.store.ts'
+
+const notByOwner = {answeredOn: null, answeredByName: null}
 
 async function editableTask(tx: Tx, id: string) {
   if (!(await visibleTask(tx.db, tx.ability, id))) throw notFound()
@@ -22,7 +27,7 @@ export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInpu
   const row = await editableTask(tx, id)
   if (row.doneOn !== null || row.version !== version) throw conflict('resolutions.problem.changedMeanwhile')
   if (doneOn > tx.today) throw invalidField('doneOn', 'resolutions.problem.notYet')
-  await tasks.change(tx, row, {doneOn, outcome}, 'carried-out')
+  await tasks.change(tx, row, {doneOn, outcome, ...notByOwner}, 'carried-out')
   if (paperNumber === null && scans.length === 0) return
   const on = {subjectId: row.resolutionId, partId: id, unitId: row.unitId}
   await markFromPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
@@ -31,17 +36,26 @@ export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInpu
 /** Its way back is the correction of the task. */
 export const resolutionAnswered: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
 
-/** Corrects a task, takes back its outcome, or removes it. @throws Refusal not-found; conflict; invalid at `dueOn` */
-export async function correctTask(tx: Tx, id: string, input: TaskCorrection): Promise<void> {
+/**
+ * Corrects a task, gives it its owner, takes back its outcome, or removes it.
+ * @returns whether it stays open without an owner @throws Refusal not-found; conflict; invalid at `who` and `dueOn`
+ */
+export async function correctTask(tx: Tx, id: string, input: TaskCorrection): Promise<boolean> {
   const {what, who, dueOn, reopen, remove, reason} = input
   const row = await editableTask(tx, id)
   assertUnchanged(row, input.version)
   if (reopen || remove) await withdrawMarks(tx, {subject: resolutionSubject, id: row.resolutionId, partId: id}, reason)
-  if (remove) return tasks.remove(tx, row, 'task-removed', {reason})
-  const {resolvedOn} = await resolutions.locked(tx, row.resolutionId, null)
-  if (dueOn !== null && dueOn < resolvedOn)
-    throw invalidField('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn})
-  await tasks.change(tx, row, {what, who, dueOn, ...(reopen ? {doneOn: null, outcome: null} : {})}, 'task-corrected', {
-    reason,
-  })
+  if (remove) {
+    await removeFiles(tx, taskSubject, id, reason)
+    await tasks.remove(tx, row, 'task-removed', {reason})
+    return false
+  }
+  const {ownerUnitId, ownerOfficialId} = row
+  // the owner may have another name by now
+  const known = who === row.who && hasOwner(row) ? {ownerUnitId, ownerOfficialId} : undefined
+  const owner = await checkedOwner(tx, await resolutions.locked(tx, row.resolutionId, null), input, known)
+  const unanswered = reopen ? {doneOn: null, outcome: null, ...notByOwner} : {}
+  await tasks.change(tx, row, {what, dueOn, ...owner, ...unanswered}, 'task-corrected', {reason})
+  await removeScans(tx, taskSubject, id, input)
+  return !hasOwner(owner) && (reopen === true || row.doneOn === null)
 }

@@ -1,5 +1,6 @@
 import {paperFields} from '#services/from-paper'
 import {field, type Versioned} from '#web'
+import {answerFiles} from '../assignment/assignment.fields.ts'
 import {taskFields} from '../resolution/resolution.fields.ts'
 
 export const doneFields = {
@@ -13,6 +14,7 @@ export type DoneInput = Versioned<typeof doneFields>
 export const taskCorrectionFields = {
   ...taskFields,
   reopen: field.omissible(field.checkbox()),
+  wrongScans: answerFiles.wrongScans,
   remove: field.checkbox(),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
 }

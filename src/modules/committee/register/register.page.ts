@@ -1,6 +1,7 @@
 import {can, canSome, type Translate} from '#core'
 import {type PersonalReader, pagerOf, withQuery} from '#web'
 import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
+import {assignedTaskPath, hasOwner} from '../assignment/assignment.ts'
 import {decidedIn} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {ResolutionRow, TaskRow} from './register.store.ts'
@@ -88,17 +89,22 @@ export function tasksPage(rows: TaskRow[], {ability, today, t}: PersonalReader) 
     lead: t('resolutions.tasks.lead'),
     ...tabsOf('tasks', t),
     items: rows.map((row) => {
+      const canEdit = can(ability, 'edit', resolutionSubject, row)
       const late = row.dueOn !== null && row.dueOn < today
       return {
         id: row.id,
         href: itemPath({id: row.itemId, meetingId: row.meetingId}),
         what: row.what,
         who: row.who,
+        state: assignedTaskPath(row.id),
+        hasOwner: hasOwner(row),
+        reportedOn: row.answeredOn,
+        giveOwner: canEdit && !hasOwner(row) ? `${taskPath(row.id)}/correction` : null,
         about: row.title,
         committee: row.committeeName,
         dueOn: row.dueOn,
         badge: late ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
-        done: can(ability, 'edit', resolutionSubject, row) ? taskPath(row.id) : null,
+        done: canEdit ? taskPath(row.id) : null,
       }
     }),
     next: null,

@@ -1,6 +1,9 @@
 // The card on an item's page that tells how the meeting decided it.
+
 import {confirmButton, type PersonalReader} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
+import {taskBadge} from '../assignment/assignment.page.ts'
+import {assignedTaskPath} from '../assignment/assignment.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {outcomeOf} from '../meeting/now.page.ts'
 import {taskPath} from '../register/register.ts'
@@ -19,8 +22,9 @@ export type DecisionRead = {
 export function decisionOf(
   {sitting, item, ballots, tasks, confirmed}: DecisionRead,
   canEdit: boolean,
-  {t}: PersonalReader,
+  reader: PersonalReader,
 ) {
+  const {t} = reader
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   if (!resolution) return null
   const nameOf = (member: string) => sitting.seats.find((seat) => seat.id === member)?.name ?? ''
@@ -58,6 +62,8 @@ export function decisionOf(
       dueOn,
       doneOn,
       outcome,
+      href: assignedTaskPath(id),
+      badge: taskBadge({doneOn, outcome, dueOn}, reader),
       correct: canEdit ? `${taskPath(id)}/correction` : null,
     })),
     correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,

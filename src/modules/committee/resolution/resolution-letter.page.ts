@@ -15,19 +15,29 @@ const thai = translator('th')
 
 export const itemOf = ({itemId, meetingId}: ToldResolution) => itemPath({id: itemId, meetingId})
 
-/** A new letter lists the tasks that the meeting gave to whom it concerns. */
-export const draftLetter = (resolution: ToldResolution, tasks: readonly ResolutionTaskTable[], concerned: string) => ({
-  text: draftText(tasks, concerned),
+/** A new letter lists the tasks that the meeting gave to whom it concerns, and reminds him of late ones. */
+export const draftLetter = (
+  resolution: ToldResolution,
+  tasks: readonly ResolutionTaskTable[],
+  concerned: string,
+  today: string,
+) => ({
+  text: draftText(tasks, concerned, today),
   signer: thai('resolutionLetter.signer', {committee: afterWord(resolution.committeeName)}),
 })
 
 /** The request that follows the text of the resolution. */
-function draftText(tasks: readonly ResolutionTaskTable[], concerned: string): string {
+function draftText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
   const own = tasks.filter(({who}) => who === concerned)
   const requests = own.map(({what, dueOn}) =>
     thai(dueOn ? 'resolutionLetter.askedBy' : 'resolutionLetter.asked', {what, day: dueOn ?? ''}),
   )
-  return [...requests, thai(own.length > 0 ? 'resolutionLetter.toDo' : 'resolutionLetter.toKnow')].join('\n')
+  const isLate = own.some(({doneOn, dueOn}) => doneOn === null && dueOn !== null && dueOn < today)
+  return [
+    ...requests,
+    ...(isLate ? [thai('assignment.reminder')] : []),
+    thai(own.length > 0 ? 'resolutionLetter.toDo' : 'resolutionLetter.toKnow'),
+  ].join('\n')
 }
 
 export const resolutionLetter: DocumentTemplate = {

@@ -35,7 +35,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       async values({resolution, letter}, ctx) {
         if (letter) return letter
         const concerned = concernedIn(ctx, null)
-        const draft = draftLetter(resolution, await tasksOf(deps.db, resolution.id), concerned)
+        const draft = draftLetter(resolution, await tasksOf(deps.db, resolution.id), concerned, deps.clock.today())
         return {...draft, addressee: (await headOf(deps, concerned)) ?? concerned}
       },
       version: ({letter}) => letter?.version,

@@ -1,14 +1,17 @@
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {problemAt} from '#web/fields'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf} from '../agenda/agenda-item.store.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {conflictsFound} from '../agenda/recusal-finding.ts'
+import {hasOwner, type Owner} from '../assignment/assignment.ts'
+import {ownerFinder} from '../assignment/owner.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {assertQuorum, assertUnconfirmed, openItemOf} from '../room/item-in-room.actions.ts'
 import {roomOf} from '../room/room.actions.ts'
 import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
-import type {RecusalTable} from '../tables.ts'
+import type {RecusalTable, ResolutionTable} from '../tables.ts'
 import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
 import type {DissentInput, TaskInput, VoteInput} from './resolution.fields.ts'
 import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasks} from './resolution.store.ts'
@@ -133,11 +136,27 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
   else await ballots.remove(tx, ballot, 'dissent-removed', payload)
 }
 
-/** Records who is to do what by when. */
+/** The owner behind a task's `who`. @throws Refusal invalid at `who` and `dueOn` */
+export async function checkedOwner(
+  tx: Tx,
+  {unitId, resolvedOn}: ResolutionTable,
+  {who, dueOn}: TaskInput,
+  known?: Owner,
+) {
+  const {owner, problems} = known
+    ? {owner: {...known, who}, problems: [] as Problem[]}
+    : await (await ownerFinder(tx.db, unitId))(who)
+  if (dueOn !== null && dueOn < resolvedOn)
+    problems.push(problemAt('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn}))
+  if (problems.length > 0) throw invalid(problems)
+  return owner
+}
+
+/** Records who is to do what by when. @returns whether he is a known unit or official */
 export async function addTask(tx: Tx, meetingId: string, itemId: string, input: TaskInput) {
   const {resolution} = await editableResolution(tx, meetingId, itemId)
-  if (input.dueOn !== null && input.dueOn < resolution.resolvedOn)
-    throw invalidField('dueOn', 'resolution.problem.dueBefore', {day: resolution.resolvedOn})
+  const owner = await checkedOwner(tx, resolution, input)
   const {id: resolutionId, committeeId, unitId} = resolution
-  await tasks.add(tx, {...input, resolutionId, committeeId, unitId, itemId}, 'task-given')
+  await tasks.add(tx, {...input, ...owner, resolutionId, committeeId, unitId, itemId}, 'task-given')
+  return hasOwner(owner)
 }

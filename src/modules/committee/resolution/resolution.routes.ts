@@ -4,6 +4,7 @@ import {noteLateEntry} from '#services/from-paper'
 import {type Ctx, done, field, type Routes, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {itemForms, itemInRoom, itemRoute, titleAsLead} from '../agenda/item-reading.ts'
+import {ownerWidget} from '../assignment/owner.ts'
 import {roomPath} from '../meeting/meeting.ts'
 import {seatOptions} from '../meeting/meeting-reading.ts'
 import {confirmAsResolved} from '../minutes/minutes.actions.ts'
@@ -78,9 +79,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     path: `${itemRoute}/tasks`,
     load: (ctx) => decidedItem(ctx, deps),
     fields: taskFields,
+    widgets: ({row}) => ownerWidget(deps.db, row.unitId),
     page: titleAsLead,
     run: (tx, {row, item}, input) => addTask(tx, row.id, item.id, input),
-    flash: 'resolution.said.tasked',
+    flash: (isOwned) => (isOwned ? 'resolution.said.tasked' : 'assignment.savedWithoutOwner'),
   })
 }
 

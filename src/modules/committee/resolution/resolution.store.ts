@@ -41,8 +41,9 @@ export const tasks = withEvents('resolutionTask', {
   subject: resolutionSubject,
   of: 'resolutionId',
   event,
-  as: {who: 'name', doneOn: 'day'},
-  unlogged: ['committeeId', 'itemId'],
+  as: {who: 'name', doneOn: 'day', ownerUnitId: 'agencyId', ownerOfficialId: 'officialId'},
+  // the event itself says who answered, and when
+  unlogged: ['committeeId', 'itemId', 'answeredOn', 'answeredByName'],
 })
 
 export const resolutionsOf = (db: Reader, ability: Ability, meetingId: string): Promise<ResolutionTable[]> =>

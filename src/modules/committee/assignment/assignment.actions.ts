@@ -1,0 +1,47 @@
+import type {Deps, Tx} from '#core'
+import {conflict, notFound} from '#lib'
+import {attachAll, filesOfRecord, removeFile} from '#services/files'
+import {removeScans} from '#services/from-paper'
+import {letters} from '../oversight/letter.store.ts'
+import {tasks} from '../resolution/resolution.store.ts'
+import type {AnswerFiles, LetterAnswer, TaskAnswer} from './assignment.fields.ts'
+import {ownLetter, ownTask} from './assignment.store.ts'
+import {isLetterClosed, isTaskClosed, letterSubject, taskSubject} from './assignment.ts'
+
+/** @throws Refusal invalid: a file is not accepted, or is not one of this answer */
+export async function changeFiles(tx: Tx, owner: Parameters<typeof attachAll>[2], {files, wrongScans}: AnswerFiles) {
+  await removeScans(tx, owner.subject, owner.subjectId, {wrongScans, reason: 'แนบไฟล์ผิด'})
+  await attachAll(tx, files, owner)
+}
+
+export async function removeFiles(tx: Tx, subject: string, id: string, reason: string): Promise<void> {
+  for (const file of await filesOfRecord(tx.db, subject, id)) await removeFile(tx, file.id, reason)
+}
+
+/**
+ * The owner says how far a task is. A further answer replaces the last, so it also puts a wrong one right.
+ * @throws Refusal not-found; conflict: the secretary has recorded the outcome, or somebody else changed the task
+ */
+export async function answerTask(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, input: TaskAnswer): Promise<void> {
+  const task = await ownTask(tx.db, tx.ability, id)
+  if (!task) throw notFound()
+  const row = await tasks.locked(tx, id, input.version)
+  if (isTaskClosed(row)) throw conflict('assignment.problem.recorded')
+  const doneOn = input.state === 'done' ? (input.doneOn ?? tx.today) : null
+  const answer = {doneOn, outcome: input.outcome, answeredOn: tx.today, answeredByName: tx.actor.name}
+  await tasks.change(tx, row, answer, doneOn === null ? 'progress-reported' : 'carried-out')
+  const sealed = task.secrecy === 'open' ? {} : {sealWith: keys}
+  await changeFiles(tx, {subject: taskSubject, subjectId: id, unitId: row.unitId, ...sealed}, input)
+}
+
+/** The addressee answers a letter, or corrects his answer, which keeps its day. @throws Refusal not-found; conflict */
+export async function answerLetter(tx: Tx, id: string, input: LetterAnswer): Promise<void> {
+  const letter = await ownLetter(tx.db, tx.ability, id)
+  if (!letter) throw notFound()
+  const row = await letters.locked(tx, id, input.version)
+  if (isLetterClosed(row)) throw conflict('assignment.problem.recorded')
+  const {unitId} = letter
+  const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
+  await letters.change(tx, row, {answer: input.answer, answerLetter: input.answerLetter, ...by}, 'answered', {unitId})
+  await changeFiles(tx, {subject: letterSubject, subjectId: id, unitId}, input)
+}

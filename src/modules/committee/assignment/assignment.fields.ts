@@ -1,0 +1,37 @@
+import type {Problem} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {wrongScans} from '#services/from-paper'
+import type {Day} from '#thai'
+import {field, type Input, type Versioned} from '#web'
+import {problemAt} from '#web/fields'
+
+/** The files of an answer: new ones, and those that were attached by mistake. */
+export const answerFiles = {
+  files: field.files({label: 'assignment.field.files', accept: acceptedFiles()}),
+  wrongScans: field.custom(
+    {kind: 'checkboxes', label: 'assignment.field.wrongFiles', optional: true},
+    wrongScans.schema,
+  ),
+}
+export type AnswerFiles = Input<typeof answerFiles>
+
+export const taskAnswerFields = {
+  state: field.radios(['underway', 'done'], 'assignment.state'),
+  doneOn: field.actDay({optional: true, help: true}),
+  outcome: field.textarea(8000, {label: 'resolutions.field.outcome', help: true, rows: 5}),
+  ...answerFiles,
+}
+export type TaskAnswer = Versioned<typeof taskAnswerFields>
+
+export function checkTaskAnswer({state, doneOn}: Partial<TaskAnswer>, heldOn: Day, today: Day): Problem[] {
+  if (!doneOn || state !== 'done') return []
+  if (doneOn > today) return [problemAt('doneOn', 'resolutions.problem.notYet')]
+  return doneOn < heldOn ? [problemAt('doneOn', 'assignment.problem.beforeMeeting', {day: heldOn})] : []
+}
+
+export const letterAnswerFields = {
+  answer: field.textarea(20_000, {label: 'oversight.field.answer', rows: 8}),
+  answerLetter: field.text(255, {label: 'oversight.field.answerLetter', optional: true, width: 'medium'}),
+  ...answerFiles,
+}
+export type LetterAnswer = Versioned<typeof letterAnswerFields>

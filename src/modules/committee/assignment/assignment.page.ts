@@ -1,0 +1,153 @@
+// One page for a task or a letter: what is asked, and the answer. Its owner sees nothing else of the committee.
+import type {Translate} from '#core'
+import type {ShownFile} from '#services/files'
+import {linePath} from '#services/notifications'
+import {type Day, formatDay} from '#thai'
+import {type Crumb, type PageReader, withQuery} from '#web'
+import {itemPath} from '../agenda/agenda-item.ts'
+import {addresseeName} from '../oversight/letter.page.ts'
+import {projectPath} from '../oversight/oversight.ts'
+import {taskPath, tasksPath} from '../register/register.ts'
+import {lettersPath} from '../resolution/resolution-letter.ts'
+import type {AssignedLetter, AssignedTask} from './assignment.store.ts'
+import {
+  assignedLetterPath,
+  assignedTaskPath,
+  assignmentsPath,
+  hasOwner,
+  isLetterClosed,
+  isTaskClosed,
+} from './assignment.ts'
+
+function stateBadge(isDone: boolean, isBegun: boolean, dueOn: Day | null, {today, t}: PageReader) {
+  if (isDone) return {tone: 'good', label: t('assignment.state.done')} as const
+  if (dueOn !== null && dueOn < today) return {tone: 'attention', label: t('resolutions.tasks.late')} as const
+  return {tone: 'info', label: t(isBegun ? 'assignment.state.underway' : 'assignment.state.waiting')} as const
+}
+
+export const taskBadge = (
+  {doneOn, outcome, dueOn}: Pick<AssignedTask, 'doneOn' | 'outcome' | 'dueOn'>,
+  reader: PageReader,
+) => stateBadge(doneOn !== null, outcome !== null, dueOn, reader)
+
+export const letterBadge = ({answeredOn, dueOn}: AssignedLetter, reader: PageReader) =>
+  stateBadge(answeredOn !== null, false, dueOn, reader)
+
+export const ownCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'), href: assignmentsPath}]
+
+/** `reached`: the people on whose Today it stands; null unless the reader is its secretary. */
+type Standing = {isOwner: boolean; readsRecord: boolean; reached: string[] | null; files: ShownFile[]}
+
+const fact = (label: string, value: string | null, href: string | null = null) => ({label, value, href, note: null})
+
+const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
+  fact(t('resolution.task.dueOn'), dueOn ? formatDay(dueOn, lang, 'short') : t('assignment.noDueDay'))
+
+type Link = {text: string; href: string}
+
+/** Tells the secretary whom Mukda reminds, and otherwise that he must do it. */
+function reachOf(reached: string[], isOwned: boolean, path: string, dueOn: Day | null, links: Link[], t: Translate) {
+  if (reached.length === 0) {
+    const text = t(isOwned ? 'assignment.reach.noAccount' : 'assignment.reach.noOwner')
+    return {tone: 'attention', title: t('assignment.reach.nobody'), text, items: links}
+  }
+  const line = {text: t('notice.line.other'), href: linePath('something', path, dueOn)}
+  const text = t('assignment.reach.some', {names: reached.join(', ')})
+  return {tone: 'info', title: null, text, items: [line, ...links]}
+}
+
+export type TaskRead = Standing & {task: AssignedTask; resolution: {title: string; text: string} | null}
+
+/** `/assignments/tasks/:id` */
+export function taskPage({task, resolution, isOwner, readsRecord, reached, files}: TaskRead, reader: PageReader) {
+  const {t} = reader
+  const {id, who, number, year, doneOn, outcome, answeredOn, answeredByName} = task
+  const title = t('assignment.task')
+  const path = assignedTaskPath(id)
+  const isOpen = doneOn === null
+  const correction = {label: t('resolutions.correction.title'), href: `${taskPath(id)}/correction`, icon: 'pencil'}
+  const letter = {
+    text: t('assignment.reach.write'),
+    href: withQuery(`${lettersPath(task.resolutionId)}/new`, {to: who}),
+  }
+  const answer = {label: t(isOpen ? 'assignment.form.task.title' : 'assignment.correct'), href: `${path}/answer`}
+  const record = {label: t('resolutions.done.title'), href: taskPath(id)}
+  const meeting = t('meeting.named', {committee: task.committeeName, number, year})
+  return {
+    title,
+    crumbs: [
+      ...(isOwner ? ownCrumbs(t) : [{label: t('resolutions.tasks.title'), href: tasksPath}]),
+      {label: title, href: null},
+    ],
+    badge: taskBadge(task, reader),
+    secrecy: task.secrecy === 'open' ? null : {tone: 'attention', label: t(`agenda.secrecy.${task.secrecy}`)},
+    action: isOwner && !isTaskClosed(task) ? answer : reached && isOpen ? record : null,
+    menu: reached ? [correction] : [],
+    reach: reached && isOpen ? reachOf(reached, hasOwner(task), path, task.dueOn, [letter], t) : null,
+    request: {heading: t('assignment.what'), text: task.what},
+    resolution,
+    answer: outcome && {
+      text: outcome,
+      notes: [
+        ...(doneOn ? [t('assignment.doneOn', {day: doneOn})] : []),
+        answeredByName && answeredOn
+          ? t('assignment.answeredBy', {name: answeredByName, day: answeredOn})
+          : t('assignment.recordedBySecretary'),
+      ],
+    },
+    files,
+    facts: [
+      fact(t('resolution.task.who'), who),
+      dueFact(task.dueOn, reader),
+      fact(t('assignment.from'), meeting, readsRecord ? itemPath({id: task.itemId, meetingId: task.meetingId}) : null),
+      fact(t('resolutions.resolvedOn'), formatDay(task.heldOn, reader.lang, 'short')),
+    ],
+  }
+}
+
+export type LetterRead = Standing & {letter: AssignedLetter}
+
+/** `/assignments/letters/:id` */
+export function letterPage({letter, isOwner, readsRecord, reached, files}: LetterRead, reader: PageReader) {
+  const {t} = reader
+  const {id, projectName, answeredOn, answeredByName, answerLetter} = letter
+  const title = t(letter.visitId ? 'oversight.notice.one' : 'oversight.advice.one')
+  const path = assignedLetterPath(id)
+  const project = projectPath(letter.projectId)
+  const edit = `${project}/letters/${id}`
+  const isOpen = answeredOn === null
+  const answer = {label: t(isOpen ? 'assignment.form.letter.title' : 'assignment.correct'), href: `${path}/answer`}
+  const record = {label: t(`oversight.answer.${isOpen ? 'title' : 'correct'}`), href: `${edit}/answer`}
+  const withdrawal = {label: t('oversight.answerWithdrawal.title'), href: `${edit}/answer/withdrawal`, icon: 'trash'}
+  return {
+    title,
+    crumbs: [...(isOwner ? ownCrumbs(t) : [{label: projectName, href: project}]), {label: title, href: null}],
+    badge: letterBadge(letter, reader),
+    secrecy: null,
+    action: isOwner && !isLetterClosed(letter) ? answer : reached ? record : null,
+    menu: reached
+      ? [{label: t('oversight.letterChange.title'), href: edit, icon: 'pencil'}, ...(isOpen ? [] : [withdrawal])]
+      : [],
+    reach: reached && isOpen ? reachOf(reached, letter.ownerUnitId !== null, path, letter.dueOn, [], t) : null,
+    request: {heading: t('oversight.field.text'), text: letter.text},
+    resolution: null,
+    answer: answeredOn && {
+      text: letter.answer,
+      notes: [
+        ...(answerLetter ? [answerLetter] : []),
+        answeredByName
+          ? t('assignment.answeredBy', {name: answeredByName, day: answeredOn})
+          : t('oversight.answeredOn', {on: answeredOn}),
+      ],
+    },
+    files,
+    facts: [
+      fact(t('oversight.field.addressee'), addresseeName(letter.addressee, letter, t)),
+      dueFact(letter.dueOn, reader),
+      fact(t('assignment.from'), letter.committeeName),
+      fact(t('oversight.field.name'), projectName, readsRecord ? project : null),
+      fact(t('oversight.field.letter'), letter.letter),
+      fact(t('oversight.field.sentOn'), formatDay(letter.sentOn, reader.lang, 'short')),
+    ],
+  }
+}

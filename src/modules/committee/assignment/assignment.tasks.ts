@@ -1,0 +1,51 @@
+// What waits on Today. Notifications read the same, so an owner is also reminded before and after the last day.
+import {canSome, type Module} from '#core'
+import type {Task} from '#services/tasks'
+import {
+  type AssignedLetter,
+  type AssignedTask,
+  awaitedLetters,
+  ownOpenLetters,
+  ownOpenTasks,
+} from './assignment.store.ts'
+import {assignedLetterPath, assignedTaskPath, letterSubject, shortened, taskSubject} from './assignment.ts'
+
+function taskToDo({id, what, committeeName: committee, secrecy, dueOn, heldOn}: AssignedTask): Task {
+  const secret = secrecy !== 'open'
+  return {
+    label: {key: 'assignment.todo.task'},
+    about: secret
+      ? {key: 'assignment.todo.aboutSecret', values: {committee}}
+      : {key: 'assignment.todo.about', values: {what: shortened(what), committee}},
+    href: assignedTaskPath(id),
+    dueOn,
+    cameOn: heldOn,
+    notice: 'asked',
+    secret,
+  }
+}
+
+const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn, visitId}: AssignedLetter): Task => ({
+  label: {key},
+  about: {key: 'assignment.todo.about', values: {what: shortened(projectName), committee: committeeName}},
+  href: assignedLetterPath(id),
+  dueOn,
+  cameOn: sentOn,
+  notice: 'asked',
+  secret: visitId !== null,
+})
+
+/** The secretary sees the late letters, because their addressee may have no account. Late tasks have their tile. */
+export const assignmentTasks: NonNullable<Module['tasks']> = async ({db, clock}, {ability}) => {
+  const [tasks, letters, awaited] = await Promise.all([
+    canSome(ability, 'answer', taskSubject) ? ownOpenTasks(db, ability) : [],
+    canSome(ability, 'answer', letterSubject) ? ownOpenLetters(db, ability) : [],
+    canSome(ability, 'edit', 'OversightProject') ? awaitedLetters(db, ability) : [],
+  ])
+  const late = awaited.filter(({dueOn}) => dueOn !== null && dueOn < clock.today())
+  return [
+    ...tasks.map(taskToDo),
+    ...letters.map((letter) => letterToDo('assignment.todo.letter', letter)),
+    ...late.map((letter) => letterToDo('assignment.todo.chase', letter)),
+  ]
+}

@@ -1,0 +1,123 @@
+// Keeps the agendas to come in step with a committee's tasks and letters.
+import type {Tx} from '#core'
+import {renewAbilities} from '#services/accounts'
+import type {Day} from '#thai'
+import {insertItem, namesOf, recordAgendaChange, withdraw} from '../agenda/agenda-item.actions.ts'
+import {itemPlaces, items, partiesOf, setParties} from '../agenda/agenda-item.store.ts'
+import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
+import {copyRecusals} from '../agenda/recusal-finding.ts'
+import {letterSubject} from '../assignment/assignment.ts'
+import {meetings, meetingsNotBegun} from '../meeting/meeting.store.ts'
+import {seatsOn} from '../meeting/seat.store.ts'
+import type {AgendaItemTable, MeetingTable} from '../tables.ts'
+import {followedLetters, followedResolutions, itemsWithIds, pendingFollowUps, tasksOfItems} from './follow-up.store.ts'
+import {isLessSecret, letterWording, redrawn, resolutionWording} from './follow-up.ts'
+
+/** `origin`: the item that was decided; null for a letter. */
+type Source = {
+  id: string
+  origin: AgendaItemTable | null
+  isOpen: boolean
+  wording(meetsOn: Day): {title: string; background: string}
+}
+
+/** All that is open, and what the items with these sources are about. */
+async function sourcesOf({db}: Tx, committeeId: string, ids: readonly string[]): Promise<Source[]> {
+  const resolutions = await followedResolutions(db, committeeId, ids)
+  const itemIds = resolutions.map(({itemId}) => itemId)
+  const origins = new Map((await itemsWithIds(db, itemIds)).map((item) => [item.id, item]))
+  const allTasks = Map.groupBy(await tasksOfItems(db, itemIds), ({itemId}) => itemId)
+  const numbers = new Map<string, string>()
+  for (const meetingId of new Set(resolutions.map((each) => each.meetingId)))
+    for (const [id, number] of itemNumbers(await itemPlaces(db, meetingId))) numbers.set(id, number)
+  const ofResolutions = resolutions.flatMap((resolution): Source[] => {
+    const item = origins.get(resolution.itemId)
+    const tasks = allTasks.get(resolution.itemId)
+    if (!item || !tasks) return []
+    const followed = {item, itemNumber: numbers.get(item.id) ?? '', meeting: resolution, resolution, tasks}
+    const isOpen = tasks.some(({doneOn}) => doneOn === null)
+    return [{id: item.id, origin: item, isOpen, wording: (day) => resolutionWording(followed, day)}]
+  })
+  const ofLetters = (await followedLetters(db, committeeId, ids)).map(
+    (row): Source => ({
+      id: row.id,
+      origin: null,
+      isOpen: row.answeredOn === null,
+      wording: (day) => letterWording(row, day),
+    }),
+  )
+  return [...ofResolutions, ...ofLetters]
+}
+
+/** Puts what is open on the next agenda, and renews the follow-ups of all meetings that have not begun. */
+export async function followUp(tx: Tx, committeeId: string): Promise<void> {
+  const coming = (await meetingsNotBegun(tx.db, committeeId)).sort((a, b) => a.heldOn.localeCompare(b.heldOn))
+  if (coming.length === 0) return
+  // two answers at once must not both add the same item
+  for (const {id} of coming) await meetings.locked(tx, id, null)
+  const pending = await pendingFollowUps(tx.db, committeeId)
+  const sourceIds = pending.flatMap(({sourceId}) => sourceId ?? [])
+  const sources = await sourcesOf(tx, committeeId, sourceIds)
+  const next = coming.find(({heldOn}) => heldOn >= tx.today)
+  // a meeting under way deals with these first, or defers them to the next
+  const inRoom = pending.filter((it) => it.meetingState === 'open' && ['waiting', 'open'].includes(it.state))
+  for (const meeting of coming) {
+    const own = pending.filter(({meetingId}) => meetingId === meeting.id)
+    const waiting = own.filter(({state}) => state === 'waiting')
+    for (const item of waiting) {
+      const source = sources.find(({id}) => id === item.sourceId)
+      // one that was carried over brings its papers, so it replaces one that was here before
+      const isLatest = waiting.findLast(({sourceId}) => sourceId === item.sourceId) === item
+      await (source && isLatest ? renew(tx, meeting, item, source) : drop(tx, item))
+    }
+    if (meeting !== next) continue
+    const present = [...inRoom, ...own.filter((item) => !isDropped(item))].map(({sourceId}) => sourceId)
+    const missing = sources.filter(({id, isOpen}) => isOpen && !present.includes(id))
+    for (const source of missing) await add(tx, meeting, source)
+    // whoever is barred from an item is barred from its follow-ups
+    if (missing.some(({origin}) => origin !== null)) await renewAbilities(tx)
+  }
+}
+
+/** It is emptied, unlike an item that the secretary withdraws, which does not come back to that agenda. */
+async function drop(tx: Tx, {id}: AgendaItemTable): Promise<void> {
+  await items.change(tx, await items.locked(tx, id, null), {background: null})
+  await withdraw(tx, await items.locked(tx, id, null))
+}
+
+const isDropped = ({state, background}: AgendaItemTable): boolean => state === 'withdrawn' && background === null
+
+async function add(tx: Tx, meeting: MeetingTable, {id, origin, wording}: Source): Promise<void> {
+  const source = {sourceSubject: origin ? itemSubject : letterSubject, sourceId: id}
+  const matter = {...wording(meeting.heldOn), ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
+  const item = await insertItem(tx, meeting, matter, [], 'added')
+  if (origin) await keepRecusals(tx, meeting, origin, item)
+}
+
+async function renew(tx: Tx, meeting: MeetingTable, item: AgendaItemTable, {origin, wording}: Source): Promise<void> {
+  const background = redrawn(item.background, wording(meeting.heldOn).background)
+  const secrecy = origin && isLessSecret(item.secrecy, origin.secrecy) ? origin.secrecy : item.secrecy
+  if (background !== item.background || secrecy !== item.secrecy) {
+    await items.change(tx, await items.locked(tx, item.id, null), {background, secrecy})
+    const {title} = item
+    if (item.toldOn !== null)
+      await recordAgendaChange(tx, item, {kind: 'reworded', titleBefore: title, titleAfter: title})
+  }
+  if (origin) await keepRecusals(tx, meeting, origin, item)
+}
+
+/** The follow-up concerns the same people, so members who have joined since are recused too. */
+async function keepRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItemTable, item: AgendaItemTable) {
+  const parties = await partiesOf(tx.db, [origin.id])
+  if (parties.length === 0 && (await recusalsOf(tx.db, [origin.id])).length === 0) return
+  const own = await partiesOf(tx.db, [item.id])
+  const fresh = parties.filter(
+    ({name, officialId}) => !own.some((it) => it.name === name && it.officialId === officialId),
+  )
+  if (fresh.length > 0) {
+    await setParties(tx.db, item.id, [...own, ...fresh])
+    items.tell(tx, item, 'changed', {after: {parties: namesOf([...own, ...fresh])}})
+  }
+  await copyRecusals(tx, origin, item, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
+}

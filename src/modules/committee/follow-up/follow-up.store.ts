@@ -1,0 +1,68 @@
+import type {Reader} from '#core'
+import {followedSubjects} from './follow-up.ts'
+
+const some = (ids: readonly string[]) => ['', ...ids]
+
+export const itemsWithIds = (db: Reader, ids: readonly string[]) =>
+  db.selectFrom('agendaItem').selectAll().where('id', 'in', some(ids)).execute()
+
+export async function committeesOf(db: Reader, table: 'meeting' | 'resolution' | 'oversightProject', ids: string[]) {
+  const rows = ids.length === 0 ? [] : await db.selectFrom(table).select('committeeId').where('id', 'in', ids).execute()
+  return rows.map(({committeeId}) => committeeId)
+}
+
+/** The follow-ups on the agendas of a committee's meetings that are not over, withdrawn ones too. */
+export const pendingFollowUps = (db: Reader, committeeId: string) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
+    .selectAll('agendaItem')
+    .select('meeting.state as meetingState')
+    .where('meeting.committeeId', '=', committeeId)
+    .where('meeting.state', 'in', ['draft', 'called', 'open'])
+    .where('agendaItem.sourceSubject', 'in', followedSubjects)
+    .orderBy('agendaItem.id')
+    .execute()
+
+/** The resolutions that have an open task or are those of these items, the oldest first. */
+export function followedResolutions(db: Reader, committeeId: string, itemIds: readonly string[]) {
+  const open = db
+    .selectFrom('resolutionTask')
+    .select('itemId')
+    .where('committeeId', '=', committeeId)
+    .where('doneOn', 'is', null)
+  return db
+    .selectFrom('resolution')
+    .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
+    .select(['resolution.id', 'resolution.itemId', 'resolution.meetingId', 'resolution.text', 'resolution.carried'])
+    .select(['meeting.number', 'meeting.year', 'meeting.heldOn'])
+    .where('resolution.committeeId', '=', committeeId)
+    .where((where) =>
+      where.or([where('resolution.itemId', 'in', open), where('resolution.itemId', 'in', some(itemIds))]),
+    )
+    .orderBy('meeting.heldOn')
+    .orderBy('resolution.id')
+    .execute()
+}
+
+/** The unanswered letters and those with these ids, the oldest first. */
+export const followedLetters = (db: Reader, committeeId: string, ids: readonly string[]) =>
+  db
+    .selectFrom('oversightLetter')
+    .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
+    .selectAll('oversightLetter')
+    .select(['oversightProject.name as projectName', 'oversightProject.agency'])
+    .where('oversightProject.committeeId', '=', committeeId)
+    .where((where) => where.or([where('answeredOn', 'is', null), where('oversightLetter.id', 'in', some(ids))]))
+    .orderBy('sentOn')
+    .orderBy('oversightLetter.id')
+    .execute()
+
+export const tasksOfItems = (db: Reader, itemIds: readonly string[]) =>
+  db
+    .selectFrom('resolution')
+    .innerJoin('resolutionTask', 'resolutionTask.resolutionId', 'resolution.id')
+    .selectAll('resolutionTask')
+    .where('resolution.itemId', 'in', some(itemIds))
+    .orderBy('resolutionTask.id')
+    .execute()

@@ -1,0 +1,95 @@
+// The item in part 3, เรื่องสืบเนื่อง, that tells how far the tasks of a resolution or the answer to a letter are.
+import {translator} from '#core'
+import type {Day} from '#thai'
+import {itemSubject, secrecies} from '../agenda/agenda-item.ts'
+import {letterSubject, shortened} from '../assignment/assignment.ts'
+import {meetingSubject} from '../meeting/meeting.ts'
+import {addresseeName} from '../oversight/letter.page.ts'
+import type {OversightLetterTable} from '../oversight/tables.ts'
+import {decidedIn} from '../resolution/decided.ts'
+import type {AgendaItemTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
+
+/** A follow-up's source is the item that was decided, or the letter. */
+export const followedSubjects = [itemSubject, letterSubject]
+
+export const isFollowUp = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
+  followedSubjects.includes(sourceSubject ?? '')
+
+const plainSources = [...followedSubjects, meetingSubject, 'Finding', 'Agreement', 'Order']
+
+/**
+ * Dockets and the public's matters bar people from their own items and hide or destroy what those say, so nothing of
+ * them is copied. A source that is not listed as plain is treated the same.
+ */
+export const isDiscreet = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
+  sourceSubject !== null && !plainSources.includes(sourceSubject)
+
+const classes: readonly string[] = secrecies
+
+export const isLessSecret = (one: string, other: string): boolean => classes.indexOf(one) < classes.indexOf(other)
+
+const thai = (key: string, values: Record<string, string | number> = {}) =>
+  translator('th')(`matterArising.${key}`, values)
+
+const opening = 'เรื่องเดิม: '
+const closing = 'สรุปผลการติดตาม: '
+const drawnLines = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
+
+/** The forms of an item take 20,000 characters, and the secretary needs room for his own. */
+const mostLength = 15_000
+
+const backgroundOf = (lines: readonly string[], summary: string): string =>
+  `${opening}${lines.join('\n').slice(0, mostLength).toWellFormed()}\n${closing}${summary}`
+
+/** Renews the drawn lines. What the secretary wrote around them, or in their place, stays. */
+export const redrawn = (background: string | null, drawn: string): string | null =>
+  background?.replace(drawnLines, () => drawn) ?? null
+
+/** Late means before the day of the meeting, so that the words are still true when it is held. */
+const dueText = (dueOn: Day | null, meetsOn: Day): string =>
+  dueOn === null ? '' : ` ${thai(dueOn < meetsOn ? 'dueBefore' : 'due', {day: dueOn})}`
+
+function taskLines({who, what, dueOn, doneOn, outcome, answeredOn}: ResolutionTaskTable, meetsOn: Day, text: string) {
+  const answer = shortened(outcome ?? '', 1500)
+  const open = outcome && answeredOn ? thai('underway', {day: answeredOn, answer}) : thai('noReport')
+  return [
+    `${thai('task', {who, what: what === text ? thai('asResolved') : what})}${doneOn ? '' : dueText(dueOn, meetsOn)}`,
+    doneOn ? thai('done', {day: doneOn, answer}) : open,
+  ]
+}
+
+export type Followed = {
+  item: AgendaItemTable
+  /** As on its agenda: `4.2`. */
+  itemNumber: string
+  meeting: {number: number; year: number; heldOn: Day}
+  resolution: Pick<ResolutionTable, 'text' | 'carried'>
+  tasks: readonly ResolutionTaskTable[]
+}
+
+export function resolutionWording({item, itemNumber, meeting, resolution, tasks}: Followed, meetsOn: Day) {
+  const where = {number: meeting.number, year: meeting.year, day: meeting.heldOn, item: itemNumber}
+  const done = tasks.filter(({doneOn}) => doneOn !== null).length
+  const summary = thai('summary', {done, all: tasks.length})
+  if (isDiscreet(item))
+    return {title: thai('discreetTitle', where), background: backgroundOf([thai('discreet', where)], summary)}
+  const text = shortened(decidedIn(resolution, translator('th')), 3000)
+  const lines = tasks.flatMap((task) => taskLines(task, meetsOn, resolution.text))
+  return {
+    title: item.sourceSubject === itemSubject ? item.title : shortened(thai('title', {title: item.title}), 240),
+    background: backgroundOf([thai('resolved', {...where, text}), ...lines], summary),
+  }
+}
+
+export type FollowedLetter = OversightLetterTable & {projectName: string; agency: string}
+
+export function letterWording(row: FollowedLetter, meetsOn: Day) {
+  const {letter, projectName: project, answeredOn} = row
+  const to = addresseeName(row.addressee, row, translator('th'))
+  const lines = [
+    thai('sent', {letter, to, day: row.sentOn, text: shortened(row.text, 3000)}),
+    ...(answeredOn ? [thai('answer', {answer: shortened(row.answer ?? '', 3000)})] : []),
+  ]
+  const summary = answeredOn ? thai('answered', {day: answeredOn}) : thai('noAnswer') + dueText(row.dueOn, meetsOn)
+  return {title: shortened(thai('letterTitle', {letter, project}), 240), background: backgroundOf(lines, summary)}
+}

@@ -1,0 +1,34 @@
+import test from 'ava'
+import {resolvedMeeting, task, treasury} from '../support/assignments.ts'
+import {samples} from '../support/files.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+test.serial('a task goes from a resolution to its owner, and with his answer to the next agenda', async (t) => {
+  const {secretary, contact, item, plan} = await resolvedMeeting(t)
+  const {url} = secretary
+  const desk = await house().holding(secretary.cookie ?? '')
+  await desk.goto(`${url}${item}`)
+  await desk.getByRole('link', {name: 'มอบหมายงานตามมติ'}).click()
+  await desk.getByLabel('ทำอะไร').fill(task.what)
+  await desk.getByLabel('ผู้รับผิดชอบ').fill(treasury)
+  await desk.getByRole('textbox', {name: /ภายในวันที่/}).fill(task.dueOn)
+  await desk.getByRole('button', {name: 'มอบหมาย'}).click()
+  await desk.getByRole('link', {name: task.what}).click()
+  await desk.getByText(/อยู่ในหน้าวันนี้ของ.*นายประสาน งานดี/).waitFor()
+
+  const phone = await house().holding(contact.cookie ?? '', {viewport: {width: 375, height: 740}})
+  await phone.goto(url)
+  await phone.getByRole('link', {name: /รายงานผลตามมติ/}).click()
+  await phone.getByRole('link', {name: 'รายงานผล', exact: true}).click()
+  await phone.getByRole('radio', {name: 'อยู่ระหว่างดำเนินการ'}).check()
+  await phone.getByLabel('ผลการดำเนินการ').fill('สำรวจแล้ว 35 จาก 40 รายการ')
+  await phone.getByLabel('ไฟล์ประกอบ').setInputFiles({name: 'บัญชี.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
+  await phone.getByRole('button', {name: 'ส่งรายงาน'}).click()
+  await phone.getByRole('link', {name: 'บัญชี.pdf'}).waitFor()
+
+  await desk.goto(`${url}${await plan()}`)
+  await desk.getByRole('link', {name: /ติดตามมติ เรื่อง/}).click()
+  t.regex(await desk.locator('#matter').innerText(), /อยู่ระหว่างดำเนินการ.*สำรวจแล้ว 35 จาก 40 รายการ/)
+})
