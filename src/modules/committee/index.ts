@@ -55,7 +55,7 @@ export const committee: Module = {
   scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
   ties: async (...args) => ({...(await committeeTies(...args)), ...(await assignmentTies(...args))}),
   pages: {
-    under: ['committees', 'meetings', 'resolutions', 'oversight', 'assignments'],
+    under: ['committees', 'meetings', 'resolutions', 'assignments', 'oversight'],
     read: async () => (await import('./routes.ts')).routes,
   },
   records: {
@@ -137,14 +137,15 @@ export const committee: Module = {
       href: meetingsPath,
       group: 'committees',
       order: 2,
-      under: [resolutionsPath],
+      under: [resolutionsPath, assignmentsPath],
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', meetingSubject),
     },
     {
       label: 'assignment.many',
       href: assignmentsPath,
       group: 'committees',
-      order: 3,
+      // before the meetings, so that it is the marked entry for whoever has both
+      order: 0,
       shows: (ability, actor) =>
         actor.kind === 'account' &&
         (canSome(ability, 'answer', taskSubject) || canSome(ability, 'answer', letterSubject)),

@@ -58,6 +58,8 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   t.is((await secretary.as(governor.cookie).get(path)).status, 404, 'he does not follow its meetings')
 
   await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
+  // the new agenda repeats a recusal, so his ability is built anew once
+  await secretary.getJson(path)
   queries.reset()
   await secretary.getJson(path)
   t.is(queries.count(), asked, 'as many questions whatever happened')

@@ -77,7 +77,7 @@ export function taskPage({task, resolution, isOwner, readsRecord, reached, files
     title,
     crumbs: [
       ...(isOwner ? ownCrumbs(t) : [{label: t('resolutions.tasks.title'), href: tasksPath}]),
-      {label: title, href: null},
+      {label: who, href: null},
     ],
     badge: taskBadge(task, reader),
     secrecy: task.secrecy === 'open' ? null : {tone: 'attention', label: t(`agenda.secrecy.${task.secrecy}`)},
