@@ -25,8 +25,8 @@ test('open resolutions come in with their meetings and tasks, once, and breach n
   const items = async (list: string) => (await secretary.getJson(list)).json().items
   t.like(await items('/resolutions'), [{meeting: '4/2569', resolvedOn: '2026-11-18'}, {meeting: '2/2569'}])
   t.like(await items('/resolutions/tasks'), [
-    {what: 'ให้สำรวจตำแหน่งว่าง', dueOn: '2027-02-28'},
-    {what: 'ประมาณการงบ'},
+    {what: 'ให้สำรวจตำแหน่งว่าง', dueOn: '2027-02-28', hasOwner: true},
+    {what: 'ประมาณการงบ', hasOwner: true},
     {who: 'กลุ่มงานบุคคล'},
   ])
   t.regex((await secretary.upload(path, {}, table)).text, /มีงานนี้อยู่แล้ว/)
