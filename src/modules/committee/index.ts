@@ -6,6 +6,9 @@ import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
 import {itemSubject, readEnclosuresJob} from './agenda/agenda-item.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
+import {assignmentAbilities, assignmentTies} from './assignment/assignment.abilities.ts'
+import {assignmentRecords} from './assignment/assignment.store.ts'
+import {assignmentsPath, letterSubject, taskSubject} from './assignment/assignment.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, followSeatsJob} from './committee/committee.ts'
@@ -45,11 +48,14 @@ export const committee: Module = {
     closed: /^\/meetings\/.*\/(notes?|vote|secrecy)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
-  abilities,
+  abilities(define) {
+    abilities(define)
+    assignmentAbilities(define)
+  },
   scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
-  ties: committeeTies,
+  ties: async (...args) => ({...(await committeeTies(...args)), ...(await assignmentTies(...args))}),
   pages: {
-    under: ['committees', 'meetings', 'resolutions', 'oversight'],
+    under: ['committees', 'meetings', 'resolutions', 'assignments', 'oversight'],
     read: async () => (await import('./routes.ts')).routes,
   },
   records: {
@@ -60,6 +66,7 @@ export const committee: Module = {
     ...resolutions.record,
     ...allMinutes.record,
     ...oversightRecords,
+    ...assignmentRecords,
   },
   paperActs: {
     'meeting-held': async () => (await import('./from-paper/past-meeting.actions.ts')).meetingHeld,
@@ -80,6 +87,7 @@ export const committee: Module = {
   panels: lazy(async () => (await import('./panels.ts')).panels),
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  tasks: lazy(async () => (await import('./assignment/assignment.tasks.ts')).assignmentTasks),
   calendar: {entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
   briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),
   listeners: (deps) => [
@@ -96,6 +104,10 @@ export const committee: Module = {
       listen: lazy(async () => (await import('./agenda/follow-papers.ts')).followAttachments(deps)),
     },
     {hears: [itemSubject], listen: lazy(async () => (await import('./agenda/enclosure.ts')).planReading)},
+    {
+      hears: [itemSubject, resolutionSubject, meetingSubject, 'OversightProject'],
+      listen: lazy(async () => (await import('./follow-up/follow-up.listener.ts')).followUpChanges(deps)),
+    },
     {hears: ['Order'], listen: lazy(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],
   issuedDocuments: async () => [
@@ -127,8 +139,18 @@ export const committee: Module = {
       href: meetingsPath,
       group: 'committees',
       order: 2,
-      under: [resolutionsPath],
+      under: [resolutionsPath, assignmentsPath],
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', meetingSubject),
+    },
+    {
+      label: 'assignment.many',
+      href: assignmentsPath,
+      group: 'committees',
+      // before the meetings, so that it is the marked entry for whoever has both
+      order: 0,
+      shows: (ability, actor) =>
+        actor.kind === 'account' &&
+        (canSome(ability, 'answer', taskSubject) || canSome(ability, 'answer', letterSubject)),
     },
   ],
 }
