@@ -4,13 +4,14 @@ import {barredItems, entrustedItems, entrustedMeetings, secretCopies} from './ti
 declare module '#core' {
   interface Permissions {
     AgendaItem: 'read' | 'hear' | 'edit'
-    Committee: 'read' | 'edit'
+    Committee: 'read' | 'edit' | 'propose'
     Meeting: 'read' | 'edit' | 'answer'
     Resolution: 'read' | 'edit'
     Minutes: 'read' | 'edit' | 'comment'
     OversightProject: 'read' | 'edit'
     OversightVisit: 'read' | 'edit'
     AgendaOffer: 'place'
+    MemberProposal: 'read'
   }
 }
 
@@ -35,6 +36,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     for (const subject of subjects) allow(['read', 'edit'], subject, ownUnits)
     allow('read', 'SentTable', {area: 'committee', accountId: actor.accountId, ...ownUnits})
     allow('place', 'AgendaOffer', ownUnits)
+    allow('propose', 'Committee', ownUnits)
     allow('read', 'Reading', {...ownUnits, subject: {$in: [...subjects]}})
     // people and posts to which he may give a seat; he sees only their names
     for (const subject of ['Official', 'Position'] as const) allow('seat', subject, ownUnits)
@@ -43,7 +45,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (has('committee-member')) {
     const committees = units('committee-member')
     const own = {committeeId: {$in: committees}}
-    allow('read', 'Committee', {id: {$in: committees}})
+    allow(['read', 'propose'], 'Committee', {id: {$in: committees}})
+    allow('read', 'MemberProposal', {...own, accountId: actor.accountId})
     allow(['read', 'answer'], 'Meeting', {...own, state: {$ne: 'draft'}})
     // who was recused at a meeting from paper is not recorded, so no member reads its secret matters
     const notSecret = {$nin: tied(secretCopies)}

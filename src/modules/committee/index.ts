@@ -13,8 +13,10 @@ import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
 import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
+import {proposalRecord} from './offer/proposal.store.ts'
 import {oversightRecords} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
+import {remarkRecord} from './oversight/remark.store.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
@@ -42,7 +44,7 @@ export const committee: Module = {
   name: 'committee',
   api: {
     area: 'committee',
-    closed: /^\/meetings\/.*\/(note|vote|secrecy)\b/,
+    closed: /^\/meetings\/.*\/(note|vote|secrecy|declaration)\b/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities,
@@ -55,6 +57,8 @@ export const committee: Module = {
   records: {
     ...committees.record,
     ItemNote: noteRecord,
+    MemberProposal: proposalRecord,
+    VisitRemark: remarkRecord,
     ...meetings.record,
     ...items.record,
     ...resolutions.record,
@@ -80,6 +84,7 @@ export const committee: Module = {
   panels: lazy(async () => (await import('./panels.ts')).panels),
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  tasks: lazy(async () => (await import('./tasks.ts')).tasks),
   calendar: {entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
   briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),
   listeners: (deps) => [

@@ -1,7 +1,10 @@
 import type {PanelsFor} from '#web'
+import {memberPanels} from './meeting/members.panel.ts'
 import {minutesPanels} from './minutes/minutes.panel.ts'
 import {offerPanels} from './offer/offer.panel.ts'
+import {proposalPanels} from './offer/proposal.panel.ts'
 import {oversightPanels} from './oversight/oversight.panel.ts'
+import {questionPanels} from './question/question.panel.ts'
 import {resolutionLetterPanels} from './resolution/resolution-letter.panel.ts'
 import {statisticsPanels} from './statistics/statistics.panel.ts'
 
@@ -12,4 +15,7 @@ export const panels: PanelsFor = async (...args) => [
   ...(await resolutionLetterPanels(...args)),
   ...(await oversightPanels(...args)),
   ...(await statisticsPanels(...args)),
+  ...(await questionPanels(...args)),
+  ...(await memberPanels(...args)),
+  ...(await proposalPanels(...args)),
 ]

@@ -2,6 +2,7 @@ import type {DefinePages} from '#web'
 import {agendaRoutes} from './agenda/agenda-item.routes.ts'
 import {copyRoutes} from './agenda/item-copy.routes.ts'
 import {noteRoutes} from './agenda/item-note.routes.ts'
+import {declarationRoutes} from './agenda/recusal-declaration.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
 import {memberRoutes} from './committee/member.routes.ts'
 import {correctionRoutes} from './correction/correction.routes.ts'
@@ -10,9 +11,12 @@ import {resolutionImportRoutes} from './from-paper/resolution-import.routes.ts'
 import {meetingRoutes} from './meeting/meeting.routes.ts'
 import {minutesRoutes} from './minutes/minutes.routes.ts'
 import {offerRoutes} from './offer/offer.routes.ts'
+import {proposalRoutes} from './offer/proposal.routes.ts'
 import {letterRoutes} from './oversight/letter.routes.ts'
 import {oversightRoutes} from './oversight/oversight.routes.ts'
+import {remarkRoutes} from './oversight/remark.routes.ts'
 import {removalRoutes} from './oversight/removal.routes.ts'
+import {questionRoutes} from './question/question.routes.ts'
 import {citationRoutes} from './register/citation.routes.ts'
 import {registerRoutes} from './register/register.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
@@ -32,6 +36,10 @@ export const routes: DefinePages = (router, deps) => {
   agendaRoutes(router, deps)
   noteRoutes(router, deps)
   copyRoutes(router, deps)
+  questionRoutes(router, deps)
+  declarationRoutes(router, deps)
+  proposalRoutes(router, deps)
+  remarkRoutes(router, deps)
   roomRoutes(router, deps)
   correctionRoutes(router, deps)
   registerRoutes(router, deps)

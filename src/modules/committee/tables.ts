@@ -150,6 +150,8 @@ export type RecusalTable = Recorded & {
   keepVotesOf: number | null
   kept: number
   liftedAt: string | null
+  /** The member's account, if he typed the declaration himself. */
+  declaredBy: string | null
 }
 
 /** One stay in the room. Somebody who leaves and comes back has two. */

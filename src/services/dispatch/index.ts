@@ -6,7 +6,7 @@ import {hasMail} from '#services/mail'
 import {followJob} from './dispatch.ts'
 
 export {deliveriesOf, holdersOver} from './dispatch.store.ts'
-export type {Content, Dispatching, Outgoing} from './dispatch.ts'
+export {type Content, type Dispatching, dispatchPath, type Outgoing} from './dispatch.ts'
 export {forgetDispatches, stopDispatches} from './forget.store.ts'
 
 const page = once(() => import('./dispatch.page.ts'))

@@ -66,6 +66,7 @@ const recusalOf = ({id, challenged}: Noted, members: number): RecusalTable => ({
   keepVotesOf: challenged === null ? null : members - 1,
   kept: challenged !== null && staysAfterChallenge(challenged, members - 1) ? 1 : 0,
   liftedAt: null,
+  declaredBy: null,
   recordedAt: '',
   recordedByName: '',
 })

@@ -54,9 +54,11 @@ async function findMembers(
 ): Promise<boolean> {
   const conflicts = await conflictsFound(tx, seats, parties)
   const known = await recusalsOf(tx.db, [item.id])
+  // a declaration that the member took back himself does not overrule the records
+  const settles = (row: RecusalTable, ground: string) =>
+    row.liftedAt === null || (row.ground === ground && row.declaredBy === null)
   const fresh = conflicts.filter(
-    ({memberId, ground}) =>
-      !known.some((row) => row.memberId === memberId && (row.liftedAt === null || row.ground === ground)),
+    ({memberId, ground}) => !known.some((row) => row.memberId === memberId && settles(row, ground)),
   )
   const gone = known.filter(
     ({way, liftedAt, memberId}) =>

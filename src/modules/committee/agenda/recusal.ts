@@ -4,7 +4,11 @@ import type {Relative} from '#modules/personnel'
 import {isCalled} from '#thai'
 import type {Ground} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import type {ItemPartyTable, RecusalTable} from '../tables.ts'
+import type {AgendaItemTable, ItemPartyTable, RecusalTable} from '../tables.ts'
+import {itemPath} from './agenda-item.ts'
+
+export const declarationPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${itemPath(item)}/declaration`
 
 /** Recusals entered by hand. The program itself records `found`. */
 export const recusalMethods = ['declared', 'challenged'] as const

@@ -56,7 +56,12 @@ export async function accountedFor(db: Reader, meetingIds: string[]): Promise<Ma
     const explained = await db
       .selectFrom('meetingReply')
       .innerJoin('committeeMember', 'committeeMember.id', 'meetingReply.memberId')
+      .innerJoin('meeting', 'meeting.id', 'meetingReply.meetingId')
       .select(['meetingReply.meetingId', 'meetingReply.memberId'])
+      // the excuse of somebody whose seat ended before the meeting accounts for no member
+      .where((where) =>
+        where('committeeMember.endedOn', 'is', null).or('committeeMember.endedOn', '>', where.ref('meeting.heldOn')),
+      )
       .where('meetingReply.meetingId', 'in', batch)
       .where('meetingReply.reason', 'is not', null)
       .where('committeeMember.capacity', '<>', 'secretary')

@@ -1,8 +1,9 @@
 // Meetings as calendars show them: never with their agenda, and those of an inquiry with nothing but their time.
-import {type Caller, canSome, type Deps, type Reader} from '#core'
+import {type Caller, can, canSome, type Deps, type Reader} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
 import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
+import {seatsOn} from './seat.store.ts'
 
 function entryOf(row: MeetingRow): CalendarEntry {
   const {id, committeeName: committee, number, year, heldOn: day, startsAt, state} = row
@@ -26,10 +27,20 @@ function entryOf(row: MeetingRow): CalendarEntry {
   return entry
 }
 
-export async function meetingEntries({db}: Deps, {ability}: Caller, days: Days): Promise<CalendarEntry[]> {
+/** A member whose seat ends before the meeting still reads it until then, but is no longer expected. */
+async function isReleased(db: Reader, {ability, actor}: Caller, row: MeetingRow): Promise<boolean> {
+  if (row.state !== 'called' || can(ability, 'edit', meetingSubject, row)) return false
+  return !(await seatsOn(db, row.committeeId, row.heldOn)).some(({accountId}) => accountId === actor.accountId)
+}
+
+export async function meetingEntries({db}: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
+  const {ability} = caller
   if (!canSome(ability, 'read', meetingSubject)) return []
   const rows = await meetingsBetween(db, ability, days)
-  return rows.filter(({state, noticeSentOn}) => state === 'draft' || noticeSentOn !== null).map(entryOf)
+  const entries: CalendarEntry[] = []
+  for (const row of rows.filter(({state, noticeSentOn}) => state === 'draft' || noticeSentOn !== null))
+    entries.push(entryOf((await isReleased(db, caller, row)) ? {...row, state: 'cancelled'} : row))
+  return entries
 }
 
 /** For the committee's own mail to those it calls. */

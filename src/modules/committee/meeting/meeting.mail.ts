@@ -11,7 +11,7 @@ import {timesReopened, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {confirmedMinutes} from '../minutes/minutes-document.ts'
 import {documentHead, secrecyMark} from './agenda.paper.ts'
-import {meetingEntry} from './meeting.calendar.ts'
+import {mailedEntry, releaseOf} from './leaver.mail.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
 import {meetingName} from './meeting-reading.ts'
@@ -25,9 +25,11 @@ export const meetingMail: Dispatching = {
     if (!row?.noticeSentOn || !can(ability, 'edit', meetingSubject, row)) return []
     const documents = [await invitationOf(deps, row, ability), await minutesOf(deps, row, ability)]
     const recipients = () => seatsOn(deps.db, row.committeeId, row.heldOn)
-    return documents.flatMap((document) =>
+    const forMembers = documents.flatMap((document) =>
       document ? {...document, unitId: row.unitId, back: meetingPath(id), recipients} : [],
     )
+    const release = await releaseOf(deps, row)
+    return release ? [...forMembers, release] : forMembers
   },
 }
 
@@ -50,7 +52,7 @@ async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promi
   const isBare = state === 'cancelled' || isInquiry(row)
   const isMarked = secrecyMark(await allItems(db, id)) !== null
   async function contentFor(reader: Ability | null): Promise<Content | null> {
-    const entry = await meetingEntry(db, id)
+    const entry = await mailedEntry(db, id)
     if (!entry || (reader && !can(reader, 'read', meetingSubject, row))) return null
     const open = await openItems(db, id, sender, reader)
     const {when} = documentHead(row)

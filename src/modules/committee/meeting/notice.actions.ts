@@ -6,6 +6,7 @@ import {archiveIssued} from '#services/documents'
 import {allItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
 import {kindOn} from '../committee/committee-kind.ts'
+import {dropStays} from '../room/attendance.store.ts'
 import type {MeetingTable} from '../tables.ts'
 import {agenda} from './agenda.paper.ts'
 import {invitation} from './invitation.paper.ts'
@@ -101,6 +102,8 @@ export async function callAgain(
   issued: {on: string; reason: string},
 ) {
   await dropReplies(tx.db, id)
+  // whoever came on the day that was given up is not present on the new one
+  if (heldOn > tx.today) await dropStays(tx.db, id)
   // somebody else may be a member on the new day
   const seats = await seatsOn(tx.db, committeeId, heldOn)
   for (const item of await allItems(tx.db, id)) if (item.state === 'waiting') await findRecusals(tx, item, seats)

@@ -9,6 +9,7 @@ import type {MeetingTable} from '../tables.ts'
 import type {OfferInput, PlacingInput} from './offer.fields.ts'
 import {allOffers, committeesOfProvince, type OfferRow, offersOf, undecidedFrom, waitingOffers} from './offer.store.ts'
 import {concernedIn, offerKinds} from './offer.ts'
+import {proposalSubject} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
 type Asking = Pick<Caller, 'ability' | 'actor'>
@@ -16,8 +17,14 @@ type Asking = Pick<Caller, 'ability' | 'actor'>
 /**
  * Offers that wait for this secretary, without those that concern him or his relatives. Another secretary sees these.
  */
-export async function offersFor(of: {db: Reader; today: Day}, {ability, actor}: Asking): Promise<OfferRow[]> {
-  const rows = await waitingOffers(of.db, ability)
+export const offersFor = async (of: {db: Reader; today: Day}, {ability, actor}: Asking): Promise<OfferRow[]> =>
+  withoutConcerning(of, actor, await waitingOffers(of.db, ability))
+
+export async function withoutConcerning<Row extends OfferTable>(
+  of: {db: Reader; today: Day},
+  actor: Asking['actor'],
+  rows: Row[],
+): Promise<Row[]> {
   if (rows.length === 0 || actor.accountId === null) return rows
   const {accountId, officialId, name} = actor
   const lists = rows.map(concernedIn)
@@ -116,8 +123,8 @@ export async function putOffered(tx: Tx, offer: OfferTable, meeting: MeetingTabl
     background: [background, offer.note].filter((each) => each !== null).join('\n\n') || null,
     proposal,
     secrecy,
-    sourceSubject: subject,
-    sourceId: subjectId,
+    // a member's proposal has no record on whose page others would learn the resolution
+    ...(subject !== proposalSubject && {sourceSubject: subject, sourceId: subjectId}),
   }
   const itemId = await putOnAgenda(tx, meeting, matter, concernedIn(offer))
   await allOffers.update(tx, offer, {state: 'placed', itemId})

@@ -30,5 +30,10 @@ export type OfferTable = Recorded & {
   state: OfferState
   itemId: string | null
   refusal: string | null
+  /** The next four are filled if a member proposed it. `seenAt`: when he took note of what became of it. */
+  memberName: string | null
+  accountId: string | null
+  proposedOn: string | null
+  seenAt: string | null
   version: number
 }

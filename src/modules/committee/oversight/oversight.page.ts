@@ -7,6 +7,7 @@ import type {CommitteeTable} from '../tables.ts'
 import {dutyOf, letterShown} from './letter.page.ts'
 import {untold} from './letter.ts'
 import {namesIn, planPath, projectPath, projectSubject, yearPath} from './oversight.ts'
+import type {RemarksShown} from './remark.page.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Whether this reader keeps the records of the committee's work. */
@@ -88,6 +89,7 @@ export type ProjectRead = {
   visits: readonly OversightVisitTable[]
   letters: readonly OversightLetterTable[]
   pictures: ReadonlyMap<string, ShownFile[]>
+  remarksOn: RemarksShown
   history: {events: TimelineEvent[]; all: string | null}
 }
 
@@ -137,6 +139,7 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       visitedOn: visit.visitedOn,
       visitors: namesIn(visit.visitors).join(', '),
       observations: visit.observations,
+      remarks: read.remarksOn(visit),
       pictures: pictures.get(visit.id) ?? [],
       removals: canEdit
         ? (pictures.get(visit.id) ?? []).map(({id, name}) => pictureRemoval(`${path}/visits/${visit.id}`, id, name, t))

@@ -19,6 +19,7 @@ import {checkVisit, membersField, projectFields, visitFields} from './oversight.
 import {mayEditOversight, planPage, projectPage} from './oversight.page.ts'
 import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
 import {namesIn, oversees, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
+import {remarksShown} from './remark.page.ts'
 
 const plan = planPath(':id')
 const one = projectPath(':id')
@@ -151,7 +152,7 @@ async function editablePlanOf(ctx: Ctx, deps: Deps) {
 }
 
 /** The project of the address, if the reader may see it. */
-async function projectWithCommittee(ctx: Ctx, deps: Deps) {
+export async function projectWithCommittee(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
   const project = idPattern.test(id) ? await visibleProject(deps.db, ctx.state.caller.ability, id) : undefined
   if (!project) throw notFound()
@@ -178,6 +179,7 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
     visits,
     letters: await lettersOf(deps.db, [project.id]),
     pictures: await filesForMany(deps, visitSubject, ids, reader.t),
+    remarksOn: await remarksShown(deps, committee, project.id, reader),
     history: await timelineFor(deps, ctx.state.caller, projectSubject, project.id, reader.lang),
   }
   show(ctx, deps, 'committee/oversight/show', projectPage(details, reader))

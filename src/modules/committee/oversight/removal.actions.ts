@@ -5,6 +5,8 @@ import {letters, lettersOf} from './letter.store.ts'
 import {editableProject} from './oversight.actions.ts'
 import {projects, visits, visitsOf} from './oversight.store.ts'
 import {visitSubject} from './oversight.ts'
+import {dropRemark} from './remark.actions.ts'
+import {remarksOf} from './remark.store.ts'
 
 /**
  * Removes a project that was chosen by mistake.
@@ -36,13 +38,15 @@ export async function removePicture(tx: Tx, projectId: string, visitId: string, 
   await removeFile(tx, fileId)
 }
 
-/** Removes a visit with its pictures. @throws Refusal not-found; conflict: a letter reports it */
+/** Removes a visit with its pictures and remarks. @throws Refusal not-found; conflict: a letter reports it */
 export async function removeVisit(tx: Tx, projectId: string, id: string, reason: string): Promise<void> {
   await editableProject(tx, projectId)
   const visit = await visits.locked(tx, id, null, {projectId})
   if ((await lettersOf(tx.db, [projectId])).some(({visitId}) => visitId === id))
     throw conflict('oversight.problem.reported')
   for (const file of await filesOfRecord(tx.db, visitSubject, id)) await removeFile(tx, file.id, reason)
+  for (const remark of await remarksOf(tx.db, projectId))
+    if (remark.visitId === id) await dropRemark(tx, remark, visit.unitId)
   await visits.remove(tx, visit, 'visit-removed', {reason})
 }
 

@@ -15,6 +15,9 @@ export const stays = withEvents('attendance', {
 export const staysOf = (db: Reader, meetingId: string): Promise<AttendanceTable[]> =>
   db.selectFrom('attendance').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
 
+export const dropStays = (db: Writer, meetingId: string) =>
+  db.deleteFrom('attendance').where('meetingId', '=', meetingId).execute()
+
 export const endStays = (db: Writer, ids: readonly string[], leftAt: string) =>
   db
     .updateTable('attendance')

@@ -144,5 +144,7 @@ export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusal
   if (recusal.liftedAt !== null) throw refused('room.problem.backAlready', {name})
   if (recusal.way === 'found' && recusal.ground === 'party') throw refused('room.problem.concernsHim', {name})
   await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
+  // while his own declaration stood, no recusal was added for what the records show
+  if (recusal.declaredBy !== null) await findRecusals(tx, item, room.seats)
   await renewAbilities(tx)
 }

@@ -30,6 +30,7 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
   const there = takingPart(then?.room ?? sitting, ownRecusals)
   const presider = presiderOf(there, row)
   const running = row.state === 'called' || row.state === 'open'
+  const isEarly = row.state === 'called' && row.heldOn > reader.today
   const title = t('room.title')
   return {
     title,
@@ -51,8 +52,9 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
       items: [],
     },
     choose: running && !presider && there.length > 0 ? there.map((seat) => chooseOf(row.id, seat, t)) : [],
-    members: sitting.seats.map((seat) => memberOf(sitting, replies, seat, open, running, reader)),
-    begin: row.state === 'called' ? beginOf(row.id, quorum.holds, t) : null,
+    members: sitting.seats.map((seat) => memberOf(sitting, replies, seat, open, running && !isEarly, reader)),
+    early: isEarly ? {tone: 'info', title: t('memberActs.early', {day: row.heldOn}), text: null, items: []} : null,
+    begin: row.state === 'called' && !isEarly ? beginOf(row.id, quorum.holds, t) : null,
     add: running ? `${meetingPath(row.id)}/items/new?part=5&from=room` : null,
     current: open && mayEditItem(open, reader) ? currentOf(sitting, open, reader) : null,
     withheld: withheldIn(sitting.withheld, t),

@@ -1,0 +1,74 @@
+import {type Caller, can, type Tx} from '#core'
+import {conflict, forbidden} from '#lib'
+import type {Day} from '#thai'
+import {itemSubject} from '../agenda/agenda-item.ts'
+import {actingOn, isAhead, type OnAgenda, readableItem} from '../agenda/item-members.ts'
+import {memberActing} from '../committee/acting-member.ts'
+import {isFromPaper} from '../meeting/meeting.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {questions} from './question.store.ts'
+import type {QuestionTable} from './question.ts'
+
+type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
+type Reading = Pick<Caller, 'ability' | 'actor'>
+
+/** The secretary may enter a question that came on paper also after the meeting. */
+export const takesQuestions = (of: OnAgenda, isSecretary: boolean): boolean =>
+  isSecretary ? of.item.toldOn !== null && !isFromPaper(of.row) : isAhead(of)
+
+export const isOwn = ({accountId}: QuestionTable, {actor}: Reading): boolean =>
+  accountId !== null && accountId === actor.accountId
+
+/** A member takes his question back until it is answered; the secretary removes any that was entered by mistake. */
+export const mayWithdraw = (question: QuestionTable, item: AgendaItemTable, reader: Reading): boolean =>
+  can(reader.ability, 'edit', itemSubject, item) || (isOwn(question, reader) && question.answer === null)
+
+const naming = ({unitId}: AgendaItemTable, name: string) => ({unitId, after: {name}})
+
+type NewQuestion = {text: string; memberId: string | null; askedOn: Day | null}
+
+/** @returns its id @throws Refusal not-found, forbidden; conflict: too late; invalid at `memberId` */
+export async function askQuestion(tx: Tx, on: Item, {text, memberId, askedOn}: NewQuestion): Promise<string> {
+  const {row, item} = await readableItem(tx, on)
+  const acting = await actingOn(tx.db, tx, {row, item})
+  const {name, accountId} = memberActing(acting, memberId)
+  if (!takesQuestions({row, item}, acting?.isSecretary ?? false)) throw conflict('itemQuestion.problem.closed')
+  const question = {itemId: item.id, memberName: name, accountId, askedOn: askedOn ?? tx.today, text}
+  return questions.add(tx, question, 'question-asked', naming(item, name))
+}
+
+type Answer = {answer: string | null; answeredOn: Day; version: number}
+
+/** Answers, corrects the answer, or takes it back if it is empty. The member is asked to read it anew. */
+export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answeredOn, version}: Answer) {
+  const {item} = await readableItem(tx, on)
+  tx.require('edit', itemSubject, item)
+  const question = await questions.locked(tx, id, version, {itemId: item.id})
+  const changes = {
+    answer,
+    answeredOn: answer === null ? null : answeredOn,
+    answeredByName: answer === null ? null : tx.actor.name,
+    seenAt: answer === question.answer ? question.seenAt : null,
+  }
+  const verb = question.answer === null ? 'question-answered' : 'answer-corrected'
+  await questions.change(tx, question, changes, verb, naming(item, question.memberName))
+}
+
+/** Takes the answer off the member's first page. @throws Refusal forbidden; conflict: it was corrected meanwhile */
+export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: number): Promise<void> {
+  const {item} = await readableItem(tx, on)
+  const question = await questions.locked(tx, id, null, {itemId: item.id})
+  if (!isOwn(question, tx)) throw forbidden()
+  if (question.seenAt !== null) return
+  if (question.answer === null || question.version !== version) throw conflict('itemQuestion.problem.changed')
+  await questions.change(tx, question, {seenAt: tx.now}, 'answer-read', naming(item, question.memberName))
+}
+
+/** @throws Refusal not-found, forbidden; conflict: it has been answered */
+export async function withdrawQuestion(tx: Tx, on: Item, id: string): Promise<void> {
+  const {item} = await readableItem(tx, on)
+  const question = await questions.locked(tx, id, null, {itemId: item.id})
+  if (!mayWithdraw(question, item, tx))
+    throw isOwn(question, tx) ? conflict('itemQuestion.problem.answered') : forbidden()
+  await questions.remove(tx, question, 'question-withdrawn', naming(item, question.memberName))
+}

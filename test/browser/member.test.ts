@@ -1,0 +1,99 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import type {Client} from '../support/app.ts'
+import {samples} from '../support/files.ts'
+import {committeeOf, send} from '../support/meetings.ts'
+import {comingMeeting} from '../support/member-acts.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+const phone = {viewport: {width: 375, height: 740}}
+
+async function pageOf({cookie, url}: Client, path: string, visit = {}): Promise<Page> {
+  const page = await house().holding(cookie ?? '', visit)
+  await page.goto(`${url}${path}`)
+  return page
+}
+
+const follow = (page: Page, name: string) => page.locator('main').getByRole('link', {name}).first().click()
+const press = (page: Page, name: string) => page.getByRole('button', {name}).click()
+
+async function confirm(page: Page, name: string): Promise<void> {
+  await page.locator('summary', {hasText: name}).click()
+  await press(page, name)
+}
+
+/** Waits for the words, on a page that does not scroll sideways. */
+async function see(page: Page, text: string): Promise<void> {
+  await page.getByText(text).first().waitFor()
+  if (await page.evaluate('document.documentElement.scrollWidth > innerWidth')) throw new Error(`too wide: ${text}`)
+}
+
+test.serial('on his phone a member asks, declares an interest and proposes an item', async (t) => {
+  const {secretary, mali, meeting, item} = await comingMeeting(t)
+  const member = await pageOf(mali.client, item, phone)
+  await follow(member, 'ซักถามล่วงหน้า')
+  await member.getByLabel('ข้อซักถาม').fill('ใช้งบประมาณจากที่ใด')
+  await press(member, 'ส่งข้อซักถาม')
+  await see(member, 'ยังไม่ได้บันทึกคำตอบ')
+
+  const desk = await pageOf(secretary, '/')
+  await follow(desk, 'ตอบข้อซักถามของกรรมการ')
+  await follow(desk, 'ตอบข้อซักถาม')
+  await desk.getByRole('textbox', {name: 'คำตอบ'}).fill('งบดำเนินงานของสำนักงานจังหวัด')
+  await press(desk, 'บันทึกคำตอบ')
+  await follow(desk, 'บันทึกข้อซักถามแทนกรรมการ')
+  await desk.getByLabel('กรรมการ', {exact: true}).selectOption({label: 'นายปิติ ยินดี'})
+  await desk.getByRole('textbox', {name: 'ข้อซักถาม'}).fill('เริ่มใช้เมื่อใด')
+  await press(desk, 'ส่งข้อซักถาม')
+  await see(desk, 'เริ่มใช้เมื่อใด')
+
+  await member.goto(mali.client.url)
+  await follow(member, 'อ่านคำตอบข้อซักถามของท่าน')
+  await see(member, 'งบดำเนินงานของสำนักงานจังหวัด')
+  await press(member, 'รับทราบ')
+
+  await follow(member, 'แจ้งส่วนได้เสีย')
+  await member.getByLabel('เป็นญาติของคู่กรณี').check()
+  await see(member, 'กรรมการท่านอื่นไม่เห็นข้อความนี้')
+  await press(member, 'แจ้งและไม่ร่วมพิจารณา')
+  await see(member, 'ส่วนได้เสียที่ท่านแจ้งไว้')
+  await desk.goto(`${secretary.url}${meeting}`)
+  await see(desk, 'ไม่นับ นางสาวมาลี รักไทย')
+  await confirm(member, 'ถอนการแจ้ง')
+
+  await follow(member, 'เสนอเรื่องเข้าวาระ')
+  await member.getByLabel('ชื่อเรื่อง').fill('แผนสืบทอดตำแหน่ง')
+  await see(member, 'เป็นเรื่องลับ')
+  await press(member, 'เสนอเรื่อง')
+  await member.getByText('บันทึกเรื่องที่เสนอแล้ว').waitFor()
+  await follow(desk, 'ดูเรื่องที่เสนอไว้')
+  await see(desk, 'แผนสืบทอดตำแหน่ง')
+  await desk.locator('a[href$="/placing"]').click()
+  await desk.locator('main form button[type=submit]').click()
+  await desk.waitForURL(/items/)
+  await member.goto(mali.client.url)
+  await follow(member, 'ดูผลของเรื่องที่ท่านเสนอ')
+  await see(member, 'รับทราบ')
+  await member.locator('main a[href*="/items/"]').click()
+  t.is(await member.locator('h1').innerText(), 'แผนสืบทอดตำแหน่ง')
+})
+
+test.serial('on his phone a member adds a photo to a site visit, and takes it back', async (t) => {
+  const {secretary, members, committeeId} = await committeeOf(t, {kind: 'good-governance'})
+  const road = {fiscalYear: '2570', name: 'ถนนเลียบโขง', agency: 'แขวงทางหลวง'}
+  const project = await send(t, secretary, `/committees/${committeeId}/oversight`, road)
+  const visit = {visitedOn: '12/1/2570', others: 'กำนัน', observations: 'ล่าช้า', found: 'nothing'}
+  await send(t, secretary, `${project}/visits`, visit)
+  const member = await pageOf(members[2]?.client ?? secretary, project, phone)
+  await follow(member, 'เพิ่มภาพและความเห็น')
+  await member.getByRole('textbox', {name: 'ความเห็น'}).fill('ทางเบี่ยงไม่มีไฟส่องสว่าง')
+  const photo = {name: 'ทางเบี่ยง.png', mimeType: 'image/png', buffer: Buffer.from(samples.png)}
+  await member.locator('input[type=file]').setInputFiles(photo)
+  await press(member, 'บันทึก')
+  await see(member, 'ภาพและความเห็นของกรรมการ')
+  await confirm(member, 'ถอนรายการนี้')
+  await member.getByText('ถอนรายการแล้ว').waitFor()
+  t.is(await member.getByRole('link', {name: photo.name}).count(), 0)
+})

@@ -1,0 +1,52 @@
+import test from 'ava'
+import type {Client} from '../../support/app.ts'
+import {matter, send} from '../../support/meetings.ts'
+import {comingMeeting, panelOn} from '../../support/member-acts.ts'
+
+const retractionOn = async (client: Client, meeting: string): Promise<string> =>
+  (await panelOn(client, meeting, '_declarations')).declarations[0].retract.action
+
+test('a declared interest recuses the member at once, and he alone takes a mistaken one back', async (t) => {
+  const {secretary, mali, piti, meeting, secret} = await comingMeeting(t)
+  t.is((await mali.client.post(`${secret}/declaration`, {ground: 'other'})).status, 422)
+  t.is((await secretary.post(`${secret}/declaration`, {ground: 'kin'})).status, 403)
+  t.is(await send(t, mali.client, `${secret}/declaration`, {ground: 'kin', note: 'เป็นหลาน'}), meeting)
+  t.is((await mali.client.get(secret)).status, 404)
+  t.false((await mali.client.get(meeting)).text.includes('เรื่องปกปิด'))
+  t.like((await secretary.getJson(secret)).json().concerned.recusals, [{name: mali.name, way: 'แจ้งเอง'}])
+  t.like((await panelOn(secretary, meeting, '_expected')).items, [{href: secret, number: '4.2'}])
+  t.false((await piti.client.get(secret)).text.includes('เป็นหลาน'))
+  t.is(await panelOn(piti.client, meeting, '_declarations'), undefined)
+
+  const retraction = await retractionOn(mali.client, meeting)
+  t.is((await piti.client.post(retraction, {})).status, 404)
+  await send(t, mali.client, retraction)
+  t.is((await mali.client.get(secret)).status, 200)
+})
+
+test('a member does not lift a recusal that the secretary recorded', async (t) => {
+  const {deps, secretary, mali, item} = await comingMeeting(t)
+  await send(t, secretary, `${item}/recusals`, {memberId: mali.id, way: 'declared', ground: 'kin'})
+  const {id} = await deps.db.selectFrom('recusal').select('id').executeTakeFirstOrThrow()
+  t.is((await mali.client.post(`${item}/declaration/${id}/retraction`, {})).status, 404)
+})
+
+test('taking a declaration back never readmits a member to an item that concerns him', async (t) => {
+  const {secretary, mali, piti, meeting, item} = await comingMeeting(t)
+  for (const {client} of [mali, piti]) await send(t, client, `${item}/declaration`, {ground: 'party'})
+  await send(t, piti.client, await retractionOn(piti.client, meeting))
+  await send(t, secretary, `${item}/edit`, matter({parties: `${mali.name}\n${piti.name}`, version: '1'}))
+  t.is((await piti.client.get(item)).status, 404)
+  const retraction = await retractionOn(mali.client, meeting)
+  t.is((await mali.client.post(retraction, {})).status, 409)
+  await send(t, secretary, retraction.replace('declaration', 'recusals').replace('retraction', 'lifting'))
+  t.is((await mali.client.get(item)).status, 404)
+})
+
+test('once the meeting has begun, only the secretary takes a declaration back', async (t) => {
+  const {deps, mali, meeting, item} = await comingMeeting(t)
+  await send(t, mali.client, `${item}/declaration`, {ground: 'kin'})
+  const retraction = await retractionOn(mali.client, meeting)
+  await deps.db.updateTable('meeting').set({state: 'open'}).execute()
+  t.is((await mali.client.post(retraction, {})).status, 409)
+})
