@@ -5,6 +5,7 @@ import {offerRecords} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
 import {actorNamed} from '#services/accounts'
 import {callNextMeeting, holdMeeting} from './meeting.ts'
+import {memberActsDemo} from './member-acts.ts'
 import {minuted} from './minutes.ts'
 
 const subject = 'Finding'
@@ -49,4 +50,5 @@ export async function secretMatterDemo(deps: Deps, resolution: string): Promise<
 export async function nextMeetingDemo(deps: Deps): Promise<void> {
   const {house, matter} = await secretMatter(deps)
   await callNextMeeting(house, [matter])
+  await memberActsDemo(deps, house.committeeId)
 }
