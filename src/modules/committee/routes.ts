@@ -39,7 +39,6 @@ export const routes: DefinePages = (router, deps) => {
   questionRoutes(router, deps)
   declarationRoutes(router, deps)
   proposalRoutes(router, deps)
-  remarkRoutes(router, deps)
   roomRoutes(router, deps)
   correctionRoutes(router, deps)
   registerRoutes(router, deps)
@@ -48,6 +47,7 @@ export const routes: DefinePages = (router, deps) => {
   resolutionLetterRoutes(router, deps)
   minutesRoutes(router, deps)
   oversightRoutes(router, deps)
+  remarkRoutes(router, deps)
   letterRoutes(router, deps)
   removalRoutes(router, deps)
 }

@@ -24,15 +24,15 @@ const mailsOf = (db: Reader, id: string) => deliveriesOf(db, {subject: meetingSu
 export async function leaversOf(db: Reader, {id, committeeId, noticeSentOn, heldOn}: MeetingRow): Promise<Leaver[]> {
   if (noticeSentOn === null) return []
   const seats = await seatsOn(db, committeeId, heldOn)
-  // a member from outside who has no account is known in his next term only by his name
   const called = (await seatsOn(db, committeeId, noticeSentOn)).filter(
-    (before) => !seats.some((seat) => personOf(seat) === personOf(before) || seat.name === before.name),
+    (before) => !seats.some((seat) => personOf(seat) === personOf(before)),
   )
   const mailed = (await mailsOf(db, id)).flatMap(({paper, state, accountId, recipient: name}) =>
     paper === 'invitation' && state !== 'withdrawn' && accountId !== null ? [{name, accountId}] : [],
   )
+  // a member without an open account is known in his next term, and in a mail, only by his name
   const gone = [...called, ...mailed].filter(
-    ({accountId}) => accountId === null || !seats.some((seat) => seat.accountId === accountId),
+    ({name, accountId}) => !seats.some((seat) => seat.name === name || (accountId && seat.accountId === accountId)),
   )
   return [...new Map(gone.map(({name, accountId}) => [accountId ?? name, {name, accountId}])).values()]
 }

@@ -26,7 +26,7 @@ export const remarks = withEvents('visitRemark', {
   of: 'projectId',
   event: 'committee.oversight',
   own: ['recordedAt', 'recordedByName'],
-  as: {memberName: 'visitors', text: 'observations'},
+  as: {memberName: 'member', text: 'remark'},
   unlogged: ['visitId', 'accountId'],
 })
 
